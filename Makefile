@@ -91,16 +91,28 @@ bench-decisions: ## write 1000 decisions per second for a minute (STORE=jdbc:...
 		$(or $(STORE),jdbc:sqlite:bench/target/decisions.db) 1000 60 10000
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.DecisionLogCost
 
-UNSERVED := 20
-STARTUP := --startup-delay 0
+ENGINE := exact
+REPLAYED := optimizer/target/replay
+REPLAY = optimizer/target/quarkus-app/optimizer backtest --most-steps 9000 --engine $(ENGINE) \
+	--service-level 99,99.9,99.99 --baseline target-value:target=0.85
 
-replay: ## compare the engines with reactive autoscalers on recorded traces (TRACES=dir)
+replay: ## compare plans at three service levels with reactive rules on recorded traces (TRACES=dir, ENGINE=exact)
 	@$(MVN) -q -pl optimizer package -DskipTests -Dspotless.check.skip=true
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@optimizer/target/quarkus-app/optimizer backtest --trace $(TRACES)/*.csv \
-		--most-steps 9000 $(STARTUP) --set sla_soft=$(UNSERVED) --set sla_hard=$(UNSERVED) \
-		--engine exact,exact:risk=band,hybrid,reactive --out optimizer/target/replay \
-		--baseline target-value:target=0.7,target-value:target=0.85,hpa:target=0.7,last-week
+	@mkdir -p $(REPLAYED)
+	@awk 'BEGIN { print "timestamp_seconds,value"; noise = 1; for (t = 0; t < 28 * 86400; t += 60) { \
+		noise = noise * 16807 % 2147483647; hour = t % 86400 / 3600; rate = hour >= 6 && hour < 20 ? 1000 : 100; \
+		print t "," rate * (1 + 0.104 * (noise / 2147483647 - 0.5)) } }' >$(REPLAYED)/daily_step.csv
+	@play() { \
+		echo "== steps from starting a replica until it serves: $$1"; \
+		$(REPLAY) --startup-steps $$1 --trace $(TRACES)/*.csv --out $(REPLAYED)/$$1-steps && \
+		$(REPLAY) --startup-steps $$1 --trace $(REPLAYED)/daily_step.csv --out $(REPLAYED)/$$1-steps/daily_step; \
+	}; \
+	failed=0; \
+	play 3 >$(REPLAYED)/3-steps.txt 2>&1 & \
+	play 1 || failed=1; \
+	wait $$! || failed=1; \
+	cat $(REPLAYED)/3-steps.txt; exit $$failed
 
 picture: ## take docs/images/console.png again, from the running demo (needs Chromium)
 	@e2e/parts install

@@ -31,7 +31,7 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'replica counts do not fall, because Prometheus answers only in part or the decision log is down'
+          summary: 'replica counts do not fall, because Prometheus answers only in part, a gauge is negative, or the decision log is down'
           runbook: docs/runbook.md#productifyloadindoubt
 
       - alert: ProductifyFallbacks
@@ -99,6 +99,48 @@ groups:
         annotations:
           summary: 'decisions are lost, because their store is down or too slow'
           runbook: docs/runbook.md#productifydecisionsdropped
+
+  # Burn rate: the share of the load that was not served, divided by the share that the promise allows.
+  # The second, short window ends an alert soon after its cause.
+  - name: productify-service-level
+    rules:
+      - alert: ProductifyErrorBudgetFastBurn
+        expr: |
+          (
+            sum by (group, app) (rate(pfy_unserved_requests_total[1h]))
+              / sum by (group, app) (rate(pfy_load_requests_total[1h]))
+              > 14.4 * (1 - max by (group, app) (pfy_service_level_ratio))
+          )
+          and
+          (
+            sum by (group, app) (rate(pfy_unserved_requests_total[5m]))
+              / sum by (group, app) (rate(pfy_load_requests_total[5m]))
+              > 14.4 * (1 - max by (group, app) (pfy_service_level_ratio))
+          )
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last hour: its error budget burns 14.4 times too fast'
+          runbook: docs/runbook.md#productifyerrorbudgetfastburn
+
+      - alert: ProductifyErrorBudgetSlowBurn
+        expr: |
+          (
+            sum by (group, app) (rate(pfy_unserved_requests_total[6h]))
+              / sum by (group, app) (rate(pfy_load_requests_total[6h]))
+              > 6 * (1 - max by (group, app) (pfy_service_level_ratio))
+          )
+          and
+          (
+            sum by (group, app) (rate(pfy_unserved_requests_total[30m]))
+              / sum by (group, app) (rate(pfy_load_requests_total[30m]))
+              > 6 * (1 - max by (group, app) (pfy_service_level_ratio))
+          )
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last 6 hours: its error budget burns 6 times too fast'
+          runbook: docs/runbook.md#productifyerrorbudgetslowburn
 
   - name: productify-plugin
     rules:

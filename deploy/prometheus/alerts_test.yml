@@ -59,7 +59,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket}
             exp_annotations:
-              summary: 'replica counts do not fall, because Prometheus answers only in part or the decision log is down'
+              summary: 'replica counts do not fall, because Prometheus answers only in part, a gauge is negative, or the decision log is down'
               runbook: docs/runbook.md#productifyloadindoubt
 
   - name: 10 % fallbacks do not alert
@@ -234,6 +234,86 @@ tests:
               runbook: docs/runbook.md#productifyplanatmax
       - eval_time: 50m
         alertname: ProductifyPlanAtMax
+        exp_alerts: []
+
+  # A promise of 99.9 % allows 0.1 %, so 14.4 times too fast is 1.44 %.
+  - name: 1.5 % that are not served alert at once, 1.4 % do not; nor does any share without a promise
+    interval: 1m
+    input_series:
+      - series: 'pfy_service_level_ratio{app="shop", group="web", instance="a:8080"}'
+        values: '0.999x20'
+      - series: 'pfy_load_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+1000x20'
+      - series: 'pfy_unserved_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+15x20'
+      - series: 'pfy_service_level_ratio{app="fine", group="web", instance="a:8080"}'
+        values: '0.999x20'
+      - series: 'pfy_load_requests_total{app="fine", group="web", instance="a:8080"}'
+        values: '0+1000x20'
+      - series: 'pfy_unserved_requests_total{app="fine", group="web", instance="a:8080"}'
+        values: '0+14x20'
+      - series: 'pfy_service_level_ratio{app="priced", group="web", instance="a:8080"}'
+        values: 'NaN NaN NaN NaN'
+      - series: 'pfy_load_requests_total{app="priced", group="web", instance="a:8080"}'
+        values: '0+1000x20'
+      - series: 'pfy_unserved_requests_total{app="priced", group="web", instance="a:8080"}'
+        values: '0+500x20'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ProductifyErrorBudgetFastBurn
+        exp_alerts:
+          - exp_labels: {severity: page, app: shop, group: web}
+            exp_annotations:
+              summary: '1.5% of the load of shop was not served in the last hour: its error budget burns 14.4 times too fast'
+              runbook: docs/runbook.md#productifyerrorbudgetfastburn
+
+  - name: the fast alert ends five minutes after its cause
+    interval: 1m
+    input_series:
+      - series: 'pfy_service_level_ratio{app="shop", group="web", instance="a:8080"}'
+        values: '0.999x60'
+      - series: 'pfy_load_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+1000x60'
+      - series: 'pfy_unserved_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+100x20 2000x40'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ProductifyErrorBudgetFastBurn
+        exp_alerts:
+          - exp_labels: {severity: page, app: shop, group: web}
+            exp_annotations:
+              summary: '10% of the load of shop was not served in the last hour: its error budget burns 14.4 times too fast'
+              runbook: docs/runbook.md#productifyerrorbudgetfastburn
+      - eval_time: 27m
+        alertname: ProductifyErrorBudgetFastBurn
+        exp_alerts: []
+
+  # 6 times too fast is 0.6 %.
+  - name: 0.7 % that are not served are a ticket, 0.5 % are not
+    interval: 1m
+    input_series:
+      - series: 'pfy_service_level_ratio{app="shop", group="web", instance="a:8080"}'
+        values: '0.999x60'
+      - series: 'pfy_load_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+1000x60'
+      - series: 'pfy_unserved_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+7x60'
+      - series: 'pfy_service_level_ratio{app="fine", group="web", instance="a:8080"}'
+        values: '0.999x60'
+      - series: 'pfy_load_requests_total{app="fine", group="web", instance="a:8080"}'
+        values: '0+1000x60'
+      - series: 'pfy_unserved_requests_total{app="fine", group="web", instance="a:8080"}'
+        values: '0+5x60'
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: ProductifyErrorBudgetSlowBurn
+        exp_alerts:
+          - exp_labels: {severity: ticket, app: shop, group: web}
+            exp_annotations:
+              summary: '0.7% of the load of shop was not served in the last 6 hours: its error budget burns 6 times too fast'
+              runbook: docs/runbook.md#productifyerrorbudgetslowburn
+      - eval_time: 40m
+        alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
 
   - name: evaluations without a plan alert above 10 %

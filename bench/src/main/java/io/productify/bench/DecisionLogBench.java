@@ -8,6 +8,7 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
@@ -170,7 +171,8 @@ public final class DecisionLogBench {
                 0.5,
                 Double.NaN,
                 Optional.empty(),
-                Set.of())),
+                Set.of(),
+                Optional.of(new Promise(99.9, 7, 99.94321, 0.4321, false)))),
         DecisionSummary.Triggers.NONE,
         "512 requests/s now, daily rise to 640 by 14:05 (upper 700): 26 replicas, 25.0"
             + " requests/s each",

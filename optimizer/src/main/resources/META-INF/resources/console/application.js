@@ -75,6 +75,7 @@ export function show(state) {
   document.getElementById('application-title').textContent = state.group ? `${state.app} in ${state.group}` : state.app;
   document.getElementById('application-note').textContent = asked(newest[0]);
   showHeadline(state.serving);
+  showPromise(state.serving);
   document.getElementById('facts').replaceChildren(...facts(state.serving));
   document.getElementById('application-body').hidden = false;
   showLoad(state.outlook);
@@ -109,6 +110,24 @@ function answered(serving, plan) {
   const bad = troubles.filter(Boolean).map((text) => element('span', { class: 'bad' }, text));
   return [count, by, ...bad, ...lastError(serving), over ? '' : `Valid until ${clock(plan.valid_until)}.`];
 }
+
+/** The promised service level and its error budget; nothing if none is promised. */
+function showPromise({ service_level: promise }) {
+  const line = document.getElementById('promise');
+  line.hidden = !promise;
+  if (!promise) {
+    return;
+  }
+  const left = Math.max(0, promise.error_budget_left);
+  line.replaceChildren(
+    `${share(promise.served)} served in ${counted(promise.window_days, 'day')} (promised ${share(promise.promised)}); ${left > 0 ? percent(left) : 'nothing'} of the error budget left `,
+    element('meter', { 'aria-label': 'Error budget left', min: 0, max: 1, low: 0.1, high: 0.3, optimum: 1, value: left }),
+    promise.learning ? ' Still learning: less than two days of load are known.' : '',
+  );
+}
+
+/** Shares near 100 % keep the digits in which they differ: 99.94 %, 99.987 %. */
+const share = (value) => `${Number(value.toFixed(3))} %`;
 
 /** The names of all series that are missing, in brackets at the end, are for the log. */
 function withoutSeries(message) {

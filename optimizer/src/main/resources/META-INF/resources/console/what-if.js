@@ -12,6 +12,8 @@ const COUNTS = [
   ['cache_size', 'Length of the plan, seconds'],
 ];
 const MEANING = {
+  service_level: 'promised share of the load, percent; 0: prices decide',
+  service_level_window_days: 'days over which this share is measured',
   sla_soft: 'cost of a demand unit that is not served, first part',
   sla_hard: 'cost of each further demand unit that is not served',
   soft_fraction: 'share of the demand in the first part',
@@ -29,6 +31,7 @@ const MEANING = {
   forecast_quantile: 'quantile of the upper band',
   cost_budget_per_hour: 'most that all replicas may cost',
   two_stream: 'plan the queue separately',
+  requests_per_second_per_replica: 'requests per second that a replica serves',
   capacity_per_replica: 'capacity of a replica in demand units',
   milp_time_limit_ms: 'time limit of the solver',
 };

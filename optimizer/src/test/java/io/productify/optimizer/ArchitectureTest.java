@@ -115,6 +115,8 @@ class ArchitectureTest {
           .definedBy(ROOT + "metrics..")
           .layer("forecast")
           .definedBy(ROOT + "forecast..")
+          .layer("headroom")
+          .definedBy(ROOT + "headroom..")
           .layer("demand")
           .definedBy(ROOT + "demand..")
           .layer("engine")
@@ -150,8 +152,12 @@ class ArchitectureTest {
           .whereLayer("engine")
           .mayOnlyBeAccessedByLayers(
               "safety", "planning", "serving", "decisions", "api", "app", "tools")
+          .whereLayer("headroom")
+          .mayOnlyBeAccessedByLayers(
+              "engine", "safety", "planning", "serving", "decisions", "api", "app", "tools")
           .whereLayer("forecast")
           .mayOnlyBeAccessedByLayers(
+              "headroom",
               "demand",
               "engine",
               "safety",
@@ -187,6 +193,7 @@ class ArchitectureTest {
               Stream.of(
                       "metrics",
                       "forecast",
+                      "headroom",
                       "demand",
                       "engine",
                       "safety",

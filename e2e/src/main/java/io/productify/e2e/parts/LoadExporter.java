@@ -55,17 +55,24 @@ public final class LoadExporter implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /** The application gets so many requests a second from now on. */
-  public synchronized void load(GroupId group, double requestsPerSecond) {
+  /** The application answers so many requests a second from now on, each in 0.1 s. */
+  public void load(GroupId group, double requestsPerSecond) {
+    load(group, requestsPerSecond, RESPONSE_SECONDS);
+  }
+
+  /** The application answers so many requests a second from now on, each in so many seconds. */
+  public synchronized void load(GroupId group, double requestsPerSecond, double responseSeconds) {
     String labels = app(group);
-    double before = series.getOrDefault("pfy_total_requests" + labels, () -> 0).getAsDouble();
-    long since = System.nanoTime();
-    DoubleSupplier requests = () -> before + requestsPerSecond * (System.nanoTime() - since) / 1e9;
-    series.put("pfy_total_requests" + labels, requests);
-    series.put("pfy_response_time_seconds_count" + labels, requests);
-    series.put(
-        "pfy_response_time_seconds_sum" + labels, () -> RESPONSE_SECONDS * requests.getAsDouble());
+    count("pfy_total_requests" + labels, requestsPerSecond);
+    count("pfy_response_time_seconds_count" + labels, requestsPerSecond);
+    count("pfy_response_time_seconds_sum" + labels, responseSeconds * requestsPerSecond);
     UNUSED.forEach(name -> set(name + labels, 0));
+  }
+
+  private void count(String name, double perSecond) {
+    double before = series.getOrDefault(name, () -> 0).getAsDouble();
+    long since = System.nanoTime();
+    series.put(name, () -> before + perSecond * (System.nanoTime() - since) / 1e9);
   }
 
   /** An activator holds back so many requests, because no replica runs. */

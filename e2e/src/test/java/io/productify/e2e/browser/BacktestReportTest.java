@@ -41,9 +41,11 @@ class BacktestReportTest {
         return columns.length / devicePixelRatio;
       })()""";
 
-  /** Hides all lines of the chart of the load but one: they may lie on each other. */
-  private static final String SHOW_ONLY =
-      "charts[0].series.forEach((line, i) => i > 0 && charts[0].setSeries(i, { show: line.label === '%s' }))";
+  /** Shows only those lines of the chart of the load that fit: they may lie on each other. */
+  private static final String SHOW =
+      """
+      ((load) => load.series.forEach((line, i) => i > 0 && load.setSeries(i, { show: %s })))(
+        charts.find((plot) => plot.root.parentElement.dataset.chart === 'load'))""";
 
   private static Scene scene;
   private static Browser browser;
@@ -94,15 +96,15 @@ class BacktestReportTest {
     assertThat(browser.requests()).isEqualTo(Set.of("file://"));
     assertThat(browser.sideways()).as("pixels to scroll sideways").isZero();
     assertThat(browser.text("h2")).isEqualTo("a-shop-with-a-rather-long-name");
+    assertThat(drawnWidth("frontier", "exact")).as("width of its dot").isPositive();
     assertThat(drawnWidth("replicas", "exact")).isGreaterThan(width / 2.0);
     for (String line : List.of("observed", "forecast", "band")) {
-      browser.value(SHOW_ONLY.formatted(line));
+      browser.value(SHOW.formatted("line.label === '" + line + "'"));
       assertThat(drawnWidth("load", line))
           .as("width of the line %s in pixels", line)
           .isGreaterThan(width / 2.0);
     }
-    browser.value(
-        "charts[0].series.forEach((line, i) => i > 0 && charts[0].setSeries(i, { show: true }))");
+    browser.value(SHOW.formatted("true"));
     browser.size(width, 2200);
     browser.picture("report-" + width + "-" + scheme);
   }

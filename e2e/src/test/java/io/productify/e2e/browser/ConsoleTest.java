@@ -3,6 +3,7 @@ package io.productify.e2e.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -86,6 +87,24 @@ class ConsoleTest {
           return count;
         })('%s', '%s')"""
             .formatted(chart, colour));
+  }
+
+  @Test
+  void showsWhatIsLeftOfTheErrorBudgetAndNothingWhereNoServiceLevelIsPromised() {
+    askWithServiceLevel(99.5);
+    stage.openApplication("bursty", WIDE, 900);
+    assertThat(browser.text("#promise")).contains("promised 99.5 %", "of the error budget left");
+    assertThat(browser.find("#promise meter").isDisplayed()).isTrue();
+
+    askWithServiceLevel(0);
+    stage.openApplication("bursty", WIDE, 900);
+    assertThat(browser.find("#promise").isDisplayed()).isFalse();
+  }
+
+  private static void askWithServiceLevel(double percent) {
+    ObjectNode request = ConsoleStage.request("web", "bursty", 2);
+    request.putObject("overrides").put("service_level", percent);
+    stage.ask(request);
   }
 
   @Test

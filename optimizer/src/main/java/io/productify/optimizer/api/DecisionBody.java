@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param blockedBy rule that kept an engine with triggers from scaling
  * @param score scaling score of an engine with triggers
  * @param load measured and forecast load; null if the engine does not read it
+ * @param serviceLevel the promised service level and its error budget; null if prices decide
  * @param hostSignal reason why more nodes are needed
  * @param stageMillis duration of each stage, milliseconds
  * @param shadows plans of the shadow engines
@@ -46,6 +47,7 @@ public record DecisionBody(
     @Nullable String blockedBy,
     @Nullable Double score,
     @Nullable LoadBody load,
+    @Nullable ServiceLevelBody serviceLevel,
     @Nullable String hostSignal,
     Map<String, Double> stageMillis,
     List<ShadowAnswerBody> shadows) {
@@ -196,6 +198,7 @@ public record DecisionBody(
         decision.triggers().blockedBy().orElse(null),
         OptimizeResponse.orNull(decision.triggers().score()),
         decision.load().map(LoadBody::of).orElse(null),
+        decision.promise().map(ServiceLevelBody::of).orElse(null),
         decision.triggers().hostSignal().orElse(null),
         stages(decision.method().stageMillis()),
         decision.shadows().stream().map(ShadowAnswerBody::of).toList());

@@ -98,7 +98,7 @@ public record ExplanationBody(
    *
    * @param capacity demand units served in a step
    * @param costPerHour cost units
-   * @param requestsPerSecond requests per second that it serves at the current response time
+   * @param requestsPerSecond requests per second that it serves at the usual response time
    */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ReplicaBody(double capacity, double costPerHour, double requestsPerSecond) {}

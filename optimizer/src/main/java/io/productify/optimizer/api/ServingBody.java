@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param route reason of its choice
  * @param countNow count of the newest answer for now
  * @param fallback whether the newest answer is a fallback
+ * @param serviceLevel the promised service level and its error budget; null if prices decide
  * @param drift growth of the forecast error since the fit
  * @param hostSignal whether the cluster lacks nodes for the replicas
  * @param series load series that were available last
@@ -43,6 +44,7 @@ public record ServingBody(
     @Nullable PlanServed lastPlan,
     @Nullable Integer countNow,
     @Nullable FallbackBody fallback,
+    @Nullable ServiceLevelBody serviceLevel,
     String regime,
     QualityBody.DriftBody drift,
     QualityBody accuracy,
@@ -215,6 +217,7 @@ public record ServingBody(
         answer.map(PlanServed::of).orElse(null),
         answer.map(last -> boxed(last.countAt(now))).orElse(null),
         answer.map(FallbackBody::of).orElse(null),
+        load.flatMap(DecisionSummary.Load::promise).map(ServiceLevelBody::of).orElse(null),
         state.regime().label(),
         QualityBody.DriftBody.of(state.quality()),
         QualityBody.of(state.quality()),

@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.serving.ServingState;
 import java.util.List;
@@ -25,6 +26,7 @@ public record ServingsResponse(
    * @param engine engine of the newest answer
    * @param driftScore growth of the forecast error since the fit; null until known
    * @param fallback whether the newest answer is a fallback
+   * @param errorBudgetLeft share of the error budget that is left; null if prices decide
    * @param decidedAt time of the newest answer
    * @param failedAt time of a failed request after the newest answer; null if there is none
    */
@@ -36,6 +38,7 @@ public record ServingsResponse(
       String regime,
       @Nullable Double driftScore,
       @Nullable Boolean fallback,
+      @Nullable Double errorBudgetLeft,
       @Nullable String decidedAt,
       @Nullable String failedAt) {
 
@@ -48,6 +51,7 @@ public record ServingsResponse(
           state.regime().label(),
           OptimizeResponse.orNull(state.quality().driftScore()),
           answer.map(DecisionSummary::fallback).orElse(null),
+          state.load().flatMap(DecisionSummary::promise).map(Promise::budgetLeft).orElse(null),
           answer.map(last -> last.stamp().now().toString()).orElse(null),
           state.openFailure().map(failure -> failure.stamp().now().toString()).orElse(null));
     }

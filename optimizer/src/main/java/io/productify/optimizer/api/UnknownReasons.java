@@ -23,7 +23,10 @@ final class UnknownReasons {
     if (state.load().isEmpty()) {
       String noLoad =
           "no answer has used the load yet: the engine does not read it, or the request was late";
-      List.of("forecast_model", "replica", "series").forEach(field -> why.put(field, noLoad));
+      List.of("service_level", "forecast_model", "replica", "series")
+          .forEach(field -> why.put(field, noLoad));
+    } else if (state.load().flatMap(DecisionSummary::promise).isEmpty()) {
+      why.put("service_level", "none is promised: prices decide how much load is served");
     }
     if (state.regime() == Regime.UNKNOWN) {
       why.put("regime", "fewer than %d measurements of the load".formatted(ENOUGH));

@@ -6,6 +6,7 @@ import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +27,10 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
 
   private static final String LEGAL =
       " must hold entries such as 2026-12-25=SUNDAY (date=weekday) and"
-          + " 2026-11-27T00:00/2026-11-28T00:00=2.5 (start/end=multiplier), had ";
+          + " 2026-11-27T00:00/2026-11-28T00:00=2.5 (start/end=multiplier) or"
+          + " 2026-12-24T18:00/21:00 at least 15 (start/end at least replicas), had ";
+
+  private static final String AT_LEAST = " at least ";
 
   Calendars {
     own = Map.copyOf(own);
@@ -87,27 +91,43 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
   }
 
   private static void add(String entry, Map<LocalDate, DayOfWeek> weekdays, List<Event> events) {
-    String[] sides = entry.split("=", -1);
-    if (sides.length != 2) {
-      throw new IllegalArgumentException("it must have one =");
-    }
-    String[] span = sides[0].split("/", -1);
-    if (span.length > 2) {
-      throw new IllegalArgumentException("it must have one /");
-    }
-    if (span.length == 2) {
-      events.add(new Event(time(span[0]), time(span[1]), Double.parseDouble(sides[1].strip())));
-    } else if (weekdays.put(LocalDate.parse(span[0].strip()), weekday(sides[1])) != null) {
-      throw new IllegalArgumentException("the date is there twice");
+    int floor = entry.indexOf(AT_LEAST);
+    if (floor >= 0) {
+      String load = entry.substring(0, floor);
+      int least = Integer.parseInt(entry.substring(floor + AT_LEAST.length()).strip());
+      events.add(event(load.contains("=") ? load : load + "=1", least));
+    } else if (entry.contains("/")) {
+      events.add(event(entry, 0));
+    } else {
+      String[] sides = pair(entry, "=");
+      if (weekdays.put(LocalDate.parse(sides[0]), weekday(sides[1])) != null) {
+        throw new IllegalArgumentException("the date is there twice");
+      }
     }
   }
 
-  private static LocalDateTime time(String text) {
-    return LocalDateTime.parse(text.strip());
+  /** Reads {@code start/end=multiplier}. An end without a date is on the day of the start. */
+  private static Event event(String text, int leastReplicas) {
+    String[] sides = pair(text, "=");
+    String[] span = pair(sides[0], "/");
+    LocalDateTime start = LocalDateTime.parse(span[0]);
+    LocalDateTime end =
+        span[1].contains("T")
+            ? LocalDateTime.parse(span[1])
+            : start.toLocalDate().atTime(LocalTime.parse(span[1]));
+    return new Event(start, end, Double.parseDouble(sides[1]), leastReplicas);
+  }
+
+  private static String[] pair(String text, String separator) {
+    String[] parts = text.split(separator, -1);
+    if (parts.length != 2) {
+      throw new IllegalArgumentException("it must have one " + separator);
+    }
+    return new String[] {parts[0].strip(), parts[1].strip()};
   }
 
   private static DayOfWeek weekday(String text) {
-    String name = text.strip().toUpperCase(Locale.ROOT);
+    String name = text.toUpperCase(Locale.ROOT);
     return Arrays.stream(DayOfWeek.values())
         .filter(day -> day.name().equals(name))
         .findFirst()

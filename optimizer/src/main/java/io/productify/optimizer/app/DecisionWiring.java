@@ -12,6 +12,7 @@ import io.productify.optimizer.decisions.sql.LogWriter;
 import io.productify.optimizer.decisions.sql.SqlDecisionLog;
 import io.productify.optimizer.decisions.sql.StoredMemory;
 import io.productify.optimizer.decisions.sql.WriterStatus;
+import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -87,6 +88,14 @@ class DecisionWiring {
               log -> (target, change, fired) -> log.remember(new Fact.Acted(target, change, fired)))
           .orElse(ReactiveMemory.Keeper.NONE);
     }
+
+    /** Returns the port through which the headroom of the applications is saved. */
+    HeadroomBook.Keeper headrooms() {
+      return writer
+          .<HeadroomBook.Keeper>map(
+              log -> (target, state) -> log.remember(new Fact.HeadroomState(target, state)))
+          .orElse(HeadroomBook.Keeper.NONE);
+    }
   }
 
   @Produces
@@ -152,6 +161,12 @@ class DecisionWiring {
     };
   }
 
+  @Produces
+  @Singleton
+  HeadroomBook headrooms(Store store) {
+    return new HeadroomBook(config.servingCapacity(), store.headrooms());
+  }
+
   /**
    * Starts to read the saved state while the service starts to listen.
    *
@@ -194,8 +209,9 @@ class DecisionWiring {
 
   @Produces
   @Singleton
-  Restored restored(LastKnown lastKnown, Store store, ReactiveMemory changes) {
-    return new Restored(lastKnown, store.recorder(), changes);
+  Restored restored(
+      LastKnown lastKnown, Store store, ReactiveMemory changes, HeadroomBook headrooms) {
+    return new Restored(lastKnown, store.recorder(), changes, headrooms);
   }
 
   @Produces
@@ -215,7 +231,10 @@ class DecisionWiring {
 
   /** Takes over the state that was saved before a restart, or by other instances. */
   record Restored(
-      LastKnown lastKnown, Optional<DecisionRecorder> recorder, ReactiveMemory changes) {
+      LastKnown lastKnown,
+      Optional<DecisionRecorder> recorder,
+      ReactiveMemory changes,
+      HeadroomBook headrooms) {
 
     void take(Fact fact) {
       if (fact instanceof Fact.ReplicaSize size) {
@@ -227,6 +246,8 @@ class DecisionWiring {
         changes.restore(count.target(), count.count());
       } else if (fact instanceof Fact.Acted acted) {
         changes.restore(acted.target(), acted.change(), acted.triggers());
+      } else if (fact instanceof Fact.HeadroomState headroom) {
+        headrooms.restore(headroom.target(), headroom.state());
       }
     }
   }

@@ -8,6 +8,7 @@ import io.smallrye.config.WithDefault;
 import io.smallrye.config.WithKeys;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,8 +153,8 @@ public interface OptimizerConfig {
   Map<String, String> appTimezone();
 
   /**
-   * Dates to treat as another weekday, and events with a multiplier of the load: see <a
-   * href="metrics.md#calendar">metrics.md</a>.
+   * Dates to treat as another weekday, and events with a multiplier of the load or a lowest count:
+   * see <a href="metrics.md#calendar">metrics.md</a>.
    */
   Optional<List<String>> calendar();
 
@@ -248,6 +249,16 @@ public interface OptimizerConfig {
   /** Demand units for one unit of a load series, if they differ from the defaults. */
   @WithKeys(WeightKeys.class)
   Map<String, Optional<Double>> weight();
+
+  /**
+   * Promised <a href="serving.md#the-promise">service level</a>: share of the load in percent that
+   * replicas must have the capacity to serve, for example {@code 99.9}; unset means 0, which
+   * promises nothing.
+   */
+  Optional<String> serviceLevel();
+
+  /** Days over which this share is measured, 1 to 30; unset means 7. */
+  Optional<String> serviceLevelWindowDays();
 
   /** Planning parameters, as in the overrides of a request. */
   @WithKeys(PlanKeys.class)
@@ -437,9 +448,16 @@ public interface OptimizerConfig {
 
   /** The keys of {@link #plan}. */
   final class PlanKeys implements Supplier<Iterable<String>> {
+
+    /** All parameters except those of the service level, which have keys of their own. */
+    static final List<Parameter> PARAMETERS =
+        List.copyOf(
+            EnumSet.complementOf(
+                EnumSet.of(Parameter.SERVICE_LEVEL, Parameter.SERVICE_LEVEL_WINDOW_DAYS)));
+
     @Override
     public Iterable<String> get() {
-      return Arrays.stream(Parameter.values()).map(PlanKeys::of).toList();
+      return PARAMETERS.stream().map(PlanKeys::of).toList();
     }
 
     static String of(Parameter parameter) {

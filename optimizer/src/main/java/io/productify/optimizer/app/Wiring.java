@@ -10,11 +10,13 @@ import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.fit.FitCache;
+import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ReadingRules;
+import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
 import io.productify.optimizer.planning.Delivery;
@@ -147,6 +149,7 @@ class Wiring {
       EngineRegistry engines,
       Observation observation,
       Forecasting forecasting,
+      HeadroomBook headrooms,
       SafetyShell shell,
       Delivery delivery,
       Threads threads) {
@@ -157,7 +160,7 @@ class Wiring {
         new CostModel(
             new CostModel.Coefficients(config.costCpuCapacity(), config.costMemCapacity()),
             new CostModel.Coefficients(config.costCpuMhzHour(), config.costMemGbHour()));
-    Sizing sizing = new Sizing(PrometheusWiring.demandModel(config), costs);
+    Sizing sizing = new Sizing(PrometheusWiring.demandModel(config), costs, headrooms);
     return new PlanningPipeline(
         settings, observation, forecasting, sizing, shell, delivery, threads.compute());
   }
@@ -169,22 +172,30 @@ class Wiring {
    */
   static Map<Parameter, Object> parameters(OptimizerConfig config) {
     Map<Parameter, Object> parameters = new EnumMap<>(Parameter.class);
-    for (Parameter parameter : Parameter.values()) {
+    for (Parameter parameter : OptimizerConfig.PlanKeys.PARAMETERS) {
       String key = OptimizerConfig.PlanKeys.of(parameter);
       config
           .plan()
           .getOrDefault(key, Optional.empty())
-          .ifPresent(
-              text -> {
-                try {
-                  parameters.put(parameter, parameter.accept(typed(parameter, text.strip())));
-                } catch (IllegalArgumentException e) {
-                  throw new IllegalArgumentException(
-                      "optimizer.plan." + key + " " + e.getMessage());
-                }
-              });
+          .ifPresent(text -> parameters.put(parameter, accepted(parameter, "plan." + key, text)));
     }
+    Parameter level = Parameter.SERVICE_LEVEL;
+    config
+        .serviceLevel()
+        .ifPresent(text -> parameters.put(level, accepted(level, "service-level", text)));
+    Parameter days = Parameter.SERVICE_LEVEL_WINDOW_DAYS;
+    config
+        .serviceLevelWindowDays()
+        .ifPresent(text -> parameters.put(days, accepted(days, "service-level-window-days", text)));
     return parameters;
+  }
+
+  private static Object accepted(Parameter parameter, String key, String text) {
+    try {
+      return parameter.accept(typed(parameter, text.strip()));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("optimizer." + key + " " + e.getMessage());
+    }
   }
 
   private static Object typed(Parameter parameter, String text) {
@@ -209,7 +220,10 @@ class Wiring {
         new Observation.Sources(source, histories(source), calendars::forApp, senses),
         new ReadingRules(requestRate, config.stalenessSeconds()),
         lastKnown,
-        new Observation.Defaults(requestRate, config.defaultResponseTimeSeconds()));
+        new Observation.Defaults(
+            requestRate,
+            config.defaultResponseTimeSeconds(),
+            PrometheusWiring.demandModel(config).weightOf(Series.REQUEST_RATE)));
   }
 
   private HistoryMemory histories(MetricsSource source) {

@@ -46,6 +46,19 @@ public sealed interface Fact {
   }
 
   /**
+   * What was learned of the headroom that an application needs, with its error budget.
+   *
+   * @param target the scaled group
+   * @param state in the form of the headroom rules
+   */
+  record HeadroomState(ScalingTarget target, String state) implements Fact {
+    @Override
+    public Object key() {
+      return List.of("headroom", target);
+    }
+  }
+
+  /**
    * The last count that was answered.
    *
    * @param target the scaled group

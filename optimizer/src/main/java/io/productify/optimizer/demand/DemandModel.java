@@ -21,9 +21,10 @@ import java.util.function.DoubleUnaryOperator;
  *             + awaitingUsers * w_authentication + pendingRequests * w_activator
  * </pre>
  *
- * <p>Only the request rate is forecast. Every other series with a weight in {@link Series} adds its
- * recent level, which is assumed to stay the same over the horizon. With two streams the work of
- * the queue is planned separately, as a {@link DeferrableStream}.
+ * <p>Only the request rate is forecast. The response time is the usual one. Every other series with
+ * a weight in {@link Series} adds its recent level, which is assumed to stay the same over the
+ * horizon. With two streams the work of the queue is planned separately, as a {@link
+ * DeferrableStream}.
  *
  * @param weights demand units per unit of a series, where they differ from the defaults
  */
@@ -73,7 +74,8 @@ public record DemandModel(Map<Series, Double> weights) {
     return capacity / workPerRequest(levels);
   }
 
-  private double workPerRequest(Levels levels) {
+  /** Returns the demand units of one request per second. */
+  public double workPerRequest(Levels levels) {
     return levels.get(Series.RESPONSE_TIME) * weightOf(Series.REQUEST_RATE);
   }
 
@@ -112,7 +114,7 @@ public record DemandModel(Map<Series, Double> weights) {
     /**
      * Reads the levels of a window.
      *
-     * @param responseTimeSeconds seconds per request, since the window may hold no response time
+     * @param responseTimeSeconds usual response time, seconds per request
      */
     public static Levels of(MetricsWindow window, double responseTimeSeconds) {
       Map<Series, Double> values = new EnumMap<>(Series.class);

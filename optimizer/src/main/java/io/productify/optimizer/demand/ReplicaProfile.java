@@ -8,7 +8,7 @@ import java.util.OptionalDouble;
  *
  * @param capacity demand units served by one replica in one step, positive and finite
  * @param costPerHour cost units for one replica running one hour, at least 0 and finite
- * @param requestsPerSecond requests served by one replica at the current response time; {@code NaN}
+ * @param requestsPerSecond requests served by one replica at the usual response time; {@code NaN}
  *     where no load was read
  */
 public record ReplicaProfile(double capacity, double costPerHour, double requestsPerSecond) {

@@ -49,6 +49,10 @@ public record Plan(int[] counts, Optional<PlanPrice> price, Solution solution, L
       SOLVER_LATE,
       /** A replica cost more than the shortfall it prevents, so the price of that was raised. */
       PRICES_RAISED,
+      /** Answers are much faster or slower than usual, so something other than the load changed. */
+      RESPONSE_TIME,
+      /** Answers are slow, and more replicas did not help. */
+      NO_RELIEF,
       /** The count was changed by hand. */
       MANUAL_CHANGE,
       /** The reason for a plan that does not follow from the load alone. */
@@ -75,6 +79,16 @@ public record Plan(int[] counts, Optional<PlanPrice> price, Solution solution, L
           Kind.PRICES_RAISED,
           "one replica costs more than the shortfall it prevents: prices of shortfall raised, check"
               + " capacity_per_replica, the task's resources and sla_hard");
+    }
+
+    /** Returns the note of an unusual response time. */
+    public static Note responseTime(String text) {
+      return new Note(Kind.RESPONSE_TIME, text);
+    }
+
+    /** Returns the note of slow answers against which more replicas did not help. */
+    public static Note noRelief(String text) {
+      return new Note(Kind.NO_RELIEF, text);
     }
 
     /** Returns the note with the reason for a plan. */

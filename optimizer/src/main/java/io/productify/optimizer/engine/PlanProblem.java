@@ -4,6 +4,7 @@ import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.node.NodeView;
 import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.headroom.Promise;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -111,15 +112,26 @@ public record PlanProblem(
   }
 
   /**
-   * Prices, startup delay, budget and time limit of a plan.
+   * Prices, startup delay, budget, time limit and service level of a plan.
    *
    * @param prices prices of shortfall, backlog and changes
    * @param startupDelaySteps steps until a replica ordered now serves, at least 0
    * @param budgetReplicaSteps most replica-steps of the whole plan; empty for no budget
    * @param timeLimit most time a solver may take
+   * @param promise the service level that the coverage keeps; empty if prices decide
    */
   public record PlanTerms(
-      Prices prices, int startupDelaySteps, OptionalLong budgetReplicaSteps, Duration timeLimit) {
+      Prices prices,
+      int startupDelaySteps,
+      OptionalLong budgetReplicaSteps,
+      Duration timeLimit,
+      Optional<Promise> promise) {
+
+    /** Creates terms without a service level. */
+    public PlanTerms(
+        Prices prices, int startupDelaySteps, OptionalLong budgetReplicaSteps, Duration timeLimit) {
+      this(prices, startupDelaySteps, budgetReplicaSteps, timeLimit, Optional.empty());
+    }
 
     public PlanTerms {
       if (startupDelaySteps < 0) {
@@ -251,14 +263,19 @@ public record PlanProblem(
             terms.prices(),
             terms.startupDelaySteps(),
             OptionalLong.of(replicaSteps),
-            terms.timeLimit()));
+            terms.timeLimit(),
+            terms.promise()));
   }
 
   /** Returns this problem with another time limit. */
   public PlanProblem withTimeLimit(Duration limit) {
     return withTerms(
         new PlanTerms(
-            terms.prices(), terms.startupDelaySteps(), terms.budgetReplicaSteps(), limit));
+            terms.prices(),
+            terms.startupDelaySteps(),
+            terms.budgetReplicaSteps(),
+            limit,
+            terms.promise()));
   }
 
   /** Returns this problem with other terms. */

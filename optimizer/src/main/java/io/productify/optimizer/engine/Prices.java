@@ -84,6 +84,18 @@ public record Prices(Shortfall shortfall, Changes changes, double carry, double 
   }
 
   /**
+   * Returns prices at which a plan covers its demand wherever limits, ramp and budget allow: a
+   * missing replica costs many times more than running, starting and stopping it, and missing load
+   * more than load that waits.
+   */
+  public Prices forCoverage(ReplicaProfile replica) {
+    double once = replica.costPerHour() + changes.startup() + changes.shutdown();
+    double missing =
+        Math.min(LARGEST_RISE, WORTH * Math.max(carry, (once > 0 ? once : 1) / replica.capacity()));
+    return new Prices(new Shortfall(missing, missing, 0), changes, carry, 1);
+  }
+
+  /**
    * Returns prices at which serving the queue costs less than leaving it until the end of the plan.
    * Otherwise the queue would never be served. If necessary, the price of backlog is raised. A
    * price of 0 is intended and stays.

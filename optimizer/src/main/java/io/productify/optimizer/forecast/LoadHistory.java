@@ -68,6 +68,22 @@ public final class LoadHistory {
     return rates;
   }
 
+  /**
+   * Returns the highest rate of the steps that touch a time span, requests per second; {@code NaN}
+   * if none is known.
+   */
+  public double highest(long fromEpochSecond, long untilEpochSecond) {
+    long step = grid.stepSeconds();
+    long first = Math.floorDiv(fromEpochSecond - grid.startEpochSecond(), step) + 1;
+    long last = -Math.floorDiv(grid.startEpochSecond() - untilEpochSecond, step);
+    double highest = Double.NaN;
+    for (long i = Math.max(0, first); i <= Math.min(last, length() - 1L); i++) {
+      float rate = requestsPerSecond[(int) i];
+      highest = rate <= highest || Float.isNaN(rate) ? highest : rate;
+    }
+    return highest;
+  }
+
   /** Returns the seconds between two rates. */
   public int stepSeconds() {
     return grid.stepSeconds();
@@ -76,6 +92,15 @@ public final class LoadHistory {
   /** Returns the number of rates, missing ones included; 0 if there is no history. */
   public int length() {
     return requestsPerSecond.length;
+  }
+
+  /** Returns the number of rates that are not missing. */
+  public int observations() {
+    int count = 0;
+    for (float rate : requestsPerSecond) {
+      count += Float.isNaN(rate) ? 0 : 1;
+    }
+    return count;
   }
 
   public boolean isEmpty() {

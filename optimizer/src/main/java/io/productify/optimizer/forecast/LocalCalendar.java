@@ -10,12 +10,12 @@ import java.util.Map;
 
 /**
  * The calendar of an application's users: their time zone, their holidays, and events with an
- * unusual load. All times are local, because the load follows the local clock when daylight saving
- * begins or ends. Read it with a {@link #cursor}.
+ * unusual load or a lowest replica count. All times are local, because the load follows the local
+ * clock when daylight saving begins or ends. Read it with a {@link #cursor}.
  *
  * @param zone time zone of the users
  * @param likeWeekday dates that are treated as another weekday, for example a holiday as a Sunday
- * @param events times with an unusual load
+ * @param events times with an unusual load or a lowest replica count
  */
 public record LocalCalendar(
     ZoneId zone, Map<LocalDate, DayOfWeek> likeWeekday, List<Event> events) {
@@ -24,7 +24,7 @@ public record LocalCalendar(
   public static final LocalCalendar UTC = in(ZoneOffset.UTC);
 
   /**
-   * A span of local time with an unusual load.
+   * A span of local time with an unusual load or a lowest replica count.
    *
    * <p>An hour that daylight saving skips is not part of it; an hour that is repeated is part of it
    * twice.
@@ -32,10 +32,18 @@ public record LocalCalendar(
    * @param start local time at which it begins
    * @param end local time at which it ends, after the start
    * @param multiplier expected load as a multiple of the usual one, above 0, at most 1000
+   * @param leastReplicas lowest count for the whole time, at most 100,000; 0 for none
    */
-  public record Event(LocalDateTime start, LocalDateTime end, double multiplier) {
+  public record Event(
+      LocalDateTime start, LocalDateTime end, double multiplier, int leastReplicas) {
 
     private static final double LARGEST = 1000;
+    private static final int MOST_REPLICAS = 100_000;
+
+    /** Creates an event without a lowest count. */
+    public Event(LocalDateTime start, LocalDateTime end, double multiplier) {
+      this(start, end, multiplier, 0);
+    }
 
     public Event {
       if (!end.isAfter(start)) {
@@ -45,6 +53,10 @@ public record LocalCalendar(
       if (!(multiplier > 0 && multiplier <= LARGEST)) {
         throw new IllegalArgumentException(
             "the multiplier of an event must be above 0 and at most 1000, was " + multiplier);
+      }
+      if (leastReplicas < 0 || leastReplicas > MOST_REPLICAS) {
+        throw new IllegalArgumentException(
+            "the lowest count of an event must be 0 to 100000, was " + leastReplicas);
       }
     }
   }

@@ -5,20 +5,26 @@ import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
- * The last known replica size and response time of each application. There are no allocation
- * metrics while no replica runs, and no response time while there are no requests. The least
- * recently used entries are dropped when it is full. Thread-safe.
+ * The last known replica size and the usual response time of each application. There are no
+ * allocation metrics while no replica runs, and no response time while there are no requests. The
+ * least recently used entries are dropped when it is full. Thread-safe.
  */
 public final class LastKnown {
 
   /** Assumed size of a replica that was never seen: 100 MHz and 16 MiB. */
   public static final Allocation DEFAULT_FALLBACK = new Allocation(100, 16 * 1024 * 1024);
 
+  /** Age up to which a processor use stands in for one that cannot be read. */
+  private static final long PROCESSOR_SECONDS = 300;
+
   private final Allocation fallback;
   private final Map<TaskKey, Allocation> allocations;
-  private final Map<String, Double> responseTimes;
+  private final Map<String, UsualResponseTime> responseTimes;
+  private final Map<ScalingTarget, Relief> reliefs;
+  private final Map<ScalingTarget, SignalReading.Sample> processors;
   private final Keeper keeper;
 
   /** Port: saves new values, so that they can be restored after a restart. */
@@ -37,7 +43,7 @@ public final class LastKnown {
     /** Saves the replica size of (group, task), if it is new or has changed. */
     void allocation(ScalingTarget target, Allocation allocation);
 
-    /** Saves the response time of an application, if it is new or has changed. */
+    /** Saves the usual response time of an application, if it is new or has changed. */
     void responseTime(String app, double seconds);
   }
 
@@ -72,22 +78,25 @@ public final class LastKnown {
     this.keeper = keeper;
     this.allocations = BoundedMap.leastRecentlyUsed(capacity);
     this.responseTimes = BoundedMap.leastRecentlyUsed(capacity);
+    this.reliefs = BoundedMap.leastRecentlyUsed(capacity);
+    this.processors = BoundedMap.leastRecentlyUsed(capacity);
   }
 
   /** Remembers the values of a reading; values that it does not hold stay as they were. */
   public synchronized void remember(ScalingTarget target, MetricsReading reading) {
     reading.allocation().ifPresent(allocation -> remember(target, allocation));
-    reading
-        .window()
-        .level(Series.RESPONSE_TIME)
-        .ifPresent(seconds -> remember(target.app(), seconds));
+    remember(target.app(), reading.window());
   }
 
-  private void remember(String app, double seconds) {
-    Double before = responseTimes.put(app, seconds);
-    if (before == null || before != seconds) {
-      keeper.responseTime(app, seconds);
-    }
+  private void remember(String app, MetricsWindow window) {
+    double before = responseTimeSeconds(app).orElse(Double.NaN);
+    Optional.ofNullable(responseTimes.get(app))
+        .map(known -> known.after(window))
+        .or(() -> UsualResponseTime.of(window))
+        .ifPresent(usual -> responseTimes.put(app, usual));
+    responseTimeSeconds(app)
+        .filter(seconds -> seconds != before)
+        .ifPresent(seconds -> keeper.responseTime(app, seconds));
   }
 
   synchronized void remember(ScalingTarget target, Allocation allocation) {
@@ -101,9 +110,14 @@ public final class LastKnown {
     allocations.put(new TaskKey(group, task), allocation);
   }
 
-  /** Restores a response time that was saved before a restart, or by another instance. */
+  /**
+   * Restores a response time that was saved before a restart, or by another instance, unless one is
+   * known already.
+   */
   public synchronized void restoreResponseTime(String app, double seconds) {
-    responseTimes.put(app, seconds);
+    if (seconds > 0) {
+      responseTimes.putIfAbsent(app, UsualResponseTime.restored(seconds));
+    }
   }
 
   /** Returns the last known allocation of (group, task). */
@@ -111,9 +125,35 @@ public final class LastKnown {
     return Optional.ofNullable(allocations.get(TaskKey.of(target)));
   }
 
-  /** Returns the last known response time of the application, seconds per request. */
+  /** Returns the usual response time of the application, seconds per request. */
   public synchronized Optional<Double> responseTimeSeconds(String app) {
-    return Optional.ofNullable(responseTimes.get(app));
+    return Optional.ofNullable(responseTimes.get(app)).map(UsualResponseTime::seconds);
+  }
+
+  /** Remembers the last scale-up because answers were slow. */
+  public synchronized void remember(ScalingTarget target, Relief relief) {
+    reliefs.put(target, relief);
+  }
+
+  /** Returns the last scale-up because answers were slow. */
+  public synchronized Optional<Relief> relief(ScalingTarget target) {
+    return Optional.ofNullable(reliefs.get(target));
+  }
+
+  /**
+   * Returns the processor use of the replicas: the measured one or, if it could not be read, the
+   * last one of the last five minutes.
+   *
+   * @param measured percent; empty if it could not be read
+   */
+  public synchronized OptionalDouble processorPercent(
+      ScalingTarget target, OptionalDouble measured, long epochSecond) {
+    measured.ifPresent(
+        percent -> processors.put(target, new SignalReading.Sample(percent, epochSecond)));
+    return Optional.ofNullable(processors.get(target))
+        .filter(sample -> epochSecond - sample.epochSecond() <= PROCESSOR_SECONDS)
+        .map(sample -> OptionalDouble.of(sample.value()))
+        .orElse(OptionalDouble.empty());
   }
 
   /**

@@ -109,23 +109,55 @@ public final class MetricsWindow {
   }
 
   /**
-   * Returns the level of a series: the mean of its last three samples that are not missing, or of
-   * as many as there are; empty if absent.
+   * Returns the series whose newest sample is negative, which no load can be. A series that has
+   * only negative samples is not in use.
+   */
+  public Set<Series> negative() {
+    Set<Series> negative = EnumSet.noneOf(Series.class);
+    columns.forEach(
+        (series, values) -> {
+          boolean used = Arrays.stream(values).anyMatch(value -> value >= 0);
+          if (used && values[lastFiniteIndex(values)] < 0) {
+            negative.add(series);
+          }
+        });
+    return negative;
+  }
+
+  /**
+   * Returns the level of a series: the mean of its last three samples that are neither missing nor
+   * negative, or of as many as there are; empty if there is none.
    */
   public Optional<Double> level(Series series) {
-    return Optional.ofNullable(columns.get(series)).map(MetricsWindow::meanOfLastThree);
+    return Optional.ofNullable(columns.get(series))
+        .map(MetricsWindow::meanOfLastThree)
+        .filter(Double::isFinite);
   }
 
   private static double meanOfLastThree(double[] values) {
     double sum = 0;
     int count = 0;
     for (int i = values.length - 1; i >= 0 && count < 3; i--) {
-      if (!Double.isNaN(values[i])) {
+      if (values[i] >= 0) {
         sum += values[i];
         count++;
       }
     }
     return sum / count;
+  }
+
+  /**
+   * Returns the median of the samples at the last points of the grid, of two in the middle the
+   * higher one; empty if at least half of them are missing.
+   */
+  public Optional<Double> median(Series series, int points) {
+    double[] values = columns.getOrDefault(series, new double[0]);
+    double[] newest =
+        Arrays.stream(values, Math.max(0, values.length - points), values.length)
+            .filter(Double::isFinite)
+            .sorted()
+            .toArray();
+    return 2 * newest.length > points ? Optional.of(newest[newest.length / 2]) : Optional.empty();
   }
 
   /** Returns this window with one column replaced or added. */

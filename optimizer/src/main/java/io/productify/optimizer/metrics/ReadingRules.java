@@ -45,8 +45,8 @@ public final class ReadingRules {
   }
 
   /**
-   * Returns the reading if it is complete, with a request rate of zero if no replica runs and only
-   * the activator has samples.
+   * Returns the reading if it is complete. Odd request rates are missing in it. If no replica runs
+   * and only the activator has samples, the request rate is zero.
    *
    * @throws MetricsUnavailableException naming every series that is missing or stale
    */
@@ -68,9 +68,21 @@ public final class ReadingRules {
           "no sample, or none in the last " + stalenessSeconds + " s, of " + missing, missing);
     }
     MetricsWindow fresh = withoutStaleLevels(query, window);
-    return rateAnswers && fresh == window
-        ? reading
-        : new MetricsReading(rateAnswers ? fresh : atRest(fresh), reading.allocation());
+    MetricsWindow admitted = rateAnswers ? withoutOddRates(query, fresh) : atRest(fresh);
+    return admitted == window ? reading : new MetricsReading(admitted, reading.allocation());
+  }
+
+  /**
+   * Removes one or two request rates that are far below the others. Without replicas they stay,
+   * because a rate of zero is then right at once.
+   */
+  private static MetricsWindow withoutOddRates(MetricsQuery query, MetricsWindow window) {
+    if (query.currentReplicas() == 0) {
+      return window;
+    }
+    double[] rates = window.column(Series.REQUEST_RATE).orElseThrow();
+    double[] kept = OddSamples.removed(rates);
+    return kept == rates ? window : window.with(Series.REQUEST_RATE, kept);
   }
 
   /**

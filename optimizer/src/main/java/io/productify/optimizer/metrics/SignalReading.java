@@ -2,6 +2,8 @@ package io.productify.optimizer.metrics;
 
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -69,6 +71,14 @@ public record SignalReading(Map<Signal, Sample> newest, Set<Signal> partial) {
         .filter(entry -> entry.getValue().epochSecond() >= sinceEpochSecond)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the value of a signal; empty if it is missing or partial. */
+  public OptionalDouble whole(Signal signal) {
+    return Optional.ofNullable(newest.get(signal))
+        .filter(sample -> !partial.contains(signal))
+        .map(sample -> OptionalDouble.of(sample.value()))
+        .orElse(OptionalDouble.empty());
   }
 
   /** Returns the values alone. */

@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics;
 
 import java.time.Instant;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
 
 /** Port: reads the signals of an application. */
@@ -11,4 +12,9 @@ public interface SignalSource {
    * read is missing.
    */
   CompletionStage<SignalReading> read(ScalingTarget target, Instant now);
+
+  /** Reads one signal; empty if it cannot be read soon, or only in part. */
+  default CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
+    return read(target, now).thenApply(reading -> reading.whole(signal));
+  }
 }

@@ -11,12 +11,15 @@ import io.productify.optimizer.engine.reactive.ReactivePolicy;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Situation;
 import io.productify.optimizer.metrics.NodeSource;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
 import io.productify.optimizer.planning.Observation.Sensing;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -71,6 +74,14 @@ public record ClusterSenses(
             ? view(policy, now)
             : CompletableFuture.completedStage(Optional.empty());
     return situation.thenCombine(view, Senses::new);
+  }
+
+  @Override
+  public CompletionStage<OptionalDouble> processorPercent(ScalingTarget target, Instant now) {
+    return sources
+        .signals()
+        .read(target, Signal.AVERAGE_CPU, now)
+        .exceptionally(failure -> OptionalDouble.empty());
   }
 
   private CompletionStage<Situation> situation(

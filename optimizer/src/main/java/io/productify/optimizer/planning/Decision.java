@@ -6,6 +6,7 @@ import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.binding.BindingLimits;
 import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.planning.Evaluation.Horizon;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
@@ -53,8 +54,15 @@ public record Decision(
   static Decision of(
       Evaluation evaluation, Optional<ExpectedLoad> load, PlanProblem problem, SafePlan guarded) {
     ServedSteps served = evaluation.served(load, problem);
-    boolean pricesRaised = !problem.terms().prices().equals(evaluation.parameters().prices());
-    SafePlan plan = pricesRaised ? guarded.with(Plan.Note.pricesRaised()) : guarded;
+    boolean promised = problem.terms().promise().isPresent();
+    PlanningParameters asked = evaluation.parameters();
+    boolean pricesRaised = !promised && !problem.terms().prices().equals(asked.prices());
+    SafePlan noted = CalendarFloor.noted(guarded, evaluation);
+    SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
+    SafePlan plan =
+        load.flatMap(expected -> expected.observed().answers().note())
+            .map(priced::with)
+            .orElse(priced);
     String reason =
         load.map(expected -> Reason.forPlan(expected, problem, served.first(), plan))
             .orElseGet(() -> Reason.withoutLoad(evaluation.request().counts().current(), plan));
@@ -63,7 +71,7 @@ public record Decision(
         evaluation.stamp(),
         evaluation.route(),
         Mode.SERVE,
-        evaluation.parameters().with(problem.terms().prices()),
+        promised ? asked : asked.with(problem.terms().prices()),
         evaluation.horizon().stepSeconds(),
         served,
         load,
@@ -146,6 +154,11 @@ public record Decision(
   /** Returns the problem; empty if it was made without the load. */
   public Optional<PlanProblem> loadProblem() {
     return load.flatMap(expected -> problem);
+  }
+
+  /** Returns the promised service level and its error budget; empty if prices decide. */
+  public Optional<Promise> promise() {
+    return loadProblem().flatMap(posed -> posed.terms().promise());
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */

@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.reactive.NodeNeed;
 import io.productify.optimizer.engine.reactive.Situation;
 import io.productify.optimizer.engine.reactive.Verdict;
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
@@ -133,6 +134,7 @@ public record DecisionSummary(
    *     decision log
    * @param model the forecast model; not in the decision log
    * @param present the series that Prometheus has; not in the decision log
+   * @param promise the promised service level and its error budget; empty if prices decide
    */
   public record Load(
       double observed,
@@ -143,7 +145,8 @@ public record DecisionSummary(
       double capacity,
       double requestsPerSecondPerReplica,
       Optional<Forecast.Model> model,
-      Set<Series> present) {
+      Set<Series> present,
+      Optional<Promise> promise) {
 
     static Load of(ExpectedLoad load, PlanProblem problem, int firstStep) {
       int step = problem.forecastStep(firstStep);
@@ -156,7 +159,8 @@ public record DecisionSummary(
           problem.replica().capacity(),
           problem.replica().requestsPerSecond(),
           Optional.of(named(load.forecast().model())),
-          load.observed().present());
+          load.observed().present(),
+          problem.terms().promise());
     }
 
     private static Forecast.Model named(Forecast.Model model) {
@@ -257,6 +261,11 @@ public record DecisionSummary(
         reason,
         error,
         plans);
+  }
+
+  /** Returns the promised service level and its error budget; empty if prices decide. */
+  public Optional<Promise> promise() {
+    return load.flatMap(Load::promise);
   }
 
   /** Returns the answered counts, one for each step; none without an answer. */

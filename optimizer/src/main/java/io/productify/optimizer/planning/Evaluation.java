@@ -4,6 +4,7 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Fleet;
+import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
@@ -29,6 +30,7 @@ import java.util.function.LongSupplier;
  * @param timer measures the stages
  * @param mayFall whether replicas may be removed: only if the last decisions of the other instances
  *     are known
+ * @param calendarFloor lowest count that the calendar asks for; 0 for none
  */
 public record Evaluation(
     PlanRequest request,
@@ -38,13 +40,20 @@ public record Evaluation(
     PlanningParameters parameters,
     Horizon horizon,
     StageTimer timer,
-    boolean mayFall) {
+    boolean mayFall,
+    int calendarFloor) {
 
   /** Time to answer after the solver, which exceeds its limit by up to 80 ms. */
   private static final long ROOM_TO_ANSWER_MILLIS = 150;
 
   Evaluation knowingOthers(boolean known) {
-    return new Evaluation(request, stamp, engine, route, parameters, horizon, timer, known);
+    return new Evaluation(
+        request, stamp, engine, route, parameters, horizon, timer, known, calendarFloor);
+  }
+
+  Evaluation withCalendarFloor(int replicas) {
+    return new Evaluation(
+        request, stamp, engine, route, parameters, horizon, timer, mayFall, replicas);
   }
 
   /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
@@ -63,9 +72,10 @@ public record Evaluation(
   /** Returns the steps to answer, and whether replicas may be removed in them. */
   ServedSteps served(Optional<ExpectedLoad> load, PlanProblem problem) {
     boolean demandPresent = problem.workload().demand()[0] > 0 || request.check().demandPresent();
-    Optional<String> doubt = load.flatMap(expected -> expected.observed().load().doubt());
+    Optional<String> doubt = load.flatMap(expected -> expected.observed().doubt());
+    int atLeast = load.map(expected -> expected.observed().answers().atLeast()).orElse(0);
     return new ServedSteps(
-        horizon.firstStep(), horizon.answerSteps(), demandPresent, doubt.or(this::doubt));
+        horizon.firstStep(), horizon.answerSteps(), demandPresent, doubt.or(this::doubt), atLeast);
   }
 
   private Optional<String> doubt() {
@@ -86,9 +96,11 @@ public record Evaluation(
     return limit.compareTo(bound) < 0 ? limit : bound;
   }
 
+  /** Returns the current replicas and their limits, with the lowest count of the calendar. */
   Fleet fleet() {
     PlanRequest.Counts counts = request.counts();
-    return new Fleet(counts.current(), counts.pending(), counts.limits(), parameters.ramp());
+    Limits limits = new Limits(counts.limits().clamp(calendarFloor), counts.limits().max());
+    return new Fleet(counts.current(), counts.pending(), limits, parameters.ramp());
   }
 
   /**
@@ -146,7 +158,15 @@ public record Evaluation(
           new PlanningParameters(configured, request.options().overrides());
       Horizon horizon = Horizon.of(request.options().cacheSeconds(), stepSeconds, parameters);
       return new Evaluation(
-          request, stamp, engines.named(route.engine()), route, parameters, horizon, timer, true);
+          request,
+          stamp,
+          engines.named(route.engine()),
+          route,
+          parameters,
+          horizon,
+          timer,
+          true,
+          0);
     }
   }
 

@@ -9,8 +9,8 @@ import io.productify.optimizer.planning.Observation.Observed;
 public interface ForecastRecord {
 
   /**
-   * Compares earlier forecasts with the newest load and returns the result. A load in doubt is
-   * ignored.
+   * Compares earlier forecasts with the newest load and returns the result. A load that may be
+   * higher than measured is ignored.
    */
   Standing observe(ScalingTarget target, Observed.Load load);
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.DemandModel.Levels;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.PlanProblem.Senses;
@@ -14,12 +15,14 @@ import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ReadingRules;
+import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -65,8 +68,18 @@ public record Observation(
    *     the request rate
    * @param responseTimeSeconds seconds per request, for an application without a known response
    *     time
+   * @param requestWeight demand units for one request in progress
    */
-  public record Defaults(String requestRateMetric, double responseTimeSeconds) {
+  public record Defaults(
+      String requestRateMetric, double responseTimeSeconds, double requestWeight) {
+
+    /** Creates settings with the default weight of a request. */
+    public Defaults(String requestRateMetric, double responseTimeSeconds) {
+      this(
+          requestRateMetric,
+          responseTimeSeconds,
+          DemandModel.DEFAULT.weightOf(Series.REQUEST_RATE));
+    }
 
     public Defaults {
       if (!(responseTimeSeconds > 0) || Double.isInfinite(responseTimeSeconds)) {
@@ -86,8 +99,10 @@ public record Observation(
    */
   record Reading(Evaluation evaluation, Optional<Observed> observed, Senses senses) {}
 
-  /** Reads the load, signals and nodes that the engine needs. */
-  CompletionStage<Reading> read(Evaluation evaluation) {
+  /** Reads the load, signals and nodes that the engine needs, and the calendar. */
+  CompletionStage<Reading> read(Evaluation asked) {
+    LocalCalendar calendar = sources.calendars().apply(asked.request().target().app());
+    Evaluation evaluation = asked.withCalendarFloor(CalendarFloor.of(calendar, asked));
     Set<Need> needs = evaluation.engine().needs();
     Instant now = evaluation.stamp().now();
     CompletionStage<Senses> senses =
@@ -96,7 +111,7 @@ public record Observation(
             : sources.senses().read(evaluation.request(), needs, now);
     CompletionStage<Optional<Observed>> load =
         needs.contains(Need.LOAD)
-            ? read(evaluation.request(), now).thenApply(Optional::of)
+            ? load(evaluation).thenApply(Optional::of)
             : CompletableFuture.completedStage(Optional.empty());
     // If the load cannot be read, the request fails at once, without waiting for the signals.
     return load.thenCompose(
@@ -104,14 +119,19 @@ public record Observation(
         .whenComplete((reading, failure) -> evaluation.timer().enter(Stage.QUEUE));
   }
 
-  CompletionStage<Observed> read(PlanRequest request, Instant now) {
+  CompletionStage<Observed> load(Evaluation evaluation) {
+    PlanRequest request = evaluation.request();
+    Instant now = evaluation.stamp().now();
     MetricsQuery query = new MetricsQuery(request.target(), request.counts().current(), now);
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<LoadHistory> history = sources.histories().history(request.target(), now);
     // If the window cannot be read, the request fails at once, without waiting for the history.
     return window
-        .thenApply(reading -> admitted(request, query, reading))
-        .thenCompose(read -> history.thenApply(past -> observed(request, read, past)));
+        .thenApply(reading -> admitted(evaluation, query, reading))
+        .thenCompose(
+            read ->
+                finding(evaluation, read.answers())
+                    .thenCombine(history, (answers, past) -> observed(read, past, answers)));
   }
 
   /**
@@ -120,37 +140,66 @@ public record Observation(
    * @param query the query for it
    * @param reading the values, with the check's samples
    * @param present the series that Prometheus has
+   * @param answers the response time
    */
-  private record Admitted(MetricsQuery query, MetricsReading reading, Set<Series> present) {}
+  private record Admitted(
+      MetricsQuery query, MetricsReading reading, Set<Series> present, Answers answers) {}
 
-  private Admitted admitted(PlanRequest request, MetricsQuery query, MetricsReading reading) {
+  private Admitted admitted(Evaluation evaluation, MetricsQuery query, MetricsReading reading) {
+    PlanRequest request = evaluation.request();
     MetricsWindow joined =
         request.check().samples().joinedTo(reading.window(), defaults.requestRateMetric());
     MetricsReading admitted = rules.admit(query, new MetricsReading(joined, reading.allocation()));
     if (joined.doubt().isEmpty()) {
       lastKnown.remember(request.target(), admitted);
     }
-    return new Admitted(query, admitted, reading.window().present());
+    return new Admitted(
+        query, admitted, reading.window().present(), answers(evaluation, admitted.window()));
   }
 
-  private Observed observed(PlanRequest request, Admitted read, LoadHistory history) {
+  private Answers answers(Evaluation evaluation, MetricsWindow window) {
+    double usual =
+        lastKnown
+            .responseTimeSeconds(evaluation.request().target().app())
+            .or(() -> window.level(Series.RESPONSE_TIME).filter(seconds -> seconds > 0))
+            .orElse(defaults.responseTimeSeconds());
+    return Answers.of(evaluation, window, usual, usual * defaults.requestWeight());
+  }
+
+  /** Reads the processor use of the replicas, but only if requests may be waiting. */
+  private CompletionStage<Answers.Finding> finding(Evaluation evaluation, Answers answers) {
+    return answers.mayWait(evaluation, lastKnown)
+        ? sources
+            .senses()
+            .processorPercent(evaluation.request().target(), evaluation.stamp().now())
+            .thenApply(percent -> answers.waiting(evaluation, percent, lastKnown))
+        : CompletableFuture.completedStage(answers.withoutWaiting(evaluation, lastKnown));
+  }
+
+  private Observed observed(Admitted read, LoadHistory history, Answers.Finding answers) {
     MetricsWindow window = read.reading().window();
     double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
     ForecastTask.Past past =
-        new ForecastTask.Past(history, sources.calendars().apply(request.target().app()));
+        new ForecastTask.Past(history, sources.calendars().apply(read.query().target().app()));
     return new Observed(
         new Observed.Load(
-            window.grid(), MetricsWindow.filled(samples), samples, past, window.doubt()),
-        Levels.of(window, responseTimeSeconds(request, window)),
+            window.grid(),
+            MetricsWindow.filled(samples),
+            samples,
+            past,
+            window.doubt(),
+            answers.lowerBound()),
+        Levels.of(window, read.answers().usualSeconds()),
         lastKnown.allocationFor(read.query(), read.reading()),
-        read.present());
+        read.present(),
+        answers,
+        window.doubt().or(() -> negativeSeries(window)));
   }
 
-  private double responseTimeSeconds(PlanRequest request, MetricsWindow window) {
-    return window
-        .level(Series.RESPONSE_TIME)
-        .or(() -> lastKnown.responseTimeSeconds(request.target().app()))
-        .orElse(defaults.responseTimeSeconds());
+  private static Optional<String> negativeSeries(MetricsWindow window) {
+    return window.negative().stream()
+        .findFirst()
+        .map(series -> "the series %s is negative".formatted(series.metrics().get(0).key()));
   }
 
   /**
@@ -160,8 +209,17 @@ public record Observation(
    * @param levels current values of the other series that add to the demand
    * @param allocation size of one replica
    * @param present the series that Prometheus has
+   * @param answers what follows from the response time
+   * @param doubt why there may be more work than this, in requests or in another series; empty if
+   *     there is no doubt
    */
-  public record Observed(Load load, Levels levels, Allocation allocation, Set<Series> present) {
+  public record Observed(
+      Load load,
+      Levels levels,
+      Allocation allocation,
+      Set<Series> present,
+      Answers.Finding answers,
+      Optional<String> doubt) {
 
     /**
      * The request rate on a regular grid.
@@ -170,19 +228,27 @@ public record Observation(
      * @param requestsPerSecond at least 1 value, oldest first, with gaps filled
      * @param samples the measured values, {@code NaN} for a gap
      * @param past history and calendar
-     * @param doubt why there may be more load than this; empty if there is no doubt
+     * @param doubt why there may be more requests than this; empty if there is no doubt
+     * @param lowerBound whether the replicas seem to be overloaded, so that more requests may be
+     *     waiting than are answered
      */
     public record Load(
         TimeGrid grid,
         double[] requestsPerSecond,
         double[] samples,
         ForecastTask.Past past,
-        Optional<String> doubt) {
+        Optional<String> doubt,
+        boolean lowerBound) {
 
-      /** Creates a load without doubt. */
+      /** Creates a load that was measured as a whole. */
       public Load(
           TimeGrid grid, double[] requestsPerSecond, double[] samples, ForecastTask.Past past) {
-        this(grid, requestsPerSecond, samples, past, Optional.empty());
+        this(grid, requestsPerSecond, samples, past, Optional.empty(), false);
+      }
+
+      /** Tells whether this is the whole load, so that forecasts can be compared with it. */
+      public boolean isWhole() {
+        return doubt.isEmpty() && !lowerBound;
       }
 
       /** Returns the grid step, seconds. */
@@ -214,5 +280,13 @@ public record Observation(
 
     /** Reads the needed values. Never fails: a value that cannot be read is missing. */
     CompletionStage<Senses> read(PlanRequest request, Set<Need> needs, Instant now);
+
+    /**
+     * Reads the mean processor use of the replicas, percent of their allocation. Never fails: a
+     * value that cannot be read is empty.
+     */
+    default CompletionStage<OptionalDouble> processorPercent(ScalingTarget target, Instant now) {
+      return CompletableFuture.completedStage(OptionalDouble.empty());
+    }
   }
 }

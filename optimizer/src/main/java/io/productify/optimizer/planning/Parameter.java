@@ -5,6 +5,7 @@ import static io.productify.optimizer.engine.policy.SettingType.number;
 import static io.productify.optimizer.engine.policy.SettingType.oneOf;
 import static io.productify.optimizer.engine.policy.SettingType.positive;
 import static io.productify.optimizer.engine.policy.SettingType.whole;
+import static io.productify.optimizer.engine.policy.SettingType.zeroOr;
 
 import io.productify.optimizer.demand.DemandModel.Demand.Risk;
 import io.productify.optimizer.engine.policy.SettingType;
@@ -20,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * explanation all use this table.
  */
 public enum Parameter {
+  /** Share of the load that replicas must have the capacity to serve, percent; 0 for no promise. */
+  SERVICE_LEVEL(zeroOr(1, 99.999), 0.0),
+  /** Days over which the served share is measured. */
+  SERVICE_LEVEL_WINDOW_DAYS(whole(1, 30), 7),
   /** Cost units per demand unit of soft shortfall. */
   SLA_SOFT(number(0, 1e6), 20.0),
   /** Cost units per demand unit of hard shortfall. */
@@ -54,6 +59,8 @@ public enum Parameter {
   COST_BUDGET_PER_HOUR(positive(1e12), null),
   /** Whether queue work is planned separately from interactive work. */
   TWO_STREAM(flag(), false),
+  /** Requests per second that one replica serves; overrides {@code capacity_per_replica}. */
+  REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */

@@ -129,6 +129,16 @@ public final class PlanningParameters {
     return (String) value(parameter).orElseThrow();
   }
 
+  /** Returns the promised share of the load, percent; 0 if prices decide. */
+  public double serviceLevel() {
+    return decimal(Parameter.SERVICE_LEVEL);
+  }
+
+  /** Returns the days over which the served share is measured. */
+  public int serviceLevelWindowDays() {
+    return whole(Parameter.SERVICE_LEVEL_WINDOW_DAYS);
+  }
+
   /** Returns the prices of shortfall, changes and backlog. */
   public Prices prices() {
     return new Prices(
@@ -190,9 +200,17 @@ public final class PlanningParameters {
     return flag(Parameter.TWO_STREAM);
   }
 
-  /** Returns the capacity of a replica, demand units; empty to compute it from its size. */
-  public OptionalDouble capacityPerReplica() {
-    return optionalDecimal(Parameter.CAPACITY_PER_REPLICA);
+  /**
+   * Returns the capacity of a replica, demand units; empty to compute it from its size.
+   *
+   * @param workPerRequest demand of one request per second, demand units
+   */
+  public OptionalDouble capacityPerReplica(double workPerRequest) {
+    OptionalDouble requestsPerSecond = optionalDecimal(Parameter.REQUESTS_PER_SECOND_PER_REPLICA);
+    return requestsPerSecond.isPresent()
+        ? OptionalDouble.of(
+            Math.max(Double.MIN_VALUE, requestsPerSecond.getAsDouble() * workPerRequest))
+        : optionalDecimal(Parameter.CAPACITY_PER_REPLICA);
   }
 
   /** Returns the time limit of the solver. */

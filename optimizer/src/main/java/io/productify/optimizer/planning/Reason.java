@@ -3,13 +3,19 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.binding.BindingLimits;
+import io.productify.optimizer.engine.binding.Limit;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
 import io.productify.optimizer.planning.Observation.Observed;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -27,6 +33,7 @@ final class Reason {
   /** Other work below this share of the demand is not mentioned. */
   private static final double NOTABLE_WORK = 0.01;
 
+  private static final int SERVED_DECIMALS = 3;
   private static final double LONGEST_PLAIN = 1e9;
   private static final double SMALLEST_PLAIN = 0.001;
   private static final String SEPARATOR = "; ";
@@ -45,6 +52,8 @@ final class Reason {
         + otherWork(expected.forecast(), problem, firstStep)
         + problem.workload().deferrable().map(queue -> queueWork(queue, firstStep)).orElse("")
         + replicas(safe.raw()[0], capacity(problem))
+        + problem.terms().promise().map(Reason::promised).orElse("")
+        + capped(problem, firstStep, safe)
         + starting(problem.fleet().pending())
         + remarks(safe);
   }
@@ -129,6 +138,43 @@ final class Reason {
     return Double.isFinite(rate)
         ? significant(rate) + " requests/s"
         : significant(capacity) + " demand units";
+  }
+
+  /** Says how many replicas the load needs if the highest count allows fewer. */
+  private static String capped(PlanProblem problem, int step, SafePlan safe) {
+    int max = problem.fleet().limits().max();
+    int needed =
+        problem.countFor(Proportional.coveredInMostCases(problem.workload().coverage()[step]));
+    boolean capped =
+        max > 0
+            && safe.raw()[0] >= max
+            && needed > max
+            && safe.plan()
+                .map(plan -> BindingLimits.of(problem, plan))
+                .filter(limits -> limits.contains(Limit.MAX.label()))
+                .isPresent();
+    return capped ? "; capped at max %d, the load needs %d".formatted(max, needed) : "";
+  }
+
+  /** Names the promised service level, and how much of it was kept so far. */
+  private static String promised(Promise promise) {
+    String level = BigDecimal.valueOf(promise.serviceLevel()).stripTrailingZeros().toPlainString();
+    String kept =
+        promise.loadRequests() == 0
+            ? ""
+            : "; %s %% served in %d days, %s"
+                .formatted(
+                    // Rounded down, so that a missed promise never looks kept.
+                    BigDecimal.valueOf(promise.served())
+                        .setScale(SERVED_DECIMALS, RoundingMode.FLOOR)
+                        .toPlainString(),
+                    promise.windowDays(),
+                    promise.budgetLeft() > 0
+                        ? "%.0f %% of the error budget left".formatted(100 * promise.budgetLeft())
+                        : "the error budget is spent");
+    String learning =
+        promise.learning() ? "; the headroom is a guess until two days of load are known" : "";
+    return " to serve %s %%".formatted(level) + kept + learning;
   }
 
   private static String starting(int pending) {

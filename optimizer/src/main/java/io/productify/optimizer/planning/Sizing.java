@@ -8,21 +8,30 @@ import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.Prices;
+import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.headroom.Headroom;
+import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.planning.Evaluation.Horizon;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
 import io.productify.optimizer.planning.Observation.Observed;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The stage that turns the forecast into a planning problem: demand, and the capacity and cost of a
- * replica.
+ * The stage that turns the forecast into a planning problem: demand, headroom for the promised
+ * service level, and the capacity and cost of a replica.
  *
  * @param demandModel converts requests per second to demand units
  * @param costModel computes capacity and cost of a replica from its size
+ * @param headrooms what is known of the headroom that each application needs
  */
-public record Sizing(DemandModel demandModel, CostModel costModel) {
+public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook headrooms) {
+
+  private static final double ROUNDING = 1e-9;
 
   PlanProblem problem(Evaluation evaluation, Optional<ExpectedLoad> load) {
     evaluation.begin(Stage.SIZE);
@@ -33,35 +42,95 @@ public record Sizing(DemandModel demandModel, CostModel costModel) {
   private PlanProblem ofLoad(Evaluation evaluation, ExpectedLoad load) {
     PlanningParameters parameters = evaluation.parameters();
     Observed observed = load.observed();
-    Demand demand = demand(parameters, load);
+    Demand demand = demand(parameters, observed, load.forecast());
+    double workPerRequest = demandModel.workPerRequest(observed.levels());
     ReplicaProfile sized =
-        costModel.profile(observed.allocation(), parameters.capacityPerReplica());
+        costModel.profile(observed.allocation(), parameters.capacityPerReplica(workPerRequest));
     ReplicaProfile replica =
         sized.serving(demandModel.requestsPerSecondPerReplica(sized.capacity(), observed.levels()));
+    Optional<Headroom> headroom = headroom(evaluation, load, replica);
     Workload workload =
-        new Workload(demand.mean(), demand.coverage(parameters.risk()), demand.deferrable());
+        headroom
+            .map(needed -> demand(parameters, observed, needed.forecast()))
+            .map(needed -> covering(needed, demand, replica))
+            .orElseGet(
+                () ->
+                    new Workload(
+                        demand.mean(), demand.coverage(parameters.risk()), demand.deferrable()));
     PlanTerms terms =
         new PlanTerms(
-            prices(evaluation, replica),
+            prices(evaluation, replica, headroom.isPresent()),
             parameters.startupDelaySteps(),
             parameters.budgetReplicaSteps(replica, evaluation.horizon()),
-            evaluation.solverTimeLimit());
+            evaluation.solverTimeLimit(),
+            headroom.map(Headroom::promise));
     return new PlanProblem(evaluation.fleet(), workload, replica, terms);
   }
 
-  private Demand demand(PlanningParameters parameters, ExpectedLoad load) {
-    Observed observed = load.observed();
-    if (parameters.twoStream()) {
-      return demandModel.twoStream(
-          load.forecast(), observed.levels(), observed.load().stepSeconds());
+  /** Returns the headroom for the promised service level; empty if prices decide. */
+  private Optional<Headroom> headroom(
+      Evaluation evaluation, ExpectedLoad load, ReplicaProfile replica) {
+    PlanningParameters parameters = evaluation.parameters();
+    double perReplica = replica.requestsPerSecond();
+    if (parameters.serviceLevel() == 0 || !(perReplica < Double.POSITIVE_INFINITY)) {
+      return Optional.empty();
     }
-    Demand demand = demandModel.oneStream(load.forecast(), observed.levels());
+    Observed observed = load.observed();
+    Forecast forecast = load.forecast();
+    double[] medians = new double[forecast.horizonSteps()];
+    Arrays.setAll(medians, forecast::median);
+    HeadroomTask task =
+        new HeadroomTask(
+            new LoadWindow(observed.load().grid(), observed.load().samples()),
+            observed.load().past(),
+            medians,
+            parameters.startupDelaySteps(),
+            perReplica,
+            evaluation.horizon().answerSteps(),
+            perReplica * evaluation.fleet().limits().ceiling(),
+            evaluation.request().counts().current(),
+            parameters.serviceLevel(),
+            parameters.serviceLevelWindowDays(),
+            observed.load().lowerBound() ? perReplica * observed.answers().atLeast() : 0,
+            observed.doubt().isEmpty() && !observed.load().lowerBound());
+    boolean preview = evaluation.request().options().dryRun();
+    return Optional.of(headrooms.headroom(evaluation.request().target(), task, preview));
+  }
+
+  /**
+   * Returns a workload whose coverage is in whole replicas: a part of a replica that is missing
+   * then costs as much as a whole one.
+   *
+   * @param needed demand that replicas must be able to serve
+   * @param expected demand that is forecast; no more than needed counts, so that an idle
+   *     application may have no replica
+   */
+  private static Workload covering(Demand needed, Demand expected, ReplicaProfile replica) {
+    double[] demand = expected.mean().clone();
+    double[][] coverage = new double[demand.length][];
+    for (int step = 0; step < demand.length; step++) {
+      double most = needed.mean()[step];
+      double count = Math.ceil(most / replica.capacity() * (1 - ROUNDING));
+      double whole = count * replica.capacity();
+      boolean exact = expected.deferrable().isPresent() || !Double.isFinite(whole);
+      coverage[step] = new double[] {exact ? most : whole};
+      demand[step] = Math.min(demand[step], most);
+    }
+    return new Workload(demand, coverage, expected.deferrable());
+  }
+
+  private Demand demand(PlanningParameters parameters, Observed observed, Forecast forecast) {
+    if (parameters.twoStream()) {
+      return demandModel.twoStream(forecast, observed.levels(), observed.load().stepSeconds());
+    }
+    Demand demand = demandModel.oneStream(forecast, observed.levels());
     return parameters.startupDelaySteps() == 0 ? demand.oneStepLater() : demand;
   }
 
-  private static Prices prices(Evaluation evaluation, ReplicaProfile replica) {
+  private static Prices prices(Evaluation evaluation, ReplicaProfile replica, boolean promised) {
     Horizon horizon = evaluation.horizon();
-    Prices prices = evaluation.parameters().prices().worthServing(replica);
+    Prices asked = evaluation.parameters().prices();
+    Prices prices = promised ? asked.forCoverage(replica) : asked.worthServing(replica);
     return evaluation.parameters().twoStream()
         ? prices.worthServingQueue(replica, horizon.steps() - horizon.firstStep())
         : prices;

@@ -1,6 +1,5 @@
 package io.productify.optimizer.safety;
 
-import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.StepShortfall;
@@ -8,7 +7,8 @@ import io.productify.optimizer.safety.SafePlan.Correction;
 import java.util.Arrays;
 
 /**
- * The rules on scale-downs: none while the load is in doubt, and none before the load has fallen.
+ * The rules on scale-downs: none while the load is in doubt, none while answers are slow, and none
+ * before the load has fallen.
  *
  * <p>Removals take effect immediately, additions after {@code first} steps. A plan's count for a
  * step is therefore requested {@code first} steps earlier, and a lower count would remove replicas
@@ -34,15 +34,27 @@ final class RemovalGuard {
    * @param doubt why there may be more load than is known
    */
   SafePlan inDoubt(SafePlan safe, String doubt) {
-    Fleet fleet = problem.fleet();
+    return atLeast(problem.fleet().withPending(), safe, Correction.Kind.DOUBT, doubt);
+  }
+
+  /**
+   * Raises every count to the one that slow answers need or needed, as far as limits and budget
+   * allow.
+   */
+  SafePlan whileAnswersAreSlow(SafePlan safe, int count) {
+    return atLeast(
+        count, safe, Correction.Kind.SLOW_ANSWERS, "answers are slow, or were with fewer");
+  }
+
+  private SafePlan atLeast(int count, SafePlan safe, Correction.Kind rule, String why) {
     long affordable = problem.terms().budgetReplicaSteps().orElse(Long.MAX_VALUE) / problem.steps();
-    int floor = fleet.limits().clamp((int) Math.min(affordable, fleet.withPending()));
-    if (changesNothing(safe) || Arrays.stream(safe.desired()).allMatch(count -> count >= floor)) {
+    int floor = problem.fleet().limits().clamp((int) Math.min(affordable, count));
+    if (changesNothing(safe) || Arrays.stream(safe.desired()).allMatch(each -> each >= floor)) {
       return safe;
     }
-    int[] desired = Arrays.stream(safe.desired()).map(count -> Math.max(count, floor)).toArray();
-    String reason = "no fewer than %d: %s".formatted(floor, doubt);
-    return safe.corrected(desired, new Correction(Correction.Kind.DOUBT, reason));
+    int[] desired = Arrays.stream(safe.desired()).map(each -> Math.max(each, floor)).toArray();
+    return safe.corrected(
+        desired, new Correction(rule, "no fewer than %d: %s".formatted(floor, why)));
   }
 
   /**

@@ -77,7 +77,9 @@ public record SafePlan(
       /** A scale-down came before the load had fallen. */
       REMOVAL,
       /** A scale-down came while the load was in doubt. */
-      DOUBT
+      DOUBT,
+      /** The plan had too few replicas for answers that are slow, or were with fewer. */
+      SLOW_ANSWERS
     }
   }
 
@@ -97,12 +99,14 @@ public record SafePlan(
    * @param demandPresent whether there is load, for the fallback policy
    * @param doubt why no replica may be removed, such as a partly read load; empty if there is no
    *     doubt
+   * @param atLeast fewest replicas because answers are or were slow; 0 if the load alone decides
    */
-  public record ServedSteps(int first, int count, boolean demandPresent, Optional<String> doubt) {
+  public record ServedSteps(
+      int first, int count, boolean demandPresent, Optional<String> doubt, int atLeast) {
 
-    /** Creates steps without doubt. */
+    /** Creates steps without doubt and slow answers. */
     public ServedSteps(int first, int count, boolean demandPresent) {
-      this(first, count, demandPresent, Optional.empty());
+      this(first, count, demandPresent, Optional.empty(), 0);
     }
   }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
  *   <li>The ramp limits each change, starting from the current count.
  *   <li>The limits of the policy hold for each count, even if that breaks the ramp.
  *   <li>While the load is in doubt, no count is below the current one.
+ *   <li>While answers are slow, no count is below the one that may relieve the replicas.
  *   <li>Replicas are removed only after the load has fallen.
  * </ol>
  *
@@ -57,6 +58,9 @@ public final class SafetyShell {
     RemovalGuard removals = new RemovalGuard(problem);
     if (served.doubt().isPresent()) {
       safe = removals.inDoubt(safe, served.doubt().get());
+    }
+    if (served.atLeast() > 0) {
+      safe = removals.whileAnswersAreSlow(safe, served.atLeast());
     }
     return proposal.isFromLoad() ? removals.untilTheLoadHasFallen(safe) : safe;
   }

@@ -138,6 +138,7 @@ class FleetEdgesTest {
     assertPlanned(told);
     assertThat(told.desired()).containsExactly(8, 8, 8, 8);
     assertThat(told.limits()).containsExactly("max");
+    assertThat(told.reason()).contains("capped at max 8, the load needs");
     // Two of ten units in each of 41 steps.
     assertThat(told.cost("expected_shortfall")).isCloseTo(82, within(1e-4));
   }

@@ -225,7 +225,9 @@ class OptimizeResourceTest {
             .at("/explanation/parameters");
     assertThat(fieldsOf(parameters))
         .containsExactlyElementsOf(Arrays.stream(Parameter.values()).map(Parameter::key).toList());
-    for (String unset : List.of("cost_budget_per_hour", "capacity_per_replica")) {
+    for (String unset :
+        List.of(
+            "cost_budget_per_hour", "capacity_per_replica", "requests_per_second_per_replica")) {
       assertThat(parameters.get(unset).get("value").isNull()).isTrue();
       assertThat(parameters.get(unset).get("origin").asText()).isEqualTo("default");
     }

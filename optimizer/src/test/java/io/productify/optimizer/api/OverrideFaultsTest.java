@@ -59,6 +59,8 @@ class OverrideFaultsTest {
 
   @ParameterizedTest(name = "{0} from {1} to {2}, not {3} and not {4}")
   @CsvSource({
+    "service_level, 0, 99.999, -0.1, 100",
+    "service_level_window_days, 1, 30, 0, 31",
     "sla_soft, 0, 1e6, -1e-9, 1000000.1",
     "sla_hard, 0, 1e6, -1, 1e7",
     "soft_fraction, 0, 1, -0.01, 1.01",
@@ -73,6 +75,7 @@ class OverrideFaultsTest {
     "forecast_quantile, 0.5, 0.999, 0.49, 1",
     "cost_budget_per_hour, 1e-9, 1e12, 0, 1.1e12",
     "capacity_per_replica, 1e-9, 1e9, 0, 1.1e9",
+    "requests_per_second_per_replica, 1e-9, 1e9, 0, 1.1e9",
     "milp_time_limit_ms, 10, 10000, 9, 10001"
   })
   void aNumberIsTakenToBothItsEdgesAndNoFurther(
@@ -108,7 +111,7 @@ class OverrideFaultsTest {
     PlanAsk.post(withOverride(key, "1"))
         .statusCode(422)
         .body("violations.field", contains("overrides." + key))
-        .body("violations[0].message", containsString("is unknown, known are sla_soft, sla_hard"));
+        .body("violations[0].message", containsString("is unknown, known are service_level, "));
   }
 
   @ParameterizedTest

@@ -7,12 +7,14 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.MadeDecisions;
 import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
 import io.productify.optimizer.serving.ServingBook;
@@ -90,17 +92,49 @@ class ServingBodyTest {
         new Forecast.Model("persistence", "a test"));
   }
 
+  /** A request for the shop that promises no service level. */
+  private static PlanRequest request() {
+    return new PlanRequest(
+        SHOP,
+        new Check("check", "prometheus", new PluginSamples("", List.of())),
+        new PlanRequest.Counts(1, 0, new Limits(1, 10)),
+        new PlanRequest.Options(60, Optional.empty(), Map.of(Parameter.SERVICE_LEVEL, 0.0)));
+  }
+
+  @Test
+  void showsThePromiseAndWhatIsLeftOfItsErrorBudget() {
+    book.decided(MadeDecisions.promising(request(), new Promise(99.9, 7, 99.94, 0.4, true)));
+    JsonNode shown = body().get("service_level");
+    assertThat(shown.get("promised").asDouble()).isEqualTo(99.9);
+    assertThat(shown.get("window_days").asInt()).isEqualTo(7);
+    assertThat(shown.get("served").asDouble()).isEqualTo(99.94);
+    assertThat(shown.get("error_budget_left").asDouble()).isEqualTo(0.4);
+    assertThat(shown.get("learning").asBoolean()).isTrue();
+    assertThat(list(body().get("unknown"))).doesNotContain("service_level");
+    assertThat(inTheList().get("error_budget_left").asDouble()).isEqualTo(0.4);
+  }
+
+  @Test
+  void wherePricesDecideThereIsNoServiceLevelAndItSaysWhy() {
+    book.decided(MadeDecisions.ofSteadyLoad(request()));
+    assertThat(body().get("service_level").isNull()).isTrue();
+    assertThat(body().at("/unknown/service_level").asText()).contains("prices decide");
+    assertThat(inTheList().get("error_budget_left").isNull()).isTrue();
+  }
+
+  /** Returns the entry of the shop in {@code GET /serving}. */
+  private JsonNode inTheList() {
+    return new ObjectMapper()
+        .valueToTree(ServingsResponse.ServedBody.of(book.state("web", "shop").orElseThrow()));
+  }
+
   @Test
   void ofAnApplicationThatNeverHadAnAnswerEveryNullIsExplained() {
-    PlanRequest request =
-        new PlanRequest(
-            SHOP,
-            new Check("check", "prometheus", new PluginSamples("", List.of())),
-            new PlanRequest.Counts(1, 0, new Limits(1, 10)),
-            new PlanRequest.Options(60, Optional.empty(), Map.of()));
     book.failed(
         MadeDecisions.failed(
-            request, AT, new MetricsUnavailableException("empty", List.of("pfy_total_requests"))));
+            request(),
+            AT,
+            new MetricsUnavailableException("empty", List.of("pfy_total_requests"))));
     JsonNode body = body();
     assertThat(body.at("/last_error/at").asText()).isEqualTo("2026-01-14T14:03:00Z");
     assertThat(body.at("/last_error/error").asText()).isEqualTo("metrics_unavailable");

@@ -103,9 +103,11 @@ class ServingResourceTest {
         .body("route", equalTo("request"))
         .body("count_now", equalTo(3))
         .body("replica", nullValue())
+        .body("service_level", nullValue())
         .body("series", nullValue())
         .body("forecast_model", nullValue())
         .body("unknown", hasKey("replica"))
+        .body("unknown", hasKey("service_level"))
         .body("unknown", hasKey("series"))
         .body("regime", equalTo("unknown"));
   }
@@ -176,6 +178,7 @@ class ServingResourceTest {
         .body("applications.fallback", contains(false, false))
         .body("applications[0].decided_at", notNullValue())
         .body("applications[0]", hasKey("drift_score"))
+        .body("applications[0]", hasKey("error_budget_left"))
         .body("next", equalTo("list-a/two"));
     serving("?limit=1&after=list-a/two")
         .body("applications.group", contains("list-b"))

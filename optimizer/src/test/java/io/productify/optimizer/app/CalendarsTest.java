@@ -68,6 +68,28 @@ class CalendarsTest {
   }
 
   @Test
+  void anEventMayHaveALowestCount() {
+    Calendars calendars =
+        calendars(
+            Map.of(
+                "optimizer.calendar",
+                "2026-12-24T18:00/21:00 at least 15,"
+                    + " 2026-11-27T00:00/2026-11-28T00:00=2.5 at least 9"));
+    assertThat(calendars.forApp("shop").events())
+        .containsExactly(
+            new Event(
+                LocalDateTime.parse("2026-12-24T18:00"),
+                LocalDateTime.parse("2026-12-24T21:00"),
+                1,
+                15),
+            new Event(
+                LocalDateTime.parse("2026-11-27T00:00"),
+                LocalDateTime.parse("2026-11-28T00:00"),
+                2.5,
+                9));
+  }
+
+  @Test
   void anApplicationHasItsOwnBesideTheEntriesForAll() {
     Calendars calendars =
         calendars(
@@ -115,7 +137,13 @@ class CalendarsTest {
     Calendars calendars = calendars(keys);
     assertThat(calendars.forApp("shop").likeWeekday()).hasSize(2);
     assertThat(calendars.forApp("shop").events())
-        .containsExactly(event("2026-11-27T00:00", "2026-11-28T00:00", 2.5));
+        .containsExactly(
+            event("2026-11-27T00:00", "2026-11-28T00:00", 2.5),
+            new Event(
+                LocalDateTime.parse("2026-12-24T18:00"),
+                LocalDateTime.parse("2026-12-24T21:00"),
+                1,
+                15));
     LocalCalendar american = calendars.forApp("shop-us");
     assertThat(american.zone()).isEqualTo(ZoneId.of("America/New_York"));
     assertThat(american.likeWeekday().get(CHRISTMAS.plusDays(1)))
@@ -141,6 +169,10 @@ class CalendarsTest {
         "calendar | 2026-11-27T00:00/2026-11-28T00:00=NaN | must be above 0 and at most 1000, was NaN",
         "calendar | 2026-11-27T00:00/2026-11-28T00:00=two | had 2026-11-27T00:00/2026-11-28T00:00=two",
         "calendar | 2026-11-27T00:00/2026-11-28T00:00/2026-11-29T00:00=2 | it must have one /",
+        "calendar | 2026-12-24T21:00/18:00 at least 15 | an event must end after its start",
+        "calendar | 2026-12-24T18:00/21:00 at least -1 | must be 0 to 100000, was -1",
+        "calendar | 2026-12-24T18:00/21:00 at least many | at least many",
+        "calendar | 2026-12-24 at least 15 | it must have one /",
         "app-calendar.shop | x | must hold entries such as 2026-12-25=SUNDAY"
       })
   void aBadValueIsRefusedByTheNameOfItsKey(String key, String value, String message) {

@@ -104,7 +104,7 @@ final class KeyTable {
               .forEach(
                   metric -> row(name + "." + metric.key(), metric.defaultName(), metric.meaning()));
       case "optimizer.plan" -> {
-        for (Parameter parameter : Parameter.values()) {
+        for (Parameter parameter : OptimizerConfig.PlanKeys.PARAMETERS) {
           row(
               name + "." + OptimizerConfig.PlanKeys.of(parameter),
               parameter.standard().map(String::valueOf).orElse(""),

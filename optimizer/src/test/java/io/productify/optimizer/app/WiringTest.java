@@ -48,13 +48,33 @@ class WiringTest {
     assertThat(parameters(new PropertiesConfigSource(Map.of(), "test", 100))).isEmpty();
   }
 
+  @Test
+  void theServiceLevelHasKeysOfItsOwn() {
+    assertThat(
+            parameters(
+                new EnvConfigSource(
+                    Map.of(
+                        "OPTIMIZER_SERVICE_LEVEL", "99.9",
+                        "OPTIMIZER_SERVICE_LEVEL_WINDOW_DAYS", "30"),
+                    300)))
+        .isEqualTo(Map.of(Parameter.SERVICE_LEVEL, 99.9, Parameter.SERVICE_LEVEL_WINDOW_DAYS, 30));
+  }
+
   @ParameterizedTest
-  @CsvSource({"sla-soft, -1.5", "sla-soft, much", "max-scale-up, 1.5", "risk, brave"})
+  @CsvSource({
+    "plan.sla-soft, -1.5",
+    "plan.sla-soft, much",
+    "plan.max-scale-up, 1.5",
+    "plan.risk, brave",
+    "service-level, 99.9999",
+    "service-level, high",
+    "service-level-window-days, 1.5"
+  })
   void refusesAnInvalidValueByTheNameOfItsKey(String key, String value) {
-    Map<String, String> keys = Map.of("optimizer.plan." + key, value);
+    Map<String, String> keys = Map.of("optimizer." + key, value);
     assertThatThrownBy(() -> parameters(new PropertiesConfigSource(keys, "test", 100)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("optimizer.plan." + key + " must be ")
+        .hasMessageStartingWith("optimizer." + key + " must be ")
         .hasMessageEndingWith("was " + value);
   }
 }

@@ -2,6 +2,7 @@ package io.productify.optimizer.decisions;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
@@ -87,7 +88,8 @@ public final class Decisions {
                 5,
                 Double.NaN,
                 Optional.empty(),
-                Set.of())),
+                Set.of(),
+                Optional.of(new Promise(99.9, 7, 99.94, 0.4, true)))),
         new DecisionSummary.Triggers(
             Optional.of("cooldown"), OptionalDouble.of(0.35), Optional.of("at max")),
         "250 requests/s now, rise to 310 by 14:05 (upper 330): 5 replicas, 81.0 requests/s each",

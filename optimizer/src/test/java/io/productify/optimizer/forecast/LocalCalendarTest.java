@@ -215,6 +215,15 @@ class LocalCalendarTest {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {-1, 100_001})
+  void refusesALowestCountOutOfRange(int replicas) {
+    LocalDateTime noon = LocalDateTime.parse("2026-11-27T12:00");
+    assertThatThrownBy(() -> new Event(noon, noon.plusHours(1), 1, replicas))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("must be 0 to 100000, was " + replicas);
+  }
+
+  @ParameterizedTest
   @ValueSource(doubles = {0, -1, 1000.1, Double.NaN, Double.POSITIVE_INFINITY})
   void refusesAMultiplierOutOfRange(double multiplier) {
     assertThatThrownBy(() -> event("2026-11-27T00:00", "2026-11-28T00:00", multiplier))

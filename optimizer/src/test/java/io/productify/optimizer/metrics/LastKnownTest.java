@@ -8,8 +8,13 @@ import static io.productify.optimizer.metrics.WindowFixtures.window;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +24,21 @@ class LastKnownTest {
 
   private static ScalingTarget task(String name) {
     return new ScalingTarget("web", name, name);
+  }
+
+  /** Ten requests a second, answered in so many seconds, at the ten points until a moment. */
+  private static MetricsWindow answered(double seconds, long endEpochSecond) {
+    double[] rates = new double[10];
+    Arrays.fill(rates, 10);
+    double[] times = new double[10];
+    Arrays.fill(times, seconds);
+    return new MetricsWindow(
+        new TimeGrid(endEpochSecond - 9 * 15, 15, 10),
+        Map.of(Series.REQUEST_RATE, rates, Series.RESPONSE_TIME, times));
+  }
+
+  private static MetricsReading reading(MetricsWindow window, Allocation allocation) {
+    return new MetricsReading(window, Optional.of(allocation));
   }
 
   @Test
@@ -53,7 +73,7 @@ class LastKnownTest {
   @Test
   void keepsTheLastResponseTimeThroughSilence() {
     assertThat(known.responseTimeSeconds("shop")).isEmpty();
-    known.remember(TARGET, window().endingWith(Series.RESPONSE_TIME, 0.25).with(SIZE));
+    known.remember(TARGET, reading(answered(0.25, END), SIZE));
     known.remember(TARGET, window().withoutAllocation());
     assertThat(known.responseTimeSeconds("shop")).hasValue(0.25);
     assertThat(known.allocation(TARGET)).hasValue(SIZE);
@@ -106,13 +126,16 @@ class LastKnownTest {
   void tellsWhatIsNewOrHasChangedAndNothingElse() {
     List<String> told = new ArrayList<>();
     LastKnown kept = new LastKnown(LastKnown.DEFAULT_FALLBACK, 2, keeper(told));
-    kept.remember(TARGET, window().endingWith(Series.RESPONSE_TIME, 0.25).with(SIZE));
-    kept.remember(TARGET, window().endingWith(Series.RESPONSE_TIME, 0.25).with(SIZE));
+    kept.remember(TARGET, reading(answered(0.25, END), SIZE));
+    kept.remember(TARGET, reading(answered(0.25, END), SIZE));
     assertThat(told).containsExactly(TARGET.task() + " " + SIZE, "shop 0.25");
     told.clear();
     Allocation other = new Allocation(1, 2);
-    kept.remember(TARGET, window().endingWith(Series.RESPONSE_TIME, 0.5).with(other));
-    assertThat(told).containsExactly(TARGET.task() + " " + other, "shop 0.5");
+    kept.remember(TARGET, reading(answered(0.25, END), other));
+    assertThat(told).containsExactly(TARGET.task() + " " + other);
+    told.clear();
+    kept.remember(TARGET, reading(answered(0.3, END + 150), other));
+    assertThat(told).hasSize(1).allMatch(text -> text.startsWith("shop 0.27"));
   }
 
   private static LastKnown.Keeper keeper(List<String> told) {
@@ -130,21 +153,51 @@ class LastKnownTest {
   }
 
   @Test
-  void whatAnotherInstanceOrARunBeforeReadCountsUntilSomethingElseIsRead() {
+  void anAllocationOfAnotherInstanceCountsUntilAnotherIsRead() {
     List<String> told = new ArrayList<>();
     LastKnown kept = new LastKnown(LastKnown.DEFAULT_FALLBACK, 2, keeper(told));
     kept.restoreAllocation(TARGET.group(), TARGET.task(), SIZE);
-    kept.restoreResponseTime("shop", 0.25);
     assertThat(kept.allocationFor(query(0, END), window().withoutAllocation())).isEqualTo(SIZE);
-    assertThat(kept.responseTimeSeconds("shop")).hasValue(0.25);
     assertThat(told).isEmpty();
     Allocation newer = new Allocation(1, 2);
-    kept.remember(TARGET, window().endingWith(Series.RESPONSE_TIME, 0.5).with(newer));
+    kept.remember(TARGET, window().with(newer));
     assertThat(kept.allocation(TARGET)).hasValue(newer);
-    assertThat(kept.responseTimeSeconds("shop")).hasValue(0.5);
     kept.restoreAllocation(TARGET.group(), TARGET.task(), SIZE);
-    kept.restoreResponseTime("shop", 0.25);
     assertThat(kept.allocation(TARGET)).hasValue(SIZE);
+  }
+
+  /** Both instances learn it from the same requests. */
+  @Test
+  void aResponseTimeOfAnotherInstanceCountsOnlyWhereNoneIsKnown() {
+    List<String> told = new ArrayList<>();
+    LastKnown kept = new LastKnown(LastKnown.DEFAULT_FALLBACK, 2, keeper(told));
+    kept.restoreResponseTime("shop", 0.25);
     assertThat(kept.responseTimeSeconds("shop")).hasValue(0.25);
+    kept.restoreResponseTime("shop", 0.5);
+    assertThat(kept.responseTimeSeconds("shop")).hasValue(0.25);
+    assertThat(told).isEmpty();
+  }
+
+  /** Earlier versions saved the response time of the moment, which could be 0. */
+  @Test
+  void aRestoredResponseTimeOfZeroIsNone() {
+    known.restoreResponseTime("shop", 0);
+    assertThat(known.responseTimeSeconds("shop")).isEmpty();
+  }
+
+  @Test
+  void aProcessorUseThatCannotBeReadIsThatOfTheLastFiveMinutes() {
+    assertThat(known.processorPercent(TARGET, OptionalDouble.empty(), END)).isEmpty();
+    assertThat(known.processorPercent(TARGET, OptionalDouble.of(30), END)).hasValue(30);
+    assertThat(known.processorPercent(TARGET, OptionalDouble.empty(), END + 300)).hasValue(30);
+    assertThat(known.processorPercent(TARGET, OptionalDouble.empty(), END + 301)).isEmpty();
+  }
+
+  @Test
+  void aScaleUpForSlowAnswersBelongsToItsTarget() {
+    Relief relief = new Relief(4, 9, 400, END);
+    known.remember(TARGET, relief);
+    assertThat(known.relief(TARGET)).hasValue(relief);
+    assertThat(known.relief(new ScalingTarget("db", "shop", "server"))).isEmpty();
   }
 }

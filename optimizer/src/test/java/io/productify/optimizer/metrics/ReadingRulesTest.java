@@ -58,6 +58,23 @@ class ReadingRulesTest {
   }
 
   @Test
+  void anOddRateIsMissingWhileReplicasRun() {
+    MetricsReading reading =
+        window().endingWith(Series.REQUEST_RATE, 9, 9, 9, 9, 9, 9, 9, 9, 9, 0).with(SIZE);
+    assertThat(rules.admit(query(1, END), reading).window().column(Series.REQUEST_RATE).get())
+        .endsWith(9, 9, NONE);
+    assertThat(rules.admit(query(0, END), reading)).isSameAs(reading);
+  }
+
+  /** The rate is as old as its newest sample, even if this one is odd. */
+  @Test
+  void anOddRateIsFresh() {
+    MetricsReading reading =
+        window().endingWith(Series.REQUEST_RATE, 9, 9, 9, 9, 9, 9, 9, 9, 0, 0).with(SIZE);
+    assertThat(missing(query(1, END + 360), reading)).isEmpty();
+  }
+
+  @Test
   void requiresTheRateWhileReplicasRun() {
     MetricsReading reading = window().endingWith(Series.ACTIVATOR_PENDING_REQUESTS, 1).with(SIZE);
     assertThat(missing(query(1, END), reading)).containsExactly("http_requests_total");

@@ -4,7 +4,10 @@ import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.Evaluation.PlanningSettings;
@@ -59,6 +62,33 @@ public final class MadeDecisions {
     return Pipelines.plan(
         Pipelines.pipeline(Pipelines.source(Pipelines.window(250)), List.of(engine), Runnable::run),
         request);
+  }
+
+  /** Returns the decision of {@link #ofSteadyLoad} with a promised service level. */
+  public static Decision promising(PlanRequest request, Promise promise) {
+    Decision decision = ofSteadyLoad(request);
+    PlanProblem problem = decision.problem().orElseThrow();
+    PlanTerms terms = problem.terms();
+    return new Decision(
+        decision.request(),
+        decision.stamp(),
+        decision.route(),
+        decision.mode(),
+        decision.parameters(),
+        decision.stepSeconds(),
+        decision.served(),
+        decision.load(),
+        Optional.of(
+            problem.withTerms(
+                new PlanTerms(
+                    terms.prices(),
+                    terms.startupDelaySteps(),
+                    terms.budgetReplicaSteps(),
+                    terms.timeLimit(),
+                    Optional.of(promise)))),
+        decision.plan(),
+        decision.reason(),
+        decision.stageMillis());
   }
 
   /** Returns a request that ended without an answer. */

@@ -3,6 +3,8 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.engine.EngineRegistry;
+import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
@@ -17,6 +19,7 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.planning.Evaluation.PlanningSettings;
 import io.productify.optimizer.planning.Observation.Observed;
 import java.time.Duration;
 import java.util.Arrays;
@@ -45,8 +48,17 @@ class ObservationTest {
                 new ReadingRules("pfy_total_requests", 300),
                 new LastKnown(LastKnown.DEFAULT_FALLBACK, 10),
                 new Observation.Defaults("pfy_total_requests", 0.1))
-            .read(Pipelines.request(3, new Limits(1, 20)), Pipelines.NOW);
+            .load(threeRun());
     return observed.toCompletableFuture();
+  }
+
+  private static Evaluation threeRun() {
+    PlanningSettings settings =
+        new PlanningSettings(
+            new EngineRegistry(List.of(new Hold()), EngineRegistry.Roles.only("hold")),
+            Map.of(),
+            Pipelines.STEP_SECONDS);
+    return Pipelines.evaluation(settings, Pipelines.request(3, new Limits(1, 20)), Pipelines.NOW);
   }
 
   private static MetricsWindow history(double requestsPerSecond) {
@@ -123,11 +135,7 @@ class ObservationTest {
             new Observation.Defaults("pfy_total_requests", 0.1));
     windowRead.complete(
         Pipelines.reading(Pipelines.window(100).doubted(Optional.of("half is missing"))));
-    Observed observed =
-        observation
-            .read(Pipelines.request(3, new Limits(1, 20)), Pipelines.NOW)
-            .toCompletableFuture()
-            .join();
+    Observed observed = observation.load(threeRun()).toCompletableFuture().join();
     assertThat(observed.load().doubt()).hasValue("half is missing");
     assertThat(lastKnown.responseTimeSeconds("shop")).isEmpty();
   }

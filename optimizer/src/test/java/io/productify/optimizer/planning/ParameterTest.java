@@ -14,6 +14,8 @@ class ParameterTest {
   /** The table of the plan's parameters: key, lowest, highest, and a default or nothing. */
   @ParameterizedTest
   @CsvSource({
+    "service_level, 0, 99.999, 0",
+    "service_level_window_days, 1, 30, 7",
     "sla_soft, 0, 1000000, 20",
     "sla_hard, 0, 1000000, 200",
     "soft_fraction, 0, 1, 0.1",
@@ -46,7 +48,7 @@ class ParameterTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"cost_budget_per_hour", "capacity_per_replica"})
+  @CsvSource({"cost_budget_per_hour", "capacity_per_replica", "requests_per_second_per_replica"})
   void mustBeAboveZeroAndIsUnsetByDefault(String key) {
     Parameter parameter = Parameter.of(key).orElseThrow();
     assertThat(parameter.standard()).isEmpty();
@@ -97,6 +99,20 @@ class ParameterTest {
         .isEqualTo(7.0);
     assertThat(new PlanningParameters(Map.of(), Map.of(Parameter.CARRY_COST, 2.0)).prices().carry())
         .isEqualTo(2.0);
+  }
+
+  /** A request of 0.1 s at a weight of 0.05 is 0.005 demand units. */
+  @Test
+  void theCapacityInRequestsWinsOverTheOneInDemandUnits() {
+    Map<Parameter, Object> both =
+        Map.of(
+            Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 200.0, Parameter.CAPACITY_PER_REPLICA, 7.0);
+    assertThat(new PlanningParameters(Map.of(), both).capacityPerReplica(0.005)).hasValue(1);
+    assertThat(
+            new PlanningParameters(Map.of(), Map.of(Parameter.CAPACITY_PER_REPLICA, 7.0))
+                .capacityPerReplica(0.005))
+        .hasValue(7);
+    assertThat(new PlanningParameters(Map.of(), Map.of()).capacityPerReplica(0.005)).isEmpty();
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Persistence;
+import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
@@ -141,7 +142,7 @@ final class Pipelines {
         new PlanningSettings(deciders.engines(), Map.of(), STEP_SECONDS),
         observation,
         new Forecasting(forecaster, new UnjudgedForecasts(), true),
-        new Sizing(DemandModel.DEFAULT, CostModel.DEFAULT),
+        new Sizing(DemandModel.DEFAULT, CostModel.DEFAULT, new HeadroomBook(100)),
         deciders.shell(),
         deciders.delivery(),
         compute);
@@ -160,15 +161,18 @@ final class Pipelines {
   }
 
   static Decision plan(PlanningPipeline pipeline, PlanRequest request) {
+    return plan(pipeline, request, NOW);
+  }
+
+  static Decision plan(PlanningPipeline pipeline, PlanRequest request, Instant now) {
     return pipeline
-        .plan(
-            pipeline
-                .settings()
-                .evaluation(
-                    request,
-                    new DecisionStamp("id", NOW),
-                    new StageTimer(() -> 0, 0, AN_HOUR_MILLIS)))
+        .plan(evaluation(pipeline.settings(), request, now))
         .toCompletableFuture()
         .join();
+  }
+
+  static Evaluation evaluation(PlanningSettings settings, PlanRequest request, Instant now) {
+    return settings.evaluation(
+        request, new DecisionStamp("id", now), new StageTimer(() -> 0, 0, AN_HOUR_MILLIS));
   }
 }

@@ -129,6 +129,15 @@ class PlanningPipelineTest {
     assertThat(limits(plan(3, 250))).isEmpty();
   }
 
+  /** One replica serves 100 requests a second; for five more another one does not pay. */
+  @Test
+  void theReasonNamesTheHighestCountOnlyWhereTheLoadNeedsMore() {
+    Limits upToTen = new Limits(1, 10);
+    assertThat(plan(10, upToTen, 1400).reason()).contains("capped at max 10, the load needs 14");
+    assertThat(plan(10, upToTen, 1005).reason()).doesNotContain("capped");
+    assertThat(plan(1, upToTen, 1400).reason()).as("the ramp allows six").doesNotContain("capped");
+  }
+
   @Test
   void anOverrideReplacesTheDefaultAndSaysSo() {
     Decision answer =
@@ -183,6 +192,34 @@ class PlanningPipelineTest {
             Pipelines.pipeline(Pipelines.source(Pipelines.window(tail))),
             Pipelines.request(1, ONE_TO_TWENTY));
     assertThat(answer.desired()[0]).isEqualTo(6);
+  }
+
+  /** 900 requests a second need nine replicas. */
+  @Test
+  void oneOrTwoZerosLowerNothingAndZerosThatLastDo() {
+    for (double[] tail : new double[][] {{900, 0}, {900, 0, 0}, {900, 0, 0, 900}}) {
+      assertThat(plan(9, tail).desired()).containsOnly(9);
+    }
+    assertThat(plan(9, 900, 0, 0, 0).desired()).startsWith(7);
+  }
+
+  /** 100 requests a second need one replica. */
+  @Test
+  void aQueueThatIsNegativeLowersNothingAndTheForecastGoesOn() {
+    Decision held = planQueued(-3);
+    assertThat(held.desired()).containsOnly(5);
+    assertThat(held.reason()).contains("no fewer than 5", "queue-waiting is negative");
+    assertThat(held.load().orElseThrow().observed().load().doubt()).isEmpty();
+    assertThat(planQueued(0).desired()).startsWith(3);
+  }
+
+  /** Plans for an empty queue whose newest sample is another, while five replicas run. */
+  private static Decision planQueued(double newest) {
+    double[] waiting = new double[240];
+    waiting[239] = newest;
+    MetricsWindow window = Pipelines.window(100).with(Series.QUEUE_WAITING, waiting);
+    return Pipelines.plan(
+        Pipelines.pipeline(Pipelines.source(window)), Pipelines.request(5, ONE_TO_TWENTY));
   }
 
   @Test
@@ -271,8 +308,11 @@ class PlanningPipelineTest {
         Pipelines.pipeline(Pipelines.source(Pipelines.window(requestsPerSecond))), request);
   }
 
-  private static Decision plan(int current, double requestsPerSecond) {
-    return plan(current, ONE_TO_TWENTY, requestsPerSecond);
+  /** Plans for a load that ends with some rates, and was at the first of them before. */
+  private static Decision plan(int current, double... requestsPerSecond) {
+    return Pipelines.plan(
+        Pipelines.pipeline(Pipelines.source(Pipelines.window(requestsPerSecond))),
+        Pipelines.request(current, ONE_TO_TWENTY));
   }
 
   private static Decision plan(int current, Limits limits, double requestsPerSecond) {

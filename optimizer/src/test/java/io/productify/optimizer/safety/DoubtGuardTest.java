@@ -27,6 +27,11 @@ class DoubtGuardTest {
   private static final Ramp WIDE = new Ramp(20, 20);
 
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, String doubt) {
+    Optional<String> why = Optional.of(doubt).filter(text -> !text.isEmpty());
+    return admit(fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0));
+  }
+
+  private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, ServedSteps served) {
     Prices prices =
         new Prices(new Prices.Shortfall(20, 20, 0.1), new Prices.Changes(0.5, 0.1), 20, 1);
     PlanProblem problem =
@@ -35,11 +40,7 @@ class DoubtGuardTest {
             Workload.idle(plan.counts().length),
             new ReplicaProfile(1, 1),
             new PlanTerms(prices, 1, budget, Duration.ofSeconds(1)));
-    return SafetyShell.WITHOUT_RESCUE.admit(
-        Proposal.planned("milp", plan),
-        problem,
-        new ServedSteps(
-            1, plan.counts().length - 1, true, Optional.of(doubt).filter(why -> !why.isEmpty())));
+    return SafetyShell.WITHOUT_RESCUE.admit(Proposal.planned("milp", plan), problem, served);
   }
 
   private static Plan counts(int... counts) {
@@ -99,6 +100,27 @@ class DoubtGuardTest {
                 .desired())
         .as("20 replica-steps are 6 in each of three steps")
         .containsExactly(6, 6);
+  }
+
+  @Test
+  void slowAnswersRaiseACountWithinLimitsAndBudget() {
+    ServedSteps slow = new ServedSteps(1, 2, true, Optional.empty(), 14);
+    Plan plan = counts(10, 10, 16);
+    SafePlan raised = admit(new Fleet(10, 0, UP_TO_20, WIDE), OptionalLong.empty(), plan, slow);
+    assertThat(raised.desired()).containsExactly(14, 16);
+    assertThat(raised.corrections())
+        .containsExactly(
+            new Correction(
+                Correction.Kind.SLOW_ANSWERS,
+                "no fewer than 14: answers are slow, or were with fewer"));
+    Fleet upTo12 = new Fleet(10, 0, new Limits(1, 12), WIDE);
+    assertThat(admit(upTo12, OptionalLong.empty(), counts(10, 10, 12), slow).desired())
+        .containsExactly(12, 12);
+    assertThat(
+            admit(new Fleet(10, 0, UP_TO_20, WIDE), OptionalLong.of(33), counts(10, 10, 10), slow)
+                .desired())
+        .as("33 replica-steps are 11 in each of three steps")
+        .containsExactly(11, 11);
   }
 
   @Test

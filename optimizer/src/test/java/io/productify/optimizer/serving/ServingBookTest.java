@@ -323,14 +323,18 @@ class ServingBookTest {
   }
 
   @Test
-  void aLoadInDoubtJudgesNoForecast() {
+  void aLoadThatMayBeHigherThanMeasuredJudgesNoForecast() {
     ServingBook book = book(1);
     step(book, 1, Judged.forecast(40, 100));
     Observed.Load half = load(Judged.window(2, 50));
     Observed.Load doubtful =
         new Observed.Load(
-            half.grid(), half.samples(), half.samples(), half.past(), Optional.of("half"));
+            half.grid(), half.samples(), half.samples(), half.past(), Optional.of("half"), false);
+    Observed.Load overloaded =
+        new Observed.Load(
+            half.grid(), half.samples(), half.samples(), half.past(), Optional.empty(), true);
     book.observe(SHOP, doubtful);
+    book.observe(SHOP, overloaded);
     assertThat(shop(book).quality().horizons())
         .allSatisfy(horizon -> assertThat(horizon.judged()).isZero());
     step(book, 3, Judged.forecast(40, 100));

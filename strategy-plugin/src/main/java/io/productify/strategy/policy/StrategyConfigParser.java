@@ -22,6 +22,11 @@ import java.util.stream.Stream;
 public final class StrategyConfigParser {
 
   private static final String OVERRIDE = "override_";
+
+  /** Planning parameters that are also read without {@code override_}. */
+  private static final List<String> PLAIN_OVERRIDES =
+      List.of("service_level", "service_level_window_days", "requests_per_second_per_replica");
+
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);
   private static final Duration LONGEST_GRACE = Duration.ofHours(1);
   private static final Duration LONGEST_WINDOW = Duration.ofDays(1);
@@ -120,16 +125,28 @@ public final class StrategyConfigParser {
     Map<String, Object> overrides = new TreeMap<>();
     for (String key : block.keysStarting(OVERRIDE)) {
       String name = key.substring(OVERRIDE.length());
-      Optional<String> value = block.text(key);
-      if (!OVERRIDE_NAME.matcher(name).matches()) {
-        block.reject(key, "must be named override_ and a parameter's name in a-z 0-9 _");
-      } else if (value.isPresent() && value.get().length() > 256) {
-        block.reject(key, "must be at most 256 characters");
+      if (OVERRIDE_NAME.matcher(name).matches()) {
+        override(block, key).ifPresent(value -> overrides.put(name, value));
       } else {
-        value.ifPresent(text -> overrides.put(name, typed(text)));
+        block.reject(key, "must be named override_ and a parameter's name in a-z 0-9 _");
+      }
+    }
+    for (String key : PLAIN_OVERRIDES) {
+      Optional<Object> value = override(block, key);
+      if (value.isPresent() && overrides.put(key, value.get()) != null) {
+        block.reject(key, "must not be set together with " + OVERRIDE + key);
       }
     }
     return overrides;
+  }
+
+  private static Optional<Object> override(ConfigBlock block, String key) {
+    Optional<String> value = block.text(key);
+    if (value.isPresent() && value.get().length() > 256) {
+      block.reject(key, "must be at most 256 characters");
+      return Optional.empty();
+    }
+    return value.map(StrategyConfigParser::typed);
   }
 
   private static Object typed(String text) {

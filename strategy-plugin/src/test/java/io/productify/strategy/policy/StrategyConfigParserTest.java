@@ -204,6 +204,33 @@ class StrategyConfigParserTest {
   }
 
   @Test
+  void readsTheServiceLevelAndTheCapacityAlsoWithoutThePrefix() throws Exception {
+    StrategyConfig config =
+        parse(
+            "service_level", "99.9",
+            "service_level_window_days", "14",
+            "requests_per_second_per_replica", "100",
+            "override_risk", "band");
+
+    assertThat(config.planning().overrides())
+        .isEqualTo(
+            Map.of(
+                "service_level", new BigDecimal("99.9"),
+                "service_level_window_days", new BigDecimal("14"),
+                "requests_per_second_per_replica", new BigDecimal("100"),
+                "risk", "band"));
+    assertThat(config.warnings()).isEmpty();
+  }
+
+  @Test
+  void refusesAnOverrideThatIsSetUnderBothItsNames() {
+    assertThatThrownBy(() -> parse("service_level", "99.9", "override_service_level", "99"))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining("service_level = \"99.9\" must not be set together with")
+        .hasMessageContaining("override_service_level");
+  }
+
+  @Test
   void warnsOfUnknownKeys() throws Exception {
     assertThat(parser.parse(block(URL, "cachesize", "5")).warnings())
         .containsExactly("cachesize is not a known key and has no effect");

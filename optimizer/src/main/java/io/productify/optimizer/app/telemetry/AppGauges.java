@@ -1,11 +1,13 @@
 package io.productify.optimizer.app.telemetry;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.productify.optimizer.engine.binding.Limit;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision;
@@ -78,6 +80,8 @@ final class AppGauges {
   private static final class Served {
     private volatile Map<DecisionGauge, Double> latest;
     private volatile Optional<ForecastQuality> quality = Optional.empty();
+    private volatile Optional<Promise> promise = Optional.empty();
+    private volatile Optional<Promise> counted = Optional.empty();
     private Optional<Meter> regime = Optional.empty();
     private String regimeShown = "";
     private final Map<String, Double> shadows = new ConcurrentHashMap<>();
@@ -103,6 +107,17 @@ final class AppGauges {
 
     double quality(QualityGauge gauge, ForecastQuality.Horizon horizon) {
       return quality.map(known -> gauge.of(known, horizon)).orElse(Double.NaN);
+    }
+
+    /**
+     * Takes over the promise, unless the answer was made without the load. The counts of requests
+     * stay when the promise ends, because a counter must not fall.
+     */
+    void promised(Decision answer) {
+      if (answer.loadProblem().isPresent()) {
+        promise = answer.promise();
+        counted = promise.isPresent() ? promise : counted;
+      }
     }
 
     /** Counts a plan, if its binding limits are known. */
@@ -149,6 +164,7 @@ final class AppGauges {
       register(key, known);
     }
     known.latest = Served.valuesOf(answer);
+    known.promised(answer);
     known.count(answer);
     known.quality = state.map(ServingState::quality);
     showRegime(key, known, state.map(ServingState::regime).orElse(Regime.UNKNOWN).label());
@@ -158,6 +174,13 @@ final class AppGauges {
     for (DecisionGauge gauge : DecisionGauge.values()) {
       entry.meters.add(
           Gauge.builder(gauge.metricName(), entry, served -> served.valueOf(gauge))
+              .description(gauge.help())
+              .tags(key.tags())
+              .register(meters));
+    }
+    for (PromiseGauge gauge : PromiseGauge.values()) {
+      entry.meters.add(
+          Gauge.builder(gauge.metricName(), entry, served -> gauge.of(served.promise))
               .description(gauge.help())
               .tags(key.tags())
               .register(meters));
@@ -197,6 +220,21 @@ final class AppGauges {
       entry.limited.put(limit.label(), counter);
       entry.meters.add(counter);
     }
+    entry.meters.add(
+        requests("pfy_load_requests", entry, Promise::loadRequests)
+            .description("requests that came, for an application with a promised service level")
+            .tags(key.tags())
+            .register(meters));
+    entry.meters.add(
+        requests("pfy_unserved_requests", entry, Promise::unservedRequests)
+            .description("requests among these that replicas lacked the capacity to serve")
+            .tags(key.tags())
+            .register(meters));
+  }
+
+  private static FunctionCounter.Builder<Served> requests(
+      String name, Served entry, Function<Promise, Double> count) {
+    return FunctionCounter.builder(name, entry, served -> served.counted.map(count).orElse(0.0));
   }
 
   /** Shows the regime as the label of one series, which is replaced when it changes. */

@@ -2,6 +2,7 @@ package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
@@ -19,6 +20,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
@@ -96,6 +98,11 @@ final class DecisionTable {
           load("drift", load -> Cells.orNull(load.standing().driftScore())),
           load("demand", load -> Cells.finite(load.demand())),
           load("capacity", load -> Cells.finite(load.capacity())),
+          promise("service_level", Promise::serviceLevel),
+          promise("service_level_days", Promise::windowDays),
+          promise("served_percent", promise -> Cells.finite(promise.served())),
+          promise("error_budget_left", promise -> Cells.finite(promise.budgetLeft())),
+          promise("service_level_learning", Promise::learning),
           new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
           new Column("stage_millis", d -> Cells.millis(d.method().stageMillis())));
 
@@ -118,6 +125,10 @@ final class DecisionTable {
 
   private static Column load(String name, Function<DecisionSummary.Load, @Nullable Object> value) {
     return new Column(name, d -> d.load().map(value).orElse(null));
+  }
+
+  private static Column promise(String name, Function<Promise, @Nullable Object> value) {
+    return new Column(name, d -> d.promise().map(value).orElse(null));
   }
 
   static void write(Connection connection, List<Row> rows) throws SQLException {
@@ -241,7 +252,22 @@ final class DecisionTable {
             Cells.number(row, "capacity"),
             Double.NaN,
             Optional.empty(),
-            Set.of()));
+            Set.of(),
+            promise(row)));
+  }
+
+  private static Optional<Promise> promise(ResultSet row) throws SQLException {
+    OptionalDouble level = Cells.optionalDouble(row, "service_level");
+    if (level.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Promise(
+            level.getAsDouble(),
+            row.getInt("service_level_days"),
+            Cells.number(row, "served_percent"),
+            Cells.number(row, "error_budget_left"),
+            row.getBoolean("service_level_learning")));
   }
 
   /** Reads the current row of {@code decision_shadows}. */

@@ -30,9 +30,13 @@ final class LastKnownTable {
   record Known(Fact fact, long atMillis) {}
 
   private static final String SIZE = "replica_size";
-  private static final String RESPONSE = "response_time";
+
+  /** Earlier versions saved the response time of the moment, as {@code response_time}. */
+  private static final String RESPONSE = "usual_response_time";
+
   private static final String ASKED = "asked_count";
   private static final String ACTED = "acted";
+  private static final String HEADROOM = "headroom";
 
   /** An instance that was disconnected must not overwrite newer facts of others. */
   private static final String UPSERT =
@@ -48,6 +52,7 @@ final class LastKnownTable {
                   "acted_from",
                   "acted_millis",
                   "acted_for",
+                  "headroom",
                   "written_by"))
           + " where excluded.at_millis >= last_known.at_millis";
 
@@ -56,11 +61,11 @@ final class LastKnownTable {
 
   private static final String OF_OTHERS =
       "select * from last_known where (kind, task_group, app, task)"
-          + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?))"
+          + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?))"
           + " and (written_by is null or written_by <> ?)";
 
   private static final int KEY_COLUMNS = 4;
-  private static final int VALUE_COLUMNS = 7;
+  private static final int VALUE_COLUMNS = 8;
 
   private LastKnownTable() {}
 
@@ -72,7 +77,7 @@ final class LastKnownTable {
     try (PreparedStatement statement = connection.prepareStatement(UPSERT)) {
       for (Known known : facts) {
         statement.setLong(5, known.atMillis());
-        statement.setString(13, writtenBy);
+        statement.setString(14, writtenBy);
         bind(statement, known.fact());
         statement.addBatch();
       }
@@ -101,6 +106,9 @@ final class LastKnownTable {
           acted.change().from(),
           acted.change().at().toEpochMilli(),
           Cells.words(acted.triggers().stream().map(Trigger::name).sorted().toList()));
+    } else if (fact instanceof Fact.HeadroomState headroom) {
+      bindKey(statement, 1, key(HEADROOM, headroom.target()));
+      bindValues(statement, null, null, null, null, null, null, null, headroom.state());
     }
   }
 
@@ -132,7 +140,8 @@ final class LastKnownTable {
             key(SIZE, new ScalingTarget(target.group(), "", target.task())),
             key(RESPONSE, new ScalingTarget("", target.app(), "")),
             key(ASKED, target),
-            key(ACTED, target));
+            key(ACTED, target),
+            key(HEADROOM, target));
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(OF_OTHERS)) {
       int next = 1;
@@ -150,7 +159,7 @@ final class LastKnownTable {
   static List<Known> read(Connection connection, int limit) throws SQLException {
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(NEWEST)) {
-      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED)) {
+      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, HEADROOM)) {
         statement.setString(1, kind);
         statement.setInt(2, limit);
         add(statement, facts);
@@ -185,6 +194,8 @@ final class LastKnownTable {
                   row.getInt("asked_count"),
                   Instant.ofEpochMilli(row.getLong("acted_millis"))),
               triggers(Cells.words(row.getString("acted_for"))));
+      case HEADROOM ->
+          new Fact.HeadroomState(new ScalingTarget(group, app, task), row.getString("headroom"));
       default ->
           new Fact.AskedCount(new ScalingTarget(group, app, task), row.getInt("asked_count"));
     };

@@ -29,8 +29,8 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   /** Most rows in one transaction. */
   static final int BATCH = 500;
 
-  /** There are two kinds of changes, and two kinds of other facts. */
-  private static final int KINDS_ALIKE = 2;
+  /** There are two kinds of changes, and three kinds of other facts. */
+  private static final int KINDS_ALIKE = 3;
 
   /** Facts that are no changes are written at this interval. */
   private static final long FACTS_NANOS = TimeUnit.SECONDS.toNanos(5);

@@ -40,6 +40,15 @@ public final class SettingType {
         value -> value);
   }
 
+  /** Returns the type of 0 or a number between two bounds, both included, as {@code Double}. */
+  public static SettingType zeroOr(double lowest, double highest) {
+    return numeric(
+        "0 or a number from %s to %s".formatted(plain(lowest), plain(highest)),
+        Map.of("type", "number", "minimum", 0.0, "maximum", highest),
+        value -> value == 0 || (value >= lowest && value <= highest),
+        value -> value);
+  }
+
   /** Returns the type of a number above 0 and up to a bound, as {@code Double}. */
   public static SettingType positive(double highest) {
     return numeric(

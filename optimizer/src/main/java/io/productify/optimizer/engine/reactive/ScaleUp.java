@@ -65,12 +65,12 @@ final class ScaleUp {
             cause,
             ScaleUpScore.names(score.fired()),
             score.value());
+    String limit = room < wanted ? ", at the highest count of " + max : "";
     if (room <= 0) {
-      return Verdict.blocked(Block.AT_MAX, score, why + ", at the highest count of " + max)
-          .needing(atMax(wanted));
+      return Verdict.blocked(Block.AT_MAX, score, why + limit).needing(atMax(wanted));
     }
     int step = Math.min(wanted, room);
-    return Verdict.change(step, score, why)
+    return Verdict.change(step, score, why + limit)
         .needing(step == room ? atMax(Math.max(1, wanted - step)) : Optional.empty());
   }
 

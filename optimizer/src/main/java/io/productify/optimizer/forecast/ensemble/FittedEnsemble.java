@@ -12,7 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,12 +46,6 @@ public record FittedEnsemble(
     double[][] errors,
     Spread spread) {
 
-  /**
-   * Largest forecast, as a multiple of the highest known rate. A model on a logarithmic or square
-   * root scale could otherwise give absurd rates.
-   */
-  private static final double LARGEST_GROWTH = 100;
-
   private static final int NAMED_MEMBERS = 3;
   private static final double LEAST_NAMED_WEIGHT = 0.05;
 
@@ -65,24 +58,51 @@ public record FittedEnsemble(
     int horizon = task.wanted().horizonSteps();
     LoadView view = new LoadView(task, scale, profile, horizon);
     double[][] forecasts = forecasts(view, horizon);
-    double ceiling = LARGEST_GROWTH * view.highest();
-    DoubleUnaryOperator toRate = scaled -> Math.min(ceiling, scale.rate(scaled));
-    double[] mean = new double[horizon];
     double[] upper = new double[horizon];
     double[][] scenarios = new double[horizon][];
     for (int step = 0; step < horizon; step++) {
       double middle = middle(forecasts, step);
-      scenarios[step] =
-          Arrays.stream(spread.scenariosAt(step + 1))
-              .map(error -> toRate.applyAsDouble(middle + error))
-              .toArray();
+      scenarios[step] = rates(middle, spread.scenariosAt(step + 1));
+      upper[step] = scale.rate(middle + spread.upperAt(step + 1, task.wanted().quantile()));
+    }
+    limit(scenarios, upper, view);
+    double[] mean = new double[horizon];
+    for (int step = 0; step < horizon; step++) {
       mean[step] = Arrays.stream(scenarios[step]).average().orElseThrow();
-      double error = spread.upperAt(step + 1, task.wanted().quantile());
-      upper[step] = Math.max(mean[step], toRate.applyAsDouble(middle + error));
+      upper[step] = Math.max(mean[step], upper[step]);
     }
     int half = Math.max(1, horizon / 2);
     return new Forecast(
         mean, upper, scenarios, new Forecast.Model("ensemble", mostly(half), cycle(half)));
+  }
+
+  private double[] rates(double middle, double[] errors) {
+    return Arrays.stream(errors).map(error -> scale.rate(middle + error)).toArray();
+  }
+
+  /**
+   * Limits the forecast to rates that the load can reach. A model on a logarithmic or square root
+   * scale could otherwise give absurd ones. Few forecasts exceed every known rate, so the limits
+   * are seldom computed.
+   *
+   * @param scenarios ascending in each step
+   */
+  private static void limit(double[][] scenarios, double[] upper, LoadView view) {
+    double highest = view.highest();
+    boolean exceeds =
+        IntStream.range(0, upper.length)
+            .anyMatch(
+                step ->
+                    upper[step] > highest || scenarios[step][scenarios[step].length - 1] > highest);
+    if (exceeds) {
+      double[] ceilings = view.ceilings(upper.length);
+      for (int step = 0; step < upper.length; step++) {
+        double ceiling = ceilings[step];
+        upper[step] = Math.min(ceiling, upper[step]);
+        scenarios[step] =
+            Arrays.stream(scenarios[step]).map(rate -> Math.min(ceiling, rate)).toArray();
+      }
+    }
   }
 
   /**

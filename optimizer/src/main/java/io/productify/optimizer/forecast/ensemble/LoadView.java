@@ -1,6 +1,7 @@
 package io.productify.optimizer.forecast.ensemble;
 
 import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.forecast.season.SeasonalProfile;
@@ -23,6 +24,9 @@ final class LoadView {
 
   private static final double LARGEST_COEFFICIENT = 1.2;
 
+  /** Believable growth, as a multiple of the largest growth in the view. */
+  private static final double GROWTH_MARGIN = 2;
+
   /** Periods of the Fourier terms: one day and one week. */
   private static final int[] PERIOD_SECONDS = {86_400, 604_800};
 
@@ -34,6 +38,9 @@ final class LoadView {
   private final double[] profile;
   private final double[] yesterday;
   private final double[] lastWeek;
+
+  /** Highest rate of the history, requests per second; {@code NaN} without one. */
+  private final double everHighest;
 
   /**
    * @param horizonSteps number of forecast steps
@@ -51,6 +58,9 @@ final class LoadView {
     this.profile =
         season.values(
             task.past().calendar().cursor(), grid.startEpochSecond(), grid.stepSeconds(), points);
+    LoadHistory history = task.past().history();
+    this.everHighest =
+        history.highest(history.grid().epochSecondAt(-1), history.grid().endEpochSecond());
     SameTime sameTime = new SameTime(window, task.past());
     this.yesterday = lookUp(sameTime::yesterday, points);
     this.lastWeek = lookUp(sameTime::lastWeek, points);
@@ -72,6 +82,48 @@ final class LoadView {
             .filter(Double::isFinite)
             .max()
             .orElse(0));
+  }
+
+  /**
+   * Returns the highest believable rate at each forecast step, requests per second.
+   *
+   * <p>It is the newest rate plus twice the largest growth over as many steps, in the window or on
+   * the earlier days, and at least the highest rate in the view and in the history. Half of the
+   * window is the longest distance that is looked at; beyond it the growth is continued in
+   * proportion.
+   */
+  double[] ceilings(int steps) {
+    double[][] known =
+        Stream.of(scaled, yesterday, lastWeek)
+            .map(values -> Arrays.stream(values).map(scale::rate).toArray())
+            .toArray(double[][]::new);
+    double highest = Double.isNaN(everHighest) ? highest() : Math.max(highest(), everHighest);
+    int longest = Math.max(1, length() / 2);
+    double growth = 0;
+    double[] ceilings = new double[steps];
+    for (int step = 0; step < steps; step++) {
+      int distance = step + 1;
+      if (distance <= longest) {
+        growth = Math.max(growth, largestGrowth(known, distance));
+      }
+      double continued = growth * Math.max(1, (double) distance / longest);
+      ceilings[step] = Math.max(highest, window.latest() + GROWTH_MARGIN * continued);
+    }
+    return ceilings;
+  }
+
+  private static double largestGrowth(double[][] known, int distance) {
+    double largest = 0;
+    for (double[] rates : known) {
+      for (int i = distance; i < rates.length; i++) {
+        double growth = rates[i] - rates[i - distance];
+        // Growth from or to a missing rate is not a number, and so not larger.
+        if (growth > largest && Double.isFinite(growth)) {
+          largest = growth;
+        }
+      }
+    }
+    return largest;
   }
 
   /** Returns the window's length, points. */

@@ -27,8 +27,8 @@ import org.jboss.logging.Logger;
  *
  * <p>A reading takes two queries, one for the load and one for the allocations. If one fails, the
  * reading fails. If one is answered only in part, the window is in doubt. A partial answer for the
- * long history is a failure, because the history is kept for an hour. The stages complete on a
- * Vert.x event loop.
+ * long history is a failure, because the history is kept for an hour. After each history, {@link
+ * DoubleScrapes} checks the application. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
 
@@ -47,6 +47,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final PrometheusClient client;
   private final ReadingQueue queue;
   private final WindowCache windows;
+  private final DoubleScrapes doubleScrapes;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /**
@@ -61,6 +62,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.client = new PrometheusClient(vertx, settings.endpoint(), onAnswer);
     this.queue = new ReadingQueue(READINGS_AT_ONCE, settings.endpoint().timeoutMs());
     this.windows = new WindowCache(span.fullRefreshSeconds());
+    this.doubleScrapes = new DoubleScrapes(client, settings);
   }
 
   @Override
@@ -206,6 +208,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .range(List.of(series.requestCounter()), query, grid)
         .map(answer -> SampleSeries.sum(answer.requireWhole(), grid))
         .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
+        .invoke(read -> doubleScrapes.check(target, Instant.ofEpochSecond(grid.endEpochSecond())))
         .onFailure()
         .invoke(this::warnOfHistory)
         .subscribeAsCompletionStage();

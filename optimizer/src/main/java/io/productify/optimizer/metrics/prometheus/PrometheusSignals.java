@@ -16,6 +16,7 @@ import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -59,6 +60,7 @@ public final class PrometheusSignals
   private final SignalSettings settings;
   private final SignalQueries queries;
   private final PrometheusClient client;
+  private final Duration soon;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
 
   /** Opens no connection yet. */
@@ -67,6 +69,7 @@ public final class PrometheusSignals
     this.settings = settings;
     this.queries = new SignalQueries(prometheus, settings);
     this.client = new PrometheusClient(vertx, prometheus.endpoint(), onAnswer);
+    this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
 
   @Override
@@ -90,6 +93,25 @@ public final class PrometheusSignals
               double seconds = value(at);
               long measuredAt = Double.isNaN(seconds) ? now.getEpochSecond() : (long) seconds;
               return reading(List.copyOf(asked.keySet()), found, measuredAt, now);
+            })
+        .subscribeAsCompletionStage();
+  }
+
+  /** One query, with a third of the usual time limit, because a plan waits for the answer. */
+  @Override
+  public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
+    return Optional.ofNullable(queries.of(target).get(signal))
+        .map(query -> find(signal.label(), query, now))
+        .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
+        .ifNoItem()
+        .after(soon)
+        .recoverWithItem(PrometheusAnswer.NONE)
+        .map(
+            answer -> {
+              double value = value(answer);
+              return answer.whole() && value >= 0
+                  ? OptionalDouble.of(value)
+                  : OptionalDouble.empty();
             })
         .subscribeAsCompletionStage();
   }

@@ -125,6 +125,16 @@ public final class Ledger {
     return demand == 0 ? 0 : Math.max(0, 1 - served / demand);
   }
 
+  /** Tells whether at least a share of the load was served, percent. */
+  boolean kept(double serviceLevel) {
+    return 100 * served >= serviceLevel * demand;
+  }
+
+  /** Returns how closely the replicas followed the load. */
+  public Elasticity elasticity() {
+    return Elasticity.of(played, replicas);
+  }
+
   /** Returns the time in which replicas were missing, seconds. */
   public long lackingSeconds() {
     return Math.round(lackingSeconds);

@@ -88,6 +88,27 @@ public final class PlayedTrace {
     return requestsPerSecond[step] / perReplica;
   }
 
+  /**
+   * Returns the fewest replicas that serve the load of a step; 0 without load, and where it was not
+   * recorded.
+   */
+  int needed(int step) {
+    double demand = demand(step);
+    return Double.isNaN(demand) ? 0 : Autoscaler.wholeReplicas(demand);
+  }
+
+  /**
+   * Returns the fewest replica-hours that serve the whole load, with at least one replica in each
+   * step.
+   */
+  double fewestReplicaHours() {
+    double replicaSteps = 0;
+    for (int step = first; step < end(); step++) {
+      replicaSteps += Math.max(1, needed(step));
+    }
+    return replicaSteps * stepSeconds() / 3600;
+  }
+
   /** Returns the newest step up to this one whose load was recorded. */
   public OptionalInt newestKnown(int step) {
     int known = step;

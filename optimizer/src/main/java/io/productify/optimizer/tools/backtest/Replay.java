@@ -35,6 +35,7 @@ public final class Replay {
   private final ForecastScore score;
   private final Forecasting forecasting;
   private final List<Agent> agents;
+  private final List<Agent> rules;
   private OptionalInt cacheSeconds = OptionalInt.empty();
 
   /**
@@ -103,6 +104,10 @@ public final class Replay {
     this.score = new ForecastScore(played);
     this.forecasting = forecasting();
     this.agents = contenders.stream().map(contender -> new Agent(contender, this)).toList();
+    this.rules =
+        setup.carried()
+            ? List.of()
+            : Contender.reactiveRules().stream().map(rule -> new Agent(rule, this)).toList();
   }
 
   private Forecasting forecasting() {
@@ -133,7 +138,7 @@ public final class Replay {
     }
     cacheSeconds = OptionalInt.of(options.cacheSeconds());
     return new SimulatedPlugin(
-        new SimulatedOptimizer(played, setup, forecasting, nanoTime), options, setup.limits());
+        new SimulatedOptimizer(played, setup, forecasting, nanoTime), options, setup);
   }
 
   /**
@@ -152,6 +157,7 @@ public final class Replay {
         played,
         agents.stream().map(Agent::row).toList(),
         new HindsightPlan(played, setup).row(),
+        rules.stream().map(Agent::row).toList(),
         score);
   }
 
@@ -162,6 +168,7 @@ public final class Replay {
       long now = played.grid().epochSecondAt(step) + second;
       boolean due = (now - begin) % setup.evaluationSeconds() == 0;
       agents.forEach(agent -> agent.play(step, now, due, share));
+      rules.forEach(rule -> rule.play(step, now, due, share));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.productify.optimizer.engine.policy.PolicyBook;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.NodeSource;
@@ -70,7 +71,7 @@ final class SimulatedOptimizer {
                 new PlanningSettings(setup.engines(), setup.parameters(), played.stepSeconds()),
                 observation,
                 forecasting,
-                new Sizing(demandInReplicas(played), oneUnitEach()),
+                new Sizing(demandInReplicas(played), oneUnitEach(), new HeadroomBook(1)),
                 new SafetyShell(setup.engines().named("exact")),
                 new Delivery(Mode.SERVE, memory),
                 Runnable::run),

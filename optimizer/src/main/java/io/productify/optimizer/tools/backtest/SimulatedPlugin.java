@@ -8,6 +8,7 @@ import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningParameters;
 import io.productify.optimizer.safety.FallbackPolicy;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,14 @@ import java.util.concurrent.CompletionException;
  */
 final class SimulatedPlugin implements Autoscaler {
 
-  /** Default of the plugin: time that started replicas may take until they run. */
+  /** Default of the plugin's {@code startup_grace}. */
   private static final int STARTUP_GRACE_SECONDS = 120;
 
   private final SimulatedOptimizer service;
   private final PlanRequest.Options options;
   private final Limits limits;
+  private final int startupGraceSeconds;
+  private final double serviceLevel;
   private final Check check;
 
   private Optional<Decision> plan = Optional.empty();
@@ -42,19 +45,22 @@ final class SimulatedPlugin implements Autoscaler {
 
   /**
    * @param options engine, time that a plan is used for, and planning parameters
-   * @param limits lowest and highest count
+   * @param setup has the limits, and the delay for which {@code startup_grace} must last
    */
-  SimulatedPlugin(SimulatedOptimizer service, PlanRequest.Options options, Limits limits) {
+  SimulatedPlugin(SimulatedOptimizer service, PlanRequest.Options options, Replay.Setup setup) {
     this.service = service;
     this.options = options;
-    this.limits = limits;
+    this.limits = setup.limits();
+    this.startupGraceSeconds = Math.max(STARTUP_GRACE_SECONDS, setup.startupSeconds());
+    this.serviceLevel =
+        new PlanningParameters(setup.parameters(), options.overrides()).serviceLevel();
     this.check = new Check("backtest", "recording", new PluginSamples("", List.of()));
   }
 
   @Override
   public OptionalInt decide(Snapshot snapshot) {
     long now = snapshot.epochSecond();
-    if (starting <= snapshot.running() || now - startingEpochSecond >= STARTUP_GRACE_SECONDS) {
+    if (starting <= snapshot.running() || now - startingEpochSecond >= startupGraceSeconds) {
       starting = 0;
     }
     OptionalInt planned = countAt(now);
@@ -117,6 +123,7 @@ final class SimulatedPlugin implements Autoscaler {
   }
 
   ReplayReport.Planning planning() {
-    return new ReplayReport.Planning(plans, plans == 0 ? 0 : millis / plans, fallbacks);
+    return new ReplayReport.Planning(
+        plans, plans == 0 ? 0 : millis / plans, fallbacks, serviceLevel);
   }
 }

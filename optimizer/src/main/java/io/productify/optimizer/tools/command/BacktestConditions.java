@@ -6,9 +6,7 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Limits;
-import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanningParameters;
 import io.productify.optimizer.tools.backtest.Contender;
 import io.productify.optimizer.tools.backtest.NamedSettings;
@@ -16,10 +14,8 @@ import io.productify.optimizer.tools.backtest.Replay;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -47,6 +43,16 @@ final class BacktestConditions {
       paramLabel = "NAME[:KEY=VALUE...]",
       description = "Engines; each may have its own planning parameters.")
   private List<String> engines = List.of();
+
+  @Option(
+      names = "--service-level",
+      split = ",",
+      showDefaultValue = Visibility.NEVER,
+      paramLabel = "PERCENT",
+      description =
+          "Shares of the load to serve. Each engine plays once for each share, unless it has a"
+              + " service_level of its own.")
+  private List<String> serviceLevels = List.of();
 
   @Option(
       names = "--baseline",
@@ -87,9 +93,15 @@ final class BacktestConditions {
       names = "--startup-delay",
       paramLabel = "S",
       description =
-          "Seconds from starting a replica until it serves; default: one step. Engines plan for it,"
-              + " rounded up to steps, unless --set startup_delay says otherwise.")
+          "Seconds from starting a replica until it serves; default: --startup-steps. Engines plan"
+              + " for it, rounded up to steps, unless --set startup_delay says otherwise.")
   private @Nullable Integer startupSeconds;
+
+  @Option(
+      names = "--startup-steps",
+      paramLabel = "N",
+      description = "The same delay in steps, which can have another length in each trace.")
+  private int startupSteps = 1;
 
   @Option(
       names = "--cache-size",
@@ -131,13 +143,18 @@ final class BacktestConditions {
     }
     List<Contender> contenders = new ArrayList<>();
     for (String engine : engines) {
-      contenders.add(engine(withFile(engine, parameters.keySet())));
+      for (String option : atEachServiceLevel(engine)) {
+        contenders.add(engine(withFile(option, parameters.keySet())));
+      }
     }
     for (String baseline : baselines) {
       if (!baseline.strip().equals("none")) {
         contenders.add(Contender.baseline(withFile(baseline, Set.of())));
       }
     }
+    require(
+        serviceLevels.isEmpty() || !carried,
+        "--service-level needs load that is lost if it is not served, so leave out --carried");
     require(
         cacheSeconds >= 1 && cacheSeconds <= 3600,
         "--cache-size must be 1 to 3600 s, was " + cacheSeconds);
@@ -150,10 +167,20 @@ final class BacktestConditions {
     return contenders;
   }
 
+  /** Returns an engine once for each service level, or as it is if it has one of its own. */
+  private List<String> atEachServiceLevel(String engine) {
+    String key = Parameter.SERVICE_LEVEL.key();
+    return serviceLevels.isEmpty() || NamedSettings.parse(engine).values().containsKey(key)
+        ? List.of(engine)
+        : serviceLevels.stream()
+            .map(level -> "%s:%s=%s".formatted(engine.strip(), key, level.strip()))
+            .toList();
+  }
+
   /** Checks the whole file, also settings of engines that do not take part. */
   private void checkFile(Path path) {
     try {
-      accepted(file.getOrDefault("", Map.of()));
+      EngineSettings.parameters(file.getOrDefault("", Map.of()));
       for (String name : file.keySet()) {
         if (Contender.isBaseline(name)) {
           Contender.baseline(withFile(name, Set.of()));
@@ -187,63 +214,7 @@ final class BacktestConditions {
     require(
         !registry().named(settings.name()).needs().contains(Need.NODES),
         settings.name() + " needs nodes, and a recorded load has none");
-    Map<String, String> planned = new HashMap<>(settings.values());
-    planned.keySet().removeAll(Set.of("cooldown", "cooldown_on_scale_up"));
-    Map<String, Object> policy = policy(planned);
-    planned.keySet().removeAll(policy.keySet());
-    return Contender.engine(
-        settings,
-        new PlanRequest.Options(
-            cacheSeconds, Optional.of(settings.name()), accepted(planned), policy, false));
-  }
-
-  /** Returns the settings that are fields of an application's policy. */
-  private static Map<String, Object> policy(Map<String, String> settings) {
-    Map<String, Object> policy = new HashMap<>();
-    settings.forEach(
-        (key, value) ->
-            PolicyField.of(key)
-                .ifPresent(
-                    field -> {
-                      if (field.parse(value).isEmpty()) {
-                        throw new IllegalArgumentException(
-                            "%s must be %s".formatted(key, field.legal()));
-                      }
-                      policy.put(key, value);
-                    }));
-    return policy;
-  }
-
-  /** Returns planning parameters in their types; the message for a wrong one names the key. */
-  private static Map<Parameter, Object> accepted(Map<String, String> values) {
-    Map<Parameter, Object> accepted = new EnumMap<>(Parameter.class);
-    values.forEach(
-        (key, value) -> {
-          Parameter parameter =
-              Parameter.of(key)
-                  .orElseThrow(
-                      () ->
-                          new IllegalArgumentException(
-                              "there is no planning parameter %s, there are %s"
-                                  .formatted(key, Parameter.keys())));
-          try {
-            accepted.put(parameter, parameter.accept(typed(value)));
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(key + " " + e.getMessage(), e);
-          }
-        });
-    return accepted;
-  }
-
-  private static Object typed(String value) {
-    if (value.equals("true") || value.equals("false")) {
-      return Boolean.valueOf(value);
-    }
-    try {
-      return Double.valueOf(value);
-    } catch (NumberFormatException e) {
-      return value;
-    }
+    return Contender.engine(settings, EngineSettings.options(settings, cacheSeconds));
   }
 
   private EngineRegistry registry() {
@@ -252,17 +223,17 @@ final class BacktestConditions {
 
   /** Returns the conditions of a replay, in which engines plan for the simulated delay. */
   Replay.Setup setup(int stepSeconds) {
-    int startup = startupSeconds == null ? stepSeconds : startupSeconds;
-    long startupSteps = (startup + stepSeconds - 1L) / stepSeconds;
+    int startup = startupSeconds == null ? startupSteps * stepSeconds : startupSeconds;
+    long plannedSteps = (startup + stepSeconds - 1L) / stepSeconds;
     Map<Parameter, Object> configured = new EnumMap<>(Parameter.class);
     for (Parameter ramp : List.of(Parameter.MAX_SCALE_UP, Parameter.MAX_SCALE_DOWN)) {
       // The default is for one step of the service; a longer step allows more.
       int standard = (Integer) ramp.standard().orElseThrow();
       configured.put(ramp, standard * Math.max(1, stepSeconds / SERVICE_STEP_SECONDS));
     }
-    configured.put(Parameter.STARTUP_DELAY, (int) Math.min(startupSteps, LONGEST_STARTUP_STEPS));
-    configured.putAll(accepted(file.getOrDefault("", Map.of())));
-    configured.putAll(accepted(parameters));
+    configured.put(Parameter.STARTUP_DELAY, (int) Math.min(plannedSteps, LONGEST_STARTUP_STEPS));
+    configured.putAll(EngineSettings.parameters(file.getOrDefault("", Map.of())));
+    configured.putAll(EngineSettings.parameters(parameters));
     return new Replay.Setup(
         evaluationSeconds == null ? stepSeconds : evaluationSeconds,
         new PlanningParameters(configured, Map.of()).prices(),

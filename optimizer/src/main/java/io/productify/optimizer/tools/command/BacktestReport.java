@@ -33,11 +33,12 @@ record BacktestReport(List<ReplayReport> replays) {
 
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
-  /** Returns a table for each trace, and a summary of several. */
+  /** Returns a table for each trace, a summary of several, and the cost of service levels. */
   String text() {
     StringBuilder text = new StringBuilder();
     replays.forEach(replay -> text.append(outcomes(replay)));
-    return replays.size() > 1 ? text.append(summary()).toString() : text.toString();
+    text.append(replays.size() > 1 ? summary() : "");
+    return text.append(new ServiceLevelReport(replays).text()).toString();
   }
 
   private static String outcomes(ReplayReport replay) {
@@ -167,6 +168,7 @@ record BacktestReport(List<ReplayReport> replays) {
     json.put("requests_per_second_per_replica", played.requestsPerSecondPerReplica());
     json.put("autoscalers", replay.rows().stream().map(row -> autoscaler(row, replay)).toList());
     json.put("in_hindsight", replay.inHindsight().map(row -> autoscaler(row, replay)).orElse(null));
+    json.put("frontier", ServiceLevelReport.frontier(replay));
     json.put("forecast", replay.forecasts().horizons());
     return json;
   }
@@ -177,6 +179,7 @@ record BacktestReport(List<ReplayReport> replays) {
     json.put("name", row.name());
     json.put("replica_hours", ledger.replicaHours());
     json.put("relative_replica_hours", replay.relativeReplicaHours(row));
+    json.put("replica_hours_over_fewest", replay.replicaHoursOverFewest(row));
     json.put("unserved_share", ledger.unservedShare());
     json.put("lacking_seconds", ledger.lackingSeconds());
     json.put("largest_deficit", ledger.largestDeficit());
@@ -184,6 +187,7 @@ record BacktestReport(List<ReplayReport> replays) {
     json.put("waiting_at_the_end", ledger.waiting());
     json.put("changes", ledger.changes());
     json.put("reversals", ledger.reversals());
+    json.put("elasticity", ledger.elasticity());
     json.put("replicas_started", ledger.replicasStarted());
     json.put("replicas_stopped", ledger.replicasStopped());
     json.put("cost", ledger.cost());

@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.command;
 import io.productify.optimizer.api.DecisionBody;
 import io.productify.optimizer.api.DecisionsResponse;
 import io.productify.optimizer.api.Excerpt;
+import io.productify.optimizer.api.ServiceLevelBody;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -74,6 +75,7 @@ final class DecisionText {
     lines.line("blocked by", decision.blockedBy());
     lines.line("score", decision.score());
     lines.load(decision.load());
+    lines.promise(decision.serviceLevel());
     lines.line("host signal", decision.hostSignal());
     String stages =
         decision.stageMillis().entrySet().stream()
@@ -140,6 +142,21 @@ final class DecisionText {
           "%s, one replica serves %s".formatted(plain(load.demand()), plain(load.capacity())));
       line("regime", load.regime());
       line("drift", load.driftScore());
+    }
+  }
+
+  private void promise(@Nullable ServiceLevelBody promise) {
+    if (promise != null) {
+      line(
+          "promise",
+          String.format(
+              Locale.ROOT,
+              "%.3f %% served in %d days (promised %s %%), %.0f %% of the error budget left%s",
+              promise.served(),
+              promise.windowDays(),
+              promise.promised(),
+              100 * promise.errorBudgetLeft(),
+              promise.learning() ? ", still learning" : ""));
     }
   }
 

@@ -12,6 +12,7 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.binding.Limit;
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -19,6 +20,7 @@ import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.MadeDecisions;
+import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
@@ -147,7 +149,7 @@ class DecisionMetricsTest {
         (int)
             meters.getMeters().stream().filter(m -> "news".equals(m.getId().getTag("app"))).count();
     assertThat(meters.getMeters()).hasSize(series + ofOne);
-    assertThat(ofOne).as("as docs/serving.md says").isEqualTo(29);
+    assertThat(ofOne).as("as docs/serving.md says").isEqualTo(34);
   }
 
   @Test
@@ -299,6 +301,59 @@ class DecisionMetricsTest {
             request.check(),
             new PlanRequest.Counts(current, 0, limits),
             request.options()));
+  }
+
+  private double promise(String name) {
+    return meters.get("pfy_" + name + "_ratio").tags("app", "shop", "group", "web").gauge().value();
+  }
+
+  private double requests(String name) {
+    return meters.get("pfy_" + name + "_requests").tag("app", "shop").functionCounter().count();
+  }
+
+  @Test
+  void showsThePromiseWhatWasServedAndWhatIsLeftOfTheErrorBudget() {
+    Promise promise = new Promise(99.5, 7, 99.75, 0.5, false, 8000, 20);
+    metrics.decided(MadeDecisions.promising(request("shop"), promise));
+    assertThat(promise("service_level")).isEqualTo(0.995);
+    assertThat(promise("served")).isEqualTo(0.9975);
+    assertThat(promise("error_budget_remaining")).isEqualTo(0.5);
+    assertThat(requests("load")).isEqualTo(8000);
+    assertThat(requests("unserved")).isEqualTo(20);
+  }
+
+  @Test
+  void anAnswerWithoutTheLoadLeavesThePromiseAsItWas() {
+    Promise promise = new Promise(99.5, 7, 99.75, 0.5, false, 8000, 20);
+    metrics.decided(MadeDecisions.promising(request("shop"), promise));
+    metrics.decided(answer(request("shop"), 3));
+    assertThat(promise("error_budget_remaining")).isEqualTo(0.5);
+    assertThat(requests("load")).isEqualTo(8000);
+  }
+
+  @Test
+  void whenThePromiseEndsItsGaugesAreUnknownAndItsCountersStay() {
+    metrics.decided(priced());
+    assertThat(promise("error_budget_remaining")).isNaN();
+    assertThat(requests("load")).as("there from the start").isZero();
+    Promise promise = new Promise(99.5, 7, 99.75, 0.5, false, 8000, 20);
+    metrics.decided(MadeDecisions.promising(request("shop"), promise));
+    metrics.decided(priced());
+    assertThat(promise("service_level")).isNaN();
+    assertThat(promise("error_budget_remaining")).isNaN();
+    assertThat(requests("load")).isEqualTo(8000);
+    assertThat(requests("unserved")).isEqualTo(20);
+  }
+
+  /** Returns an answer from the load without a promised service level. */
+  private static Decision priced() {
+    PlanRequest request = request("shop");
+    return MadeDecisions.ofSteadyLoad(
+        new PlanRequest(
+            request.target(),
+            request.check(),
+            request.counts(),
+            new PlanRequest.Options(60, Optional.empty(), Map.of(Parameter.SERVICE_LEVEL, 0.0))));
   }
 
   @Test

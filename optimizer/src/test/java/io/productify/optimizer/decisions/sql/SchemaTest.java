@@ -6,6 +6,7 @@ import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.decisions.Fact;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.planning.DecisionSummary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,13 @@ class SchemaTest {
           "create table decision_log_version (version integer primary key);"
               + " insert into decision_log_version (version) values (1);"
               + " insert into last_known (kind, task_group, app, task, at_millis, asked_count)"
-              + " values ('asked_count', 'web', 'shop', 'server', 1, 4)");
+              + " values ('asked_count', 'web', 'shop', 'server', 1, 4);"
+              + " insert into decisions (id, at_millis, task_group, app, task, check_name,"
+              + " check_source, engine, route, mode, parameters_hash, current_replicas,"
+              + " pending_replicas, min_replicas, max_replicas, direction, reason, limits, regime,"
+              + " stage_millis) values ('old', 1, 'web', 'shop', 'server', 'load', 'prometheus',"
+              + " 'milp', 'configuration', 'serve', '', 3, 0, 1, 20, 'none', 'a reason', '',"
+              + " 'steady', '')");
     }
   }
 
@@ -57,5 +64,8 @@ class SchemaTest {
       assertThat(StoreContract.facts(store, 10))
           .containsExactlyInAnyOrder(acted, new Fact.AskedCount(SHOP, 4));
     }
+    DecisionSummary old = new SqlDecisionLog(settings).decision("old").orElseThrow();
+    assertThat(old.load()).isPresent();
+    assertThat(old.promise()).as("older than any promise").isEmpty();
   }
 }

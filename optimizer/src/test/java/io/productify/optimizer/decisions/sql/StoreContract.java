@@ -233,6 +233,7 @@ abstract class StoreContract {
         new Fact.Acted(shop, new ReactiveState.Acted(4, 7, Decisions.NOON), Set.of());
     Fact.ReplicaSize size = new Fact.ReplicaSize("web", "server", new Allocation(500, 64));
     Fact.ResponseTime responseTime = new Fact.ResponseTime("shop", 0.25);
+    Fact.HeadroomState headroom = new Fact.HeadroomState(shop, "1 99 0.5");
     try (Store one = new Store(database());
         Store other = new Store(database())) {
       one.write(
@@ -242,11 +243,12 @@ abstract class StoreContract {
               acted,
               size,
               responseTime,
+              headroom,
               new Fact.AskedCount(ScalingTarget.of("web", "blog", "server"), 9)));
       other.write(List.of(), known(NOW, new Fact.AskedCount(shop, 7)));
 
       assertThat(other.factsOfOthers(shop))
-          .containsExactlyInAnyOrderElementsOf(known(NOW, acted, size, responseTime));
+          .containsExactlyInAnyOrderElementsOf(known(NOW, acted, size, responseTime, headroom));
       assertThat(one.another().factsOfOthers(shop))
           .containsExactlyElementsOf(known(NOW, new Fact.AskedCount(shop, 7)));
     }
@@ -295,6 +297,16 @@ abstract class StoreContract {
       assertThat(facts(store, 10)).contains(first, new Fact.AskedCount(shop, 7));
       store.write(List.of(), known(NOW + 1, last));
       assertThat(facts(store, 10)).containsExactlyInAnyOrder(last, new Fact.AskedCount(shop, 7));
+    }
+  }
+
+  @Test
+  void theNewestHeadroomOfAnApplicationComesBackAsItWentIn() {
+    ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
+    try (Store store = new Store(database())) {
+      store.write(List.of(), known(NOW, new Fact.HeadroomState(shop, "1 99 0.5")));
+      store.write(List.of(), known(NOW + 1, new Fact.HeadroomState(shop, "1 99 0.25")));
+      assertThat(facts(store, 10)).containsExactly(new Fact.HeadroomState(shop, "1 99 0.25"));
     }
   }
 

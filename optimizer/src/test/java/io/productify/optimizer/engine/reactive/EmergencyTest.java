@@ -82,7 +82,9 @@ class EmergencyTest {
 
   @Test
   void noRejectedAllocationBlocksNothing() {
-    assertThat(verdict(HOT.with(Signal.REJECTED, 0)).change()).isEqualTo(3);
+    Verdict verdict = verdict(HOT.with(Signal.REJECTED, 0));
+    assertThat(verdict.change()).isEqualTo(3);
+    assertThat(verdict.text()).doesNotContain("highest count");
   }
 
   @Test
@@ -90,6 +92,7 @@ class EmergencyTest {
     Verdict cut = verdict(Situations.replicas(HOT, 9, 0));
     assertThat(cut.change()).isEqualTo(1);
     assertThat(cut.nodeNeed()).contains(new NodeNeed(NodeNeed.Kind.AT_MAX, 2));
+    assertThat(cut.text()).contains("highest count of 10");
     Verdict full = verdict(Situations.replicas(HOT, 10, 0));
     assertThat(full.change()).isZero();
     assertThat(full.blockedBy()).contains(Block.AT_MAX);

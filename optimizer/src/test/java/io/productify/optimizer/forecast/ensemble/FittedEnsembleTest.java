@@ -21,6 +21,12 @@ class FittedEnsembleTest {
   private static final int[] HORIZONS = {1, 3};
 
   private static FittedEnsemble of(double[] first, double[] second) {
+    return of(
+        new Blend(HORIZONS, new double[][] {first, second}),
+        new Spread(HORIZONS, new double[2][24], new double[2][16], new double[] {3, 5}));
+  }
+
+  private static FittedEnsemble of(Blend blend, Spread spread) {
     return new FittedEnsemble(
         LoadHistory.NONE,
         SeasonalProfile.NONE,
@@ -34,9 +40,9 @@ class FittedEnsembleTest {
             new TrailingMean("yesterday", Forecast.Cycle.DAY, 0, LoadView::yesterday),
             new TrailingMean("last week", Forecast.Cycle.WEEK, 0, LoadView::lastWeek),
             TrailingMean.of("mean", 5)),
-        new Blend(HORIZONS, new double[][] {first, second}),
+        blend,
         new double[][] {{1, 2, 3, Double.NaN}, {3, 4, 5, 6}},
-        new Spread(HORIZONS, new double[2][24], new double[2][16], new double[] {3, 5}));
+        spread);
   }
 
   private static FittedEnsemble of(double... weights) {
@@ -102,5 +108,32 @@ class FittedEnsembleTest {
     assertThat(fit(line).beatsPersistence()).isTrue();
     assertThat(fit(constant).beatsPersistence()).isFalse();
     assertThat(of(1, 0, 0, 0).beatsPersistence()).isFalse();
+  }
+
+  /** A load of 800 and 820 in turn grows by 20, however far ahead. */
+  @Test
+  void aForecastFarAboveAnythingSeenEndsAtTwiceTheGrowthOfTheLoad() {
+    double[] rates = new double[20];
+    Arrays.setAll(rates, i -> 800 + 20 * (i % 2));
+    assertThat(upper(79_990, rates)).containsExactly(860, 860, 860);
+    assertThat(upper(30, rates)).containsExactly(850, 850, 850);
+  }
+
+  /** Persistence, whose errors are all the same. */
+  private static double[] upper(double error, double... rates) {
+    double[][] scenarios = {new double[24], new double[24]};
+    double[][] upper = {new double[Spread.LEVELS.length], new double[Spread.LEVELS.length]};
+    for (int horizon = 0; horizon < HORIZONS.length; horizon++) {
+      Arrays.fill(scenarios[horizon], error);
+      Arrays.fill(upper[horizon], error);
+    }
+    double[] persistence = {1, 0, 0, 0};
+    Forecast forecast =
+        of(
+                new Blend(HORIZONS, new double[][] {persistence, persistence}),
+                new Spread(HORIZONS, scenarios, upper, new double[2]))
+            .forecast(task(window(rates), 3));
+    assertThat(forecast.mean()).isEqualTo(forecast.upper());
+    return forecast.upper();
   }
 }

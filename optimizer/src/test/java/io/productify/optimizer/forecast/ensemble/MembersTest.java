@@ -198,6 +198,41 @@ class MembersTest {
     }
   }
 
+  @Test
+  void theCeilingIsTwiceTheLargestGrowthAboveTheNewestRate() {
+    // It has grown by 20 in one step and by 30 in two, so by 45 in three of a window of four.
+    assertThat(Views.plain(3, 100, 110, 130, 120).ceilings(3)).containsExactly(160, 180, 210);
+  }
+
+  @Test
+  void theCeilingIsNotBelowTheHighestKnownRate() {
+    assertThat(Views.plain(2, 100, 90, NAN, 70).ceilings(2)).containsExactly(100, 100);
+    assertThat(Views.plain(1, 0, 0, 0).ceilings(1)).containsExactly(0);
+  }
+
+  @Test
+  void theCeilingIsNotBelowTheHighestRateOfTheHistory() {
+    long tenDaysAgo = NOON - 10 * 86_400;
+    ForecastTask.Past past =
+        new ForecastTask.Past(
+            Loads.history(14, at -> at < tenDaysAgo ? 900 : 100), LocalCalendar.UTC);
+    ForecastTask task = Loads.task(window(100, at -> 100), past, 1);
+    assertThat(new LoadView(task, Scale.NONE, SeasonalProfile.NONE, 1).ceilings(1))
+        .containsExactly(900);
+  }
+
+  /** Yesterday it rose from 100 to 1000 at noon, and today it is 200 at noon. */
+  @Test
+  void growthOfTheDayBeforeIsKnownGrowth() {
+    long noonYesterday = NOON - 86_400;
+    ForecastTask.Past past =
+        new ForecastTask.Past(
+            Loads.history(2, at -> at >= noonYesterday ? 1000 : 100), LocalCalendar.UTC);
+    ForecastTask task = Loads.task(window(100, at -> 200), past, 40);
+    LoadView view = new LoadView(task, Scale.NONE, SeasonalProfile.NONE, 40);
+    assertThat(view.ceilings(40)[39]).isCloseTo(200 + 2 * 900, within(1e-9));
+  }
+
   private static double coefficient(double times, SeasonalProfile profile) {
     double[] rates = window(960, at -> 300 + times * Loads.dailyWave(at)).requestsPerSecond();
     return new LoadView(Loads.task(window(rates), PAST, 1), Scale.NONE, profile, 1)

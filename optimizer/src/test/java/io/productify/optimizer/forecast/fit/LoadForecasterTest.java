@@ -69,18 +69,22 @@ class LoadForecasterTest {
     assertThat(heard.words).containsExactly("failed no clock", "fell back failed", "fitted first");
   }
 
-  /** Growth of 20 % a step for two hours is a factor of 1e38. */
+  /**
+   * Growth of 20 % a step for two hours is a factor of 1e38. In the window the load has grown by at
+   * most its newest rate, over 38 of 76 steps; twice this is believed, and for 480 steps more in
+   * proportion.
+   */
   @ParameterizedTest
   @EnumSource(Transform.class)
-  void aCurveThatRunsAwayIsCutOffAtAHundredTimesTheHighestRate(Transform transform) {
+  void aCurveThatRunsAwayIsCutOffAtTwiceTheGrowthThatWasSeen(Transform transform) {
     double[] rates = new double[76];
     Arrays.setAll(rates, i -> Math.pow(1.2, i));
     Forecast forecast =
         forecaster(
                 new ForecastSettings(SarimaxOrder.DEFAULT, Exog.NONE, transform, Combine.WEIGHTED))
             .forecast(task(window(rates), 480));
-    // There and back from the scale rounds.
-    assertThat(forecast.upper()[479]).isLessThanOrEqualTo(100 * rates[75] * (1 + 1e-12));
+    assertThat(forecast.upper()[19]).isLessThanOrEqualTo(3 * rates[75]);
+    assertThat(forecast.upper()[479]).isLessThanOrEqualTo((1 + 2 * 480 / 38.0) * rates[75]);
     assertThat(forecast.mean()[19]).isGreaterThan(1.5 * rates[75]);
   }
 

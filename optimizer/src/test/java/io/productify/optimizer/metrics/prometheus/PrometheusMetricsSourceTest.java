@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -391,12 +392,18 @@ class PrometheusMetricsSourceTest {
                   .orElseThrow())
           .containsExactly(2, Double.NaN, 4);
     }
-    assertThat(prometheus.requests())
-        .singleElement()
-        .satisfies(
-            request ->
-                assertThat(request.queryParameter("query").firstValue())
-                    .isEqualTo("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[300s]))"));
+    assertThat(historyRequest().queryParameter("query").firstValue())
+        .isEqualTo("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[300s]))");
+  }
+
+  /** Returns the only range query; a query for the counters may follow it. */
+  private LoggedRequest historyRequest() {
+    List<LoggedRequest> ranges =
+        prometheus.requests().stream()
+            .filter(request -> request.getUrl().startsWith(FakePrometheus.RANGE))
+            .toList();
+    assertThat(ranges).hasSize(1);
+    return ranges.get(0);
   }
 
   @Test
@@ -409,7 +416,7 @@ class PrometheusMetricsSourceTest {
         source(settings(prometheus.url(), Access.open(), series))) {
       assertThat(history(source)).containsExactly(Double.NaN, 5, Double.NaN);
     }
-    assertThat(prometheus.requests().get(0).queryParameter("query").firstValue())
+    assertThat(historyRequest().queryParameter("query").firstValue())
         .isEqualTo(
             "sum by (app)"
                 + " (rate(pfy_total_requests{app=~\"shop|shop\\\\.old\",env=\"prod\"}[300s]))");
@@ -423,10 +430,9 @@ class PrometheusMetricsSourceTest {
       assertThat(source.history(TARGET, new TimeGrid(T0, step, 3)).toCompletableFuture().join())
           .isNotNull();
     }
-    assertThat(prometheus.requests().get(0).queryParameter("query").firstValue())
+    assertThat(historyRequest().queryParameter("query").firstValue())
         .endsWith("[" + rateSeconds + "s]))");
-    assertThat(prometheus.requests().get(0).queryParameter("step").firstValue())
-        .isEqualTo("" + step);
+    assertThat(historyRequest().queryParameter("step").firstValue()).isEqualTo("" + step);
   }
 
   @Test

@@ -88,6 +88,14 @@ class PrometheusSignalsTest {
   }
 
   @Test
+  void oneSignalTakesOneQuery() {
+    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(42));
+    assertThat(signals.read(SHOP, Signal.AVERAGE_CPU, NOW).toCompletableFuture().join())
+        .hasValue(42);
+    assertThat(fake.requests()).hasSize(1);
+  }
+
+  @Test
   void aFailedQueryMeansOneMissingSignal() {
     answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(42));
     answer("max(100 * nomad_client_allocs_cpu_total_ticks", FakePrometheus.status(500));

@@ -1,6 +1,8 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.metrics.MetricNames;
@@ -148,6 +150,34 @@ class PrometheusWarningsTest {
         .containsExactly(
             "The long history cannot be read, the last one stays in use: Prometheus does not"
                 + " answer the query for pfy_total_requests: status 503");
+  }
+
+  private static String counter(String series, String job, double value) {
+    return "{\"metric\":{\"series\":\"%s\",\"job\":\"%s\"},\"value\":[1700000000,\"%s\"]}"
+        .formatted(series, job, value);
+  }
+
+  @Test
+  void aTargetThatIsScrapedTwiceIsLoggedWithItsRemedy() throws InterruptedException {
+    String result =
+        String.join(
+            ",",
+            counter(DoubleScrapes.COUNT, "web", 90_000),
+            counter(DoubleScrapes.COUNT, "web-copy", 90_010),
+            counter(DoubleScrapes.RATE, "web", 10),
+            counter(DoubleScrapes.RATE, "web-copy", 10));
+    prometheus.server.stubFor(
+        get(urlPathEqualTo(FakePrometheus.INSTANT))
+            .willReturn(
+                okJson(
+                    "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[%s]}}"
+                        .formatted(result))));
+    try (PrometheusMetricsSource source = source()) {
+      source.history(task("web", "server"), new TimeGrid(0, 300, 3)).toCompletableFuture().join();
+      assertThat(heard.poll(60, TimeUnit.SECONDS))
+          .startsWith("shop seems to be scraped twice")
+          .endsWith("optimizer.label-matchers=job!=web-copy");
+    }
   }
 
   private void scrapedEvery(double seconds) {

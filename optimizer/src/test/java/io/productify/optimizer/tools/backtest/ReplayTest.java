@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.EngineRegistry;
+import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.engine.exact.ExactEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -197,6 +203,63 @@ class ReplayTest {
         .isEqualTo(24);
   }
 
+  /** An engine that always wants eight replicas, and notes how many are starting. */
+  private record WantsEight(List<Integer> starting) implements Engine {
+
+    @Override
+    public String name() {
+      return "eight";
+    }
+
+    @Override
+    public Set<Need> needs() {
+      return Set.of();
+    }
+
+    @Override
+    public Plan plan(PlanProblem problem) {
+      starting.add(problem.fleet().pending());
+      return Plan.constant(problem, 8, List.of());
+    }
+  }
+
+  /** The plugin's default for the longest start, two minutes, would be too short here. */
+  @Test
+  void anEngineKnowsOfStartingReplicasUntilTheyServe() {
+    double[] load = new double[20];
+    java.util.Arrays.fill(load, 5);
+    WantsEight eight = new WantsEight(new ArrayList<>());
+    Replay.Setup setup =
+        new Replay.Setup(
+            300,
+            Replays.PRICES,
+            900,
+            Replays.LIMITS,
+            false,
+            new EngineRegistry(
+                List.of(new ExactEngine(), eight), EngineRegistry.Roles.only("exact")),
+            Replays.PARAMETERS,
+            75);
+    Replays.run(PlayedTraces.of(300, load, 10), setup, List.of(Replays.engine("eight", 10)));
+    assertThat(eight.starting()).as("5 run at first").startsWith(0, 3, 3, 0);
+  }
+
+  @Test
+  void reactiveRulesDoWhatTheBaselinesOfTheirNameDo() {
+    PlayedTrace played = PlayedTraces.wavy(3, 800, 8);
+    for (String name : List.of("hpa:target=0.7", "target-value:cooldown=60:target=0.85")) {
+      ReplayReport report = Replays.run(played, AT_ONCE, List.of(Replays.baseline(name)));
+      assertThat(report.rules()).extracting(ReplayReport.Row::name).hasSize(36).contains(name);
+      assertThat(report.rules())
+          .filteredOn(rule -> rule.name().equals(name))
+          .singleElement()
+          .satisfies(
+              rule ->
+                  assertThat(rule.ledger().replicas())
+                      .isEqualTo(report.rows().get(0).ledger().replicas()));
+    }
+  }
+
   @Test
   void carriedWorkIsCaughtUpWith() {
     double[] load = new double[400];
@@ -212,6 +275,7 @@ class ReplayTest {
     assertThat(ledger.waiting()).isZero();
     assertThat(ledger.unservedShare()).isZero();
     assertThat(report.inHindsight()).as("no plan for work that waits").isEmpty();
+    assertThat(report.rules()).as("everything is served at last").isEmpty();
   }
 
   @Test

@@ -55,6 +55,7 @@ class BacktestTest {
           .isEqualTo(enginesOf(delay + " --set startup_delay=" + delayAndSteps[1]))
           .isNotEqualTo(enginesOf(delay + " --set startup_delay=8"));
     }
+    assertThat(enginesOf("--startup-steps 3")).isEqualTo(enginesOf("--startup-delay 180"));
   }
 
   @Test
@@ -138,6 +139,7 @@ class BacktestTest {
             "requests_per_second_per_replica",
             "autoscalers",
             "in_hindsight",
+            "frontier",
             "forecast");
     List<String> ofAll =
         List.of(
@@ -157,7 +159,9 @@ class BacktestTest {
             "cost_of_shortfall",
             "cost_of_changes",
             "relative_cost",
-            "relative_replica_hours");
+            "relative_replica_hours",
+            "replica_hours_over_fewest",
+            "elasticity");
     assertThat(played.at("/autoscalers/2").fieldNames())
         .toIterable()
         .containsExactlyInAnyOrderElementsOf(ofAll);
@@ -177,6 +181,47 @@ class BacktestTest {
             "bias",
             "under_the_band",
             "under_the_band_above_zero");
+  }
+
+  @Test
+  void theJsonHasTheElasticityMetricsByTheirNames() throws IOException {
+    assertThat(json(QUICK).at("/traces/0/autoscalers/0/elasticity").fieldNames())
+        .toIterable()
+        .containsExactly(
+            "under_provisioning_accuracy",
+            "over_provisioning_accuracy",
+            "under_provisioning_timeshare",
+            "over_provisioning_timeshare",
+            "instability");
+  }
+
+  @Test
+  void eachServiceLevelHasItsCostBesideTheBestReactiveRule() {
+    String cell = " +\\d+\\.\\d\\d, \\d+\\.\\d{3} \\(\\d+\\.\\d\\d\\)";
+    assertThat(backtest("--most-steps 40 --capacity 10 --service-level 50,99").out())
+        .containsPattern("\nexact: .*\n +50 % +99 %\nwave" + cell + cell + "\ngeometric mean ");
+  }
+
+  /** Five replicas serve 50 requests/s, which is less than half of the load that is played. */
+  @Test
+  void whereNoReactiveRuleKeptTheServiceLevelTheTableSaysNone() {
+    assertThat(backtest("--most-steps 40 --capacity 10 --service-level 50 --max 5").out())
+        .containsPattern("\nwave .* \\(none\\)\n");
+  }
+
+  @Test
+  void theJsonNamesTheBestReactiveRuleOfEachServiceLevel() throws IOException {
+    String options = "--most-steps 40 --capacity 10 --json --engine exact,hold:service_level=0";
+    JsonNode frontier =
+        JSON.readTree(backtest(options + " --service-level 50,99").out()).at("/traces/0/frontier");
+    List<String> rules = frontier.get("reactive_rules").findValuesAsText("name");
+    assertThat(rules).hasSize(36);
+    assertThat(frontier.get("service_levels").findValuesAsText("autoscaler"))
+        .as("an engine with a level of its own has no other")
+        .containsExactly("exact:service_level=50", "exact:service_level=99");
+    assertThat(frontier.get("service_levels").findValuesAsText("best_rule"))
+        .hasSize(2)
+        .isSubsetOf(rules);
   }
 
   private JsonNode json(String options) throws IOException {
@@ -258,7 +303,7 @@ class BacktestTest {
       value = {
         "--engine oracle | unknown engine 'oracle'",
         "--engine exact:risk=mad | risk must be one of mean, band, expected, was mad",
-        "--engine exact:speed=1 | there is no planning parameter speed, there are sla_soft",
+        "--engine exact:speed=1 | there is no planning parameter speed, there are service_level",
         "--engine node-share | node-share needs nodes",
         "--engine reactive:scale_up_cpu_avg=x | scale_up_cpu_avg must be a number above 0",
         "--cpu-at-capacity 0 | --cpu-at-capacity must be above 0 and at most 1000 %, was 0.0",
@@ -277,6 +322,9 @@ class BacktestTest {
         "--step-seconds 0 | --step-seconds must be 1 to 86400, was 0",
         "--min 9 --max 3 | limits must hold 0 <= min <= max",
         "--startup-delay -1 | the startup delay must be at least 0 s, was -1",
+        "--startup-steps -1 | the startup delay must be at least 0 s, was -60",
+        "--service-level 100 | service_level must be 0 or a number from ",
+        "--service-level 99 --carried | --service-level needs load that is lost if it is not served",
         "--evaluation-interval 0 | the evaluation interval must be at least 1 s, was 0",
         "--cache-size 0 | --cache-size must be 1 to 3600 s, was 0",
         "--trace prometheus | --app must not be empty",
@@ -376,8 +424,8 @@ class BacktestTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "speed=1 | there is no planning parameter speed, there are sla_soft, sla_hard",
-        "exact.speed=1 | there is no planning parameter speed, there are sla_soft",
+        "speed=1 | there is no planning parameter speed, there are service_level",
+        "exact.speed=1 | there is no planning parameter speed, there are service_level",
         "hpa.cooldown=1 | there is no setting cooldown, there are [stabilization, target",
         "keda.target=1 | there is no engine or baseline keda, there are exact, hold, ",
         "sla_soft=-1 | sla_soft must be a number from 0",

@@ -129,7 +129,9 @@ class DecisionsTest {
     assertThat(json.at("/decisions/4/decision_id").asText()).isEqualTo(Decisions.id(1));
     assertThat(json.at("/decisions/4/answer/desired").asInt()).isEqualTo(5);
     assertThat(json.at("/decisions/4/shadows/0/engine").asText()).isEqualTo("proportional");
+    assertThat(json.at("/decisions/4/service_level/error_budget_left").asDouble()).isEqualTo(0.4);
     assertThat(json.at("/decisions/2/answer").isNull()).isTrue();
+    assertThat(json.at("/decisions/2/service_level").isNull()).isTrue();
   }
 
   @Test
@@ -147,6 +149,8 @@ class DecisionsTest {
             "blocked by   cooldown",
             "load, rps    250.3 measured, 260.5 expected, 310.1 upper band",
             "demand       15.50, one replica serves 5.000",
+            "promise      99.940 % served in 7 days (promised 99.9 %), 40 % of the error budget"
+                + " left, still learning",
             "stages, ms   metrics 12.1, forecast 0.5, solve 4.3",
             "shadow       proportional: 6 6 (planned, 0.3 ms)");
   }

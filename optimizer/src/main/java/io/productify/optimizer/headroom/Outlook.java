@@ -1,0 +1,145 @@
+package io.productify.optimizer.headroom;
+
+import io.productify.optimizer.forecast.CalendarCursor;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.headroom.HeadroomRule.Basis;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The loads that headroom rules refer to, for each of the next steps: earlier loads, and quantiles
+ * of the forecast. All are requests per second.
+ *
+ * @param earlier the load of each basis, one value for each step
+ * @param forecasts one row for each of {@link HeadroomRule#QUANTILES}
+ */
+record Outlook(Map<Basis, double[]> earlier, double[][] forecasts) {
+
+  private static final int SECONDS_AROUND = 300;
+  private static final int HOUR_SECONDS = 3600;
+  private static final int WEEK = 7;
+
+  /** A forecast this many times above anything seen is none. */
+  private static final double LARGEST_GROWTH = 2;
+
+  /**
+   * What an application's load has been so far.
+   *
+   * @param errors errors of its forecasts
+   * @param pattern peaks at the same minutes of every hour
+   * @param peaks highest load of each of the last days
+   */
+  record Known(ErrorBook errors, HourPattern pattern, DailyPeaks peaks) {}
+
+  /** Returns the outlook for the first steps after the task's window. */
+  static Outlook of(HeadroomTask task, Known known, int steps) {
+    LoadWindow window = task.window();
+    TimeGrid grid = window.grid();
+    int stepSeconds = grid.stepSeconds();
+    double newest = window.latest();
+    double ofMinutes = highest(window, SECONDS_AROUND);
+    double ofHour = highest(window, HOUR_SECONDS);
+    double recurring = known.peaks().recurring();
+    double usual = usual(window);
+    double most = LARGEST_GROWTH * known.peaks().highest();
+    SameTime past =
+        new SameTime(task.past().history(), task.past().calendar().cursor(), stepSeconds);
+    Map<Basis, double[]> earlier = new EnumMap<>(Basis.class);
+    for (Basis basis : Basis.values()) {
+      double[] loads = new double[steps];
+      for (int step = 0; step < steps; step++) {
+        long begin = grid.endEpochSecond() + (long) step * stepSeconds;
+        loads[step] =
+            switch (basis) {
+              case NEWEST -> newest;
+              case FIVE_MINUTES -> ofMinutes;
+              case HOUR -> ofHour;
+              case RECURRING_PEAK -> recurring;
+              case SAME_MINUTES ->
+                  Math.min(most, usual * known.pattern().ratio(begin, stepSeconds));
+              case YESTERDAY -> past.daysAgo(1, begin);
+              case THREE_DAYS -> past.ofThreeDays(begin);
+              case LAST_WEEK -> past.daysAgo(WEEK, begin);
+              case TWO_WEEKS -> (past.daysAgo(WEEK, begin) + past.daysAgo(2 * WEEK, begin)) / 2;
+            };
+      }
+      earlier.put(basis, loads);
+    }
+    return new Outlook(earlier, forecasts(task.medians(), known, steps));
+  }
+
+  private static double[][] forecasts(double[] medians, Known known, int steps) {
+    double[] errors = known.errors().quantiles(HeadroomRule.QUANTILES);
+    double[] scales = known.errors().scales(steps);
+    double[][] forecasts = new double[errors.length][steps];
+    double most = LARGEST_GROWTH * known.peaks().highest();
+    for (int step = 0; step < steps; step++) {
+      double root = Math.sqrt(Math.max(0, medians[Math.min(step, medians.length - 1)]));
+      for (int quantile = 0; quantile < errors.length; quantile++) {
+        double raised = root + scales[step] * errors[quantile];
+        forecasts[quantile][step] = Math.max(root * root, Math.min(most, raised * raised));
+      }
+    }
+    return forecasts;
+  }
+
+  /** Returns the usual load of the last hour: its median. */
+  static double usual(LoadWindow window) {
+    double[] rates = window.requestsPerSecond();
+    int from = Math.max(0, rates.length - Math.max(1, HOUR_SECONDS / window.grid().stepSeconds()));
+    double[] known =
+        Arrays.stream(rates, from, rates.length).filter(Double::isFinite).sorted().toArray();
+    return known.length == 0 ? 0 : known[known.length / 2];
+  }
+
+  private static double highest(LoadWindow window, int seconds) {
+    double[] rates = window.requestsPerSecond();
+    int points = Math.max(1, seconds / window.grid().stepSeconds());
+    double highest = window.latest();
+    for (int i = Math.max(0, rates.length - points); i < rates.length; i++) {
+      highest = rates[i] > highest ? rates[i] : highest;
+    }
+    return highest;
+  }
+
+  /** Looks up the load around the same local time on earlier days; 0 where it is not known. */
+  private record SameTime(LoadHistory history, CalendarCursor calendar, int stepSeconds) {
+
+    double daysAgo(int days, long begin) {
+      if (history.isEmpty()) {
+        return 0;
+      }
+      long then = calendar.sameTimeDaysAgo(begin, days);
+      double known = history.highest(then - SECONDS_AROUND, then + stepSeconds + SECONDS_AROUND);
+      return Double.isNaN(known) ? 0 : known;
+    }
+
+    /** Returns the median of the last three days. */
+    double ofThreeDays(long begin) {
+      double first = daysAgo(1, begin);
+      double second = daysAgo(2, begin);
+      double third = daysAgo(3, begin);
+      double highest = Math.max(first, Math.max(second, third));
+      double lowest = Math.min(first, Math.min(second, third));
+      return first + second + third - highest - lowest;
+    }
+  }
+
+  /** Returns the requests per second that replicas must be able to serve in a step. */
+  double need(HeadroomRule rule, int step) {
+    double[] loads = Objects.requireNonNull(earlier.get(rule.basis()));
+    double earlierLoad = rule.factor() * loads[step];
+    return rule.quantile() < 0
+        ? earlierLoad
+        : Math.max(earlierLoad, forecasts[rule.quantile()][step]);
+  }
+
+  /** Returns the number of steps. */
+  int steps() {
+    return forecasts[0].length;
+  }
+}

@@ -1,0 +1,194 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.MetricNames;
+import io.productify.optimizer.metrics.ScalingTarget;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/**
+ * Finds applications that Prometheus scrapes twice, for example by two scrape jobs. Their load
+ * counts double.
+ *
+ * <p>Two series are the same counter of requests if they differ only in labels that Prometheus
+ * adds, and if no more requests lie between them than arrive between two scrapes. Two replicas
+ * behind one load balancer can be as similar. So series of different instances are only compared if
+ * there are more instances than replicas.
+ */
+final class DoubleScrapes {
+
+  static final String COUNT = "count";
+  static final String RATE = "rate";
+  static final String REPLICAS = "replicas";
+
+  /** Labels that Prometheus adds to a series. The first one that differs is named to the user. */
+  private static final List<String> ADDED_LABELS =
+      List.of("job", "replica", "prometheus_replica", MetricNames.INSTANCE_LABEL);
+
+  private static final int RATE_SECONDS = 300;
+
+  /** The load may be twice its mean of five minutes for a moment. */
+  private static final double BURST = 2;
+
+  /** New counters are all similar, so they must have counted this many times the difference. */
+  private static final double LEAST_TIMES = 10;
+
+  private static final double LEAST_REQUESTS = 1000;
+
+  private static final long PATIENCE_MILLIS = 60_000;
+
+  private final PrometheusClient client;
+  private final PromQl promQl;
+  private final String counter;
+  private final int scrapeSeconds;
+
+  /** One query at a time, since no request waits for the answer. */
+  private final ReadingQueue queue = new ReadingQueue(1, PATIENCE_MILLIS);
+
+  private final OnceLog log = new OnceLog(Logger.getLogger(DoubleScrapes.class));
+
+  /**
+   * A counter of requests.
+   *
+   * @param labels of the series
+   * @param requests counted so far
+   * @param perSecond mean of the last minutes, above 0
+   */
+  private record Counter(Map<String, String> labels, double requests, double perSecond) {
+
+    String label(String name) {
+      return labels.getOrDefault(name, "");
+    }
+
+    String instance() {
+      return label(MetricNames.INSTANCE_LABEL);
+    }
+
+    /** Returns the labels that two series of the same counter share. */
+    Map<String, String> sharedLabels(boolean ofSeveralInstances) {
+      Map<String, String> shared = new HashMap<>(labels);
+      shared.keySet().removeAll(ADDED_LABELS);
+      if (!ofSeveralInstances) {
+        shared.put(MetricNames.INSTANCE_LABEL, instance());
+      }
+      return shared;
+    }
+  }
+
+  /** Two counters that differ only in labels that Prometheus adds. */
+  private record Pair(Counter one, Counter other) {
+
+    boolean countsTheSame(int scrapeSeconds) {
+      double between = BURST * scrapeSeconds * Math.max(one.perSecond(), other.perSecond());
+      double least = Math.max(LEAST_REQUESTS, LEAST_TIMES * between);
+      return Math.abs(one.requests() - other.requests()) <= between
+          && Math.min(one.requests(), other.requests()) >= least;
+    }
+
+    /** Returns the matcher that excludes one of them, in either order the same one. */
+    String matcher() {
+      String label =
+          ADDED_LABELS.stream()
+              .filter(name -> !one.label(name).equals(other.label(name)))
+              .findFirst()
+              .orElseThrow();
+      boolean first = one.label(label).compareTo(other.label(label)) > 0;
+      return label + "!=" + (first ? one : other).label(label);
+    }
+  }
+
+  DoubleScrapes(PrometheusClient client, PrometheusSettings settings) {
+    this.client = client;
+    this.promQl = new PromQl(settings.series());
+    this.counter = settings.series().requestCounter();
+    this.scrapeSeconds = settings.window().scrapeIntervalSeconds();
+  }
+
+  /** Checks an application in the background, and logs a warning once for each cause. */
+  void check(ScalingTarget target, Instant at) {
+    String selector = promQl.ofApp(counter, target.app());
+    Map<String, String> queries = new LinkedHashMap<>();
+    queries.put(COUNT, selector);
+    queries.put(
+        RATE, "rate(%s[%ds])".formatted(selector, Math.max(RATE_SECONDS, 2 * scrapeSeconds)));
+    queries.put(REPLICAS, replicas(target));
+    queue
+        .run(() -> client.instant(List.of(counter), PromQl.together(queries), at))
+        .onFailure()
+        .recoverWithItem(PrometheusAnswer.NONE)
+        .subscribe()
+        .with(answer -> remedy(answer, scrapeSeconds).ifPresent(matcher -> warn(target, matcher)));
+  }
+
+  /** Returns the query of the replicas in all groups, which may share an application's name. */
+  static String replicas(ScalingTarget target) {
+    ScalingTarget ofAllGroups = new ScalingTarget("", target.app(), target.task());
+    return "count(%s)".formatted(PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, ofAllGroups));
+  }
+
+  private void warn(ScalingTarget target, String matcher) {
+    log.warn(
+        "twice " + matcher,
+        "%s seems to be scraped twice: then its load counts double. Remove one of the two targets from Prometheus, or set optimizer.label-matchers=%s"
+            .formatted(target.app(), matcher));
+  }
+
+  /**
+   * Returns the label matcher that excludes the second series of a counter; empty if no counter has
+   * two.
+   *
+   * @param answer counters, their rates, and the number of replicas
+   * @param scrapeSeconds time between two scrapes
+   */
+  static Optional<String> remedy(PrometheusAnswer answer, int scrapeSeconds) {
+    List<Counter> counters = counters(answer);
+    double replicas =
+        PrometheusAnswer.finite(answer.series(REPLICAS)).findFirst().orElse(Double.NaN);
+    long instances = counters.stream().map(Counter::instance).distinct().count();
+    boolean tooMany = answer.whole() && instances > replicas;
+    return counters.stream()
+        .collect(Collectors.groupingBy(each -> each.sharedLabels(tooMany)))
+        .values()
+        .stream()
+        .flatMap(DoubleScrapes::pairs)
+        .filter(pair -> pair.countsTheSame(scrapeSeconds))
+        .findFirst()
+        .map(Pair::matcher);
+  }
+
+  /** Returns the most similar pairs only, because there may be thousands of counters. */
+  private static Stream<Pair> pairs(List<Counter> counters) {
+    List<Counter> sorted =
+        counters.stream().sorted(Comparator.comparingDouble(Counter::requests)).toList();
+    return IntStream.range(1, sorted.size())
+        .mapToObj(i -> new Pair(sorted.get(i - 1), sorted.get(i)));
+  }
+
+  private static List<Counter> counters(PrometheusAnswer answer) {
+    Map<Map<String, String>, Double> rates = new HashMap<>();
+    answer.series(RATE).forEach(one -> rates.put(labels(one), value(one)));
+    return answer.series(COUNT).stream()
+        .map(one -> new Counter(labels(one), value(one), rates.getOrDefault(labels(one), 0.0)))
+        .filter(each -> each.perSecond() > 0)
+        .toList();
+  }
+
+  private static Map<String, String> labels(SampleSeries series) {
+    Map<String, String> labels = new HashMap<>(series.labels());
+    labels.keySet().removeAll(Set.of("__name__", PromQl.SERIES));
+    return labels;
+  }
+
+  private static double value(SampleSeries series) {
+    return PrometheusAnswer.finite(List.of(series)).findFirst().orElse(Double.NaN);
+  }
+}

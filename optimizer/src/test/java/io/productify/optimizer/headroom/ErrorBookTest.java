@@ -1,0 +1,51 @@
+package io.productify.optimizer.headroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ErrorBookTest {
+
+  private static final double[] PROBABILITIES = {0.5, 0.9, 0.99, 1};
+
+  /**
+   * On the scale of square roots the load is 100 plus a normal error of 1, whose quantiles are
+   * known: 1.2816 at 90 %, 2.3263 at 99 %. The usual error is its mean absolute value, 0.7979.
+   */
+  @Test
+  void quantilesAreThoseOfTheErrorsThatCame() {
+    Random random = new Random(7);
+    ErrorBook book = new ErrorBook();
+    book.start(new double[] {10_000, 10_160});
+    for (int step = 0; step < 15_000; step++) {
+      double root = 100 + random.nextGaussian();
+      book.observe(step, root * root);
+      book.remember(step + 1, new double[] {10_000, 10_000});
+    }
+    double[] quantiles = book.quantiles(PROBABILITIES);
+    double scale = book.scales(1)[0];
+    assertThat(scale).isCloseTo(0.7979, within(0.15));
+    assertThat(quantiles[1] * 0.7979).isCloseTo(1.2816, within(0.15));
+    assertThat(quantiles[2] * 0.7979).isCloseTo(2.3263, within(0.3));
+    assertThat(quantiles[3]).isGreaterThan(quantiles[2]);
+  }
+
+  @Test
+  void aForecastIsComparedWithTheLoadOfItsOwnStepOnly() {
+    ErrorBook book = new ErrorBook();
+    book.start(new double[] {100, 100});
+    book.remember(5, new double[] {100, 400});
+    book.observe(7, 900);
+    assertThat(book.quantiles(PROBABILITIES)).containsOnly(0);
+    book.observe(6, 900);
+    assertThat(book.quantiles(PROBABILITIES)[3]).isGreaterThan(0);
+  }
+
+  @Test
+  void errorsAreUnknownAtFirst() {
+    assertThat(new ErrorBook().quantiles(PROBABILITIES)).containsOnly(0);
+    assertThat(new ErrorBook().scales(40)).hasSize(40).containsOnly(0);
+  }
+}

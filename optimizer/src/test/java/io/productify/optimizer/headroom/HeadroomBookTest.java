@@ -1,0 +1,203 @@
+package io.productify.optimizer.headroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongToDoubleFunction;
+import org.junit.jupiter.api.Test;
+
+/** One replica serves 10 requests a second, steps are a minute long, a start takes one step. */
+class HeadroomBookTest {
+
+  private static final ScalingTarget SHOP = ScalingTarget.of("web", "shop", "");
+  private static final int STEP = 60;
+  private static final int HISTORY_STEP = 300;
+  private static final int DAY = 86_400;
+  private static final long NOW = 20_000L * DAY;
+  private static final double PER_REPLICA = 10;
+
+  private final HeadroomBook book = new HeadroomBook(10);
+  private final List<String> saved = new ArrayList<>();
+
+  private static double[] rates(TimeGrid grid, LongToDoubleFunction load) {
+    double[] rates = new double[grid.length()];
+    Arrays.setAll(rates, i -> load.applyAsDouble(grid.epochSecondAt(i)));
+    return rates;
+  }
+
+  /** Returns the task of a request; the load of a step is dated at its end. */
+  private static HeadroomTask task(long now, int days, LongToDoubleFunction load, int running) {
+    TimeGrid window = new TimeGrid(now - 239 * STEP, STEP, 240);
+    ForecastTask.Past past = ForecastTask.Past.NONE;
+    if (days > 0) {
+      int points = days * DAY / HISTORY_STEP;
+      TimeGrid grid = new TimeGrid(now - (points - 1L) * HISTORY_STEP, HISTORY_STEP, points);
+      past = new ForecastTask.Past(new LoadHistory(grid, rates(grid, load)), LocalCalendar.UTC);
+    }
+    double[] medians = new double[10];
+    Arrays.fill(medians, load.applyAsDouble(now));
+    return new HeadroomTask(
+        new LoadWindow(window, rates(window, load)),
+        past,
+        medians,
+        1,
+        PER_REPLICA,
+        1,
+        100 * PER_REPLICA,
+        running,
+        99.9,
+        7,
+        0,
+        true);
+  }
+
+  /** The forecast of these requests is that nothing changes: it never sees the jump at 06:00. */
+  @Test
+  void aJumpAtTheSameTimeEveryDayFindsItsReplicasRunning() {
+    LongToDoubleFunction office =
+        second -> second % DAY > 6 * 3600 && second % DAY <= 20 * 3600 ? 500 : 50;
+    long morning = NOW + 5 * 3600;
+    HeadroomTask first = task(morning, 14, office, 5);
+    assertThat(book.headroom(SHOP, first, false).promise().learning()).isFalse();
+    for (int day = 0; day < 3; day++) {
+      for (long now = morning + 60; now < morning + 3 * 3600; now += STEP) {
+        book.headroom(SHOP, task(now + (long) day * DAY, 14, office, 50), false);
+      }
+    }
+    long before = NOW + 3L * DAY + 6 * 3600 - 2 * STEP;
+    double[] needed = book.headroom(SHOP, task(before, 14, office, 5), false).requestsPerSecond();
+    assertThat(needed[2]).isGreaterThanOrEqualTo(500);
+  }
+
+  @Test
+  void aSmoothLoadNeedsLittleMoreThanItself() {
+    LongToDoubleFunction wave = second -> 300 + 100 * Math.sin(2 * Math.PI * second / DAY);
+    double load = wave.applyAsDouble(NOW);
+    Headroom headroom = book.headroom(SHOP, task(NOW, 14, wave, 30), false);
+    assertThat(headroom.requestsPerSecond()[1]).isBetween(load * 0.999, load * 1.1);
+  }
+
+  @Test
+  void withoutHistoryTheHeadroomIsAtLeastTwoThirdsOfTheLoad() {
+    Headroom headroom = book.headroom(SHOP, task(NOW, 0, second -> 300, 30), false);
+    assertThat(headroom.promise().learning()).isTrue();
+    assertThat(headroom.requestsPerSecond()[1]).isCloseTo(500, within(1e-6));
+  }
+
+  @Test
+  void anApplicationWithoutRequestsForAQuarterOfAnHourNeedsNoReplica() {
+    LongToDoubleFunction idle = second -> second > NOW - 900 ? 0 : 5;
+    assertThat(book.headroom(SHOP, task(NOW, 0, idle, 1), false).requestsPerSecond()[1]).isZero();
+    LongToDoubleFunction almost = second -> second > NOW - 840 ? 0 : 5;
+    Headroom kept = new HeadroomBook(1).headroom(SHOP, task(NOW, 0, almost, 1), false);
+    assertThat(kept.requestsPerSecond()[1]).isGreaterThan(0);
+  }
+
+  /** Two replicas serve 20 of 30 requests a second for one minute: 600 of 1800 are missed. */
+  @Test
+  void loadAboveTheCapacityOfTheRunningReplicasSpendsTheBudget() {
+    LongToDoubleFunction steady = second -> 30;
+    book.headroom(SHOP, task(NOW, 14, steady, 2), false);
+    Promise promise = book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), false).promise();
+    assertThat(promise.loadRequests()).isEqualTo(1800);
+    assertThat(promise.unservedRequests()).isEqualTo(600);
+    assertThat(promise.budgetLeft()).isNegative();
+  }
+
+  @Test
+  void aPreviewLeavesNoTrace() {
+    LongToDoubleFunction steady = second -> 30;
+    book.headroom(SHOP, task(NOW, 14, steady, 2), false);
+    book.headroom(SHOP, task(NOW + STEP, 14, steady, 2), true);
+    Promise promise = book.headroom(SHOP, task(NOW + 2 * STEP, 14, steady, 2), false).promise();
+    assertThat(promise.loadRequests()).isEqualTo(3600);
+  }
+
+  /** Returns a book that saves its states, as each instance has one. */
+  private HeadroomBook instance() {
+    return new HeadroomBook(10, (target, state) -> saved.add(state));
+  }
+
+  private static Promise request(HeadroomBook instance, long now, int running) {
+    return instance.headroom(SHOP, task(now, 0, second -> 30, running), false).promise();
+  }
+
+  /** Two replicas serve 20 of 30 requests a second for the minute before a full hour. */
+  private HeadroomBook firstInstance() {
+    HeadroomBook first = instance();
+    first.headroom(SHOP, task(NOW - STEP, 14, second -> 30, 2), false);
+    request(first, NOW, 2);
+    return first;
+  }
+
+  @Test
+  void theStateIsSavedOnceAnHour() {
+    HeadroomBook first = firstInstance();
+    assertThat(saved).hasSize(1);
+    request(first, NOW + 59 * STEP, 3);
+    assertThat(saved).hasSize(1);
+    request(first, NOW + 60 * STEP, 3);
+    assertThat(saved).hasSize(2);
+  }
+
+  @Test
+  void theErrorBudgetSurvivesARestart() {
+    firstInstance();
+    book.restore(SHOP, saved.get(0));
+    Promise promise = request(book, NOW + 2 * STEP, 3);
+    assertThat(promise.served()).isCloseTo(66.667, within(1e-3));
+    assertThat(promise.learning()).as("14 days were known").isFalse();
+    assertThat(promise.loadRequests()).as("counts of this instance").isZero();
+  }
+
+  @Test
+  void aPreviewOfARestoredApplicationLeavesNoTrace() {
+    firstInstance();
+    book.restore(SHOP, saved.get(0));
+    Headroom preview = book.headroom(SHOP, task(NOW + STEP, 0, second -> 30, 3), true);
+    assertThat(preview.promise().served()).isCloseTo(66.667, within(1e-3));
+    assertThat(request(book, NOW + 2 * STEP, 3).loadRequests()).isZero();
+  }
+
+  /** The second instance adds a minute in which all of 1800 requests are served. */
+  @Test
+  void ofTwoInstancesTheLaterStateCounts() {
+    HeadroomBook first = firstInstance();
+    HeadroomBook second = instance();
+    second.restore(SHOP, saved.get(0));
+    request(second, NOW + 59 * STEP, 3);
+    request(second, NOW + 60 * STEP, 3);
+    assertThat(saved).hasSize(2);
+    first.restore(SHOP, saved.get(1));
+    first.restore(SHOP, saved.get(0));
+    assertThat(request(first, NOW + 61 * STEP, 3).served()).isCloseTo(83.333, within(1e-3));
+  }
+
+  @Test
+  void aStateOfAnotherVersionIsIgnored() {
+    firstInstance();
+    book.restore(SHOP, "9" + saved.get(0));
+    Promise promise = request(book, NOW + STEP, 3);
+    assertThat(promise.served()).isEqualTo(100);
+    assertThat(promise.learning()).isTrue();
+  }
+
+  @Test
+  void aClockThatWasSetBackAddsNothingTwice() {
+    LongToDoubleFunction steady = second -> 30;
+    book.headroom(SHOP, task(NOW, 14, steady, 3), false);
+    book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), false);
+    book.headroom(SHOP, task(NOW - 2 * STEP, 14, steady, 3), false);
+    Promise promise = book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), false).promise();
+    assertThat(promise.loadRequests()).isEqualTo(1800);
+  }
+}

@@ -1,0 +1,92 @@
+package io.productify.optimizer.headroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.headroom.HeadroomRule.Basis;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Test;
+
+/** One replica serves 10 requests a second; every rule sees the newest load only. */
+class RuleRecordsTest {
+
+  private final RuleRecords records = new RuleRecords();
+
+  private static HeadroomTask task(double newest, int startupSteps, double mostServed) {
+    return new HeadroomTask(
+        new LoadWindow(new TimeGrid(0, 60, 1), new double[] {newest}),
+        ForecastTask.Past.NONE,
+        new double[] {newest},
+        startupSteps,
+        10,
+        1,
+        mostServed,
+        1,
+        99,
+        7,
+        0,
+        true);
+  }
+
+  private static Outlook seeing(double newest, int steps) {
+    Map<Basis, double[]> earlier = new EnumMap<>(Basis.class);
+    for (Basis basis : Basis.values()) {
+      earlier.put(basis, DoubleStream.generate(() -> newest).limit(steps).toArray());
+    }
+    double[][] forecasts = new double[HeadroomRule.QUANTILES.length][steps];
+    for (int step = 0; step < steps; step++) {
+      for (double[] row : forecasts) {
+        row[step] = newest;
+      }
+    }
+    return new Outlook(earlier, forecasts);
+  }
+
+  private void play(int steps, int startupSteps, double mostServed, IntToDoubleFunction load) {
+    for (int step = 1; step < steps; step++) {
+      double newest = load.applyAsDouble(step - 1);
+      records.play(
+          task(newest, startupSteps, mostServed),
+          seeing(newest, startupSteps + 1),
+          0,
+          load.applyAsDouble(step));
+    }
+  }
+
+  @Test
+  void aSteadyLoadIsServedByTheCheapestRule() {
+    play(1000, 1, 1000, step -> 200);
+    HeadroomRule rule = records.choose(99.9);
+    assertThat(rule.factor()).isLessThanOrEqualTo(1);
+  }
+
+  /** Every tenth step needs twice as much: only twice the load of the step before is enough. */
+  @Test
+  void aLoadThatDoublesAtOnceNeedsTwiceItsReplicas() {
+    play(1000, 1, 1000, step -> step % 10 == 0 ? 400 : 200);
+    assertThat(records.choose(99.9).factor()).isGreaterThanOrEqualTo(2);
+    assertThat(records.choose(80).factor()).isLessThan(2);
+  }
+
+  @Test
+  void savedRecordsChooseTheSameRules() {
+    play(1000, 1, 1000, step -> step % 10 == 0 ? 400 : 200);
+    SavedState written = new SavedState();
+    records.exchange(written);
+    RuleRecords restored = new RuleRecords();
+    restored.exchange(SavedState.read(written.text(), written.size()).orElseThrow());
+    assertThat(restored.choose(99.9)).isEqualTo(records.choose(99.9));
+    assertThat(restored.choose(80)).isEqualTo(records.choose(80));
+  }
+
+  @Test
+  void loadThatNoAllowedCountCanServeCountsAgainstNoRule() {
+    play(1000, 1, 200, step -> 400);
+    assertThat(records.choose(99.9).factor()).isLessThanOrEqualTo(1);
+  }
+}
