@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo picture check test bundle sbom docs format bench bench-files bench-applications bench-plan bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help demo picture check test bundle sbom docs format bench bench-files bench-applications bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -8,7 +8,7 @@ DEMO := java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.demo.De
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 10
 
-demo: ## build, then replay a day of load in about a minute (DEMO_ARGS="--help")
+demo: ## build, then replay two days of load in a minute (DEMO_ARGS="--help")
 	@echo "building (a few minutes the first time) ..."
 	@$(MVN) -q package -pl '!bench' -Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn
 	@$(DEMO) $(DEMO_ARGS)
@@ -20,16 +20,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 	echo "checked in $$(($$(date +%s) - start)) s"
 
 test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle and two minutes of faults
-	@rm -rf */target/surefire-reports
-	@test ! -e target/unchecked || rm -rf */target/*classes target/unchecked
-	@mkdir -p target && date +%s >target/begun
-	@e2e/parts install; case $$? in \
-	0) $(MVN) $(if $(CI),-Pbundle$(comma)sbom -Dtest.forks=2,-T 2 -Dalone.skip) verify ;; \
-	4) $(MVN) $(if $(CI),-Pbundle -Dtest.forks=2,-T 2 -Dalone.skip) verify -DexcludedGroups='real-chromium | real-schemathesis | sbom' ;; \
-	*) $(MVN) $(if $(CI),-Pbundle,-T 2) verify -pl '!e2e' -DexcludedGroups='real-prometheus | real-postgresql' ;; esac
-	@e2e/parts check || test -z "$$CI"
-	@echo "tested in $$((($$(date +%s) - $$(cat target/begun) + 30) / 60)) minutes"
-	@.ci/summary
+	@.ci/test
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java
 	@$(MVN) -Pbundle package -pl strategy-plugin -DskipTests
@@ -64,6 +55,10 @@ bench-plan: ## measure plans by exact and by milp, and the memory of 100,000 of 
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@java -cp "bench/target/classes:bench/target/lib/*" org.openjdk.jmh.Main $(or $(ONLY),'PlanBenchmark|TwoStreamBenchmark|ExactBenchmark')
 	@java -Xmx256m -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.PlanMemory
+
+bench-headroom: ## measure the time and the memory that a service level takes
+	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
+	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.HeadroomBench
 
 bench-sarimax: ## measure the SARIMAX kernel, beside statsmodels and JDemetra+
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true

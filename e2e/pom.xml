@@ -128,7 +128,7 @@
           </systemPropertyVariables>
           <environmentVariables>
             <!-- The tests start dozens of optimizers, none of which runs for long. -->
-            <OPTIMIZER_JAVA_OPTS>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</OPTIMIZER_JAVA_OPTS>
+            <OPTIMIZER_JAVA_OPTS>${test.jvm}</OPTIMIZER_JAVA_OPTS>
           </environmentVariables>
         </configuration>
         <executions>

@@ -160,7 +160,6 @@
           <execution>
             <goals>
               <goal>build</goal>
-              <goal>generate-code</goal>
               <goal>generate-code-tests</goal>
             </goals>
           </execution>
@@ -192,7 +191,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} -Xmx1g ${test.jvm}</argLine>
+          <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm}</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>
@@ -224,6 +223,7 @@
                 <id>default-test</id>
                 <configuration>
                   <forkCount>${test.forks}</forkCount>
+                  <skip>${units.skip}</skip>
                   <excludes>
                     <exclude>**/api/*Test.java</exclude>
                     <exclude>**/*$*</exclude>

@@ -46,6 +46,10 @@ scaling "shop-web" {
         group = "web"
         task  = "server"
 
+        # The promise: the replicas have the capacity for this share of the load, in percent. With
+        # less than two days of load in Prometheus, the optimizer runs more of them than it may need.
+        service_level = 99.9
+
         # The same limits as above.
         min = 1
         max = 20

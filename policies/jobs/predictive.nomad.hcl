@@ -42,6 +42,7 @@ job "shop" {
             min             = 1
             max             = 20
             cache_size      = 60
+            service_level   = 99.9
           }
         }
 

@@ -153,7 +153,7 @@ function facts(serving) {
     ['Forecast error, end of the plan', judged(far)],
     ['Load under the upper band', typeof near?.coverage === 'number' ? `in ${percent(near.coverage)} of the steps, target ${percent(wanted)}` : 'not known yet'],
     ['Forecast by', serving.forecast_model && `${serving.forecast_model.name}: ${serving.forecast_model.reason}`],
-    ['One replica serves', serving.replica && `${number(serving.replica.requests_per_second)} requests/s (${number(serving.replica.capacity)} demand units)`],
+    ['One replica serves', serving.replica && `${number(serving.replica.requests_per_second)} requests/s`],
     ['Series missing', serving.series && (serving.series.absent.join(', ') || 'none')],
     ['Engine chosen by', serving.route],
     ['Host signal', serving.host_signal ? serving.host_signal.reason ?? 'not raised' : why('host_signal')],

@@ -32,6 +32,7 @@ const MEANING = {
   cost_budget_per_hour: 'most that all replicas may cost',
   two_stream: 'plan the queue separately',
   requests_per_second_per_replica: 'requests per second that a replica serves',
+  latency_ms: 'milliseconds within which 95 % of the answers must come',
   capacity_per_replica: 'capacity of a replica in demand units',
   milp_time_limit_ms: 'time limit of the solver',
 };

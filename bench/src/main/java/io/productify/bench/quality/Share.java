@@ -1,6 +1,6 @@
 package io.productify.bench.quality;
 
-/** How often something held. */
+/** The share of cases in which a condition held. */
 final class Share {
 
   private long held;

@@ -3,7 +3,7 @@ package io.productify.bench.quality;
 import io.productify.optimizer.forecast.LoadWindow;
 import java.util.Arrays;
 
-/** What anyone could do without a model: the mark that a forecast must beat. */
+/** A forecast without a model: the mark that the optimizer must beat. */
 enum SimpleMethod {
   /** The last sample. */
   PERSISTENCE("persistence") {

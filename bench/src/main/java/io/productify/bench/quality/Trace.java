@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 record Trace(String name, TimeGrid grid, double[] values) {
 
-  /** What the optimizer reads as long history by default. */
+  /** The long history that the optimizer reads by default. */
   private static final int HISTORY_STEP_SECONDS = 300;
 
   private static final int HISTORY_POINTS = 14 * 86_400 / HISTORY_STEP_SECONDS;

@@ -1,4 +1,4 @@
-/** How good forecasts are on real traces: a table that anyone can make again. */
+/** The accuracy of forecasts on real traces: a table that anyone can make again. */
 @NullMarked
 package io.productify.bench.quality;
 

@@ -83,6 +83,16 @@ public final class Bench {
             "POST /optimize, Prometheus answering at once, " + engine,
             Timings.of(2000, 2000, round -> send(request)));
       }
+      comparePromise(optimizer);
+    }
+  }
+
+  /** Measures in turns, because the optimizer still gets faster. */
+  private void comparePromise(OptimizerService optimizer) throws Exception {
+    for (double level : new double[] {99.9, 0, 99.9, 0}) {
+      HttpRequest request = request(optimizer, "shop", "milp", level);
+      print(
+          "the same, milp, service_level " + level, Timings.of(2000, 2000, round -> send(request)));
     }
   }
 
@@ -133,14 +143,19 @@ public final class Bench {
   }
 
   static HttpRequest request(OptimizerService optimizer, String app, String engine) {
+    return request(optimizer, app, engine, 0);
+  }
+
+  private static HttpRequest request(
+      OptimizerService optimizer, String app, String engine, double serviceLevel) {
     String body =
         """
         {"check": {"name": "bench", "source": "bench", "group": "web", "metric_app_name": "%s",
                    "task": "server"},
          "current_replicas": 4, "min_replicas": 1, "max_replicas": 100, "cache_size": 60,
-         "engine": "%s"}
+         "engine": "%s", "overrides": {"service_level": %s}}
         """
-            .formatted(app, engine);
+            .formatted(app, engine, serviceLevel);
     return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
         .header("Authorization", "Bearer " + TOKEN)
         .header("Content-Type", "application/json")

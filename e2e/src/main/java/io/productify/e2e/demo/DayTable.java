@@ -4,15 +4,17 @@ import io.productify.e2e.demo.Terminal.Style;
 import io.productify.e2e.goplugin.Action.Direction;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The live table of a day, with one line for each evaluation, and its summary. */
 final class DayTable {
-  private static final String FORMAT = "%5s %5s %8s %5s %7s %7s  %-8s  ";
+  private static final String FORMAT = "%6s %10s %8s  %-20s  ";
 
-  /** The start of each reason of a plan. */
-  private static final Pattern PLAN_STEP =
-      Pattern.compile("^plan step (\\d+) of (\\d+) from [^ ]+?( \\([^)]*\\))?: ");
+  private static final int BAR = 20;
+
+  /** The part of a reason that says why the promise needs this count. */
+  private static final Pattern NEED = Pattern.compile("serving [\\d.]+ % needs [^;]*");
 
   private final Terminal terminal;
 
@@ -21,33 +23,43 @@ final class DayTable {
   }
 
   void head() {
-    String titles =
-        FORMAT.formatted("time", "load", "forecast", "upper", "current", "desired", "source");
-    terminal.line(terminal.styled(Style.BOLD, titles + "reason"));
+    terminal.line(
+        "The promise: serve %s %% of the load. A day takes %d seconds, and eight days are known."
+            .formatted(Replay.SERVICE_LEVEL, Replay.DAY_SECONDS));
+    terminal.line("");
+    terminal.line(
+        terminal.styled(
+            Style.BOLD,
+            FORMAT.formatted("second", "requests/s", "replicas", "# busy  . waiting")
+                + "decision"));
   }
 
   void row(Moment moment) {
-    Outlook outlook = moment.outlook();
     String cells =
         FORMAT.formatted(
-            "%02d:%02d".formatted(moment.time().toHours(), moment.time().toMinutesPart()),
-            number(outlook.observed()),
-            number(outlook.forecast()),
-            number(outlook.upper()),
+            moment.time().toSeconds(),
+            number(moment.outlook().observed()),
             moment.running(),
-            moment.action().count(),
-            moment.source());
-    terminal.line(
-        terminal.styled(style(moment), cells)
-            + cut(shortened(moment.action().reason()), terminal.roomAfter(cells.length())));
-  }
-
-  void foot() {
+            bar(moment));
+    boolean told = moment.isScaled() || moment.source().equals("fallback");
+    String decision =
+        told
+            ? "-> %d: %s".formatted(moment.action().count(), shortened(moment.action().reason()))
+            : "";
     terminal.line(
         terminal.styled(
-            Style.DIM,
-            "A day of this demo is a season of 60 steps, learned from the four days before it: the"
-                + " count moves ahead of the load."));
+            style(moment),
+            (cells + cut(decision, terminal.roomAfter(cells.length()))).stripTrailing()));
+  }
+
+  /** Draws a sign for each replica that is busy, waits, or is missing. */
+  static String bar(Moment moment) {
+    Outlook outlook = moment.outlook();
+    int needed =
+        (int) Math.min(BAR, Math.ceil(outlook.observed() / outlook.requestsPerSecondPerReplica()));
+    int running = (int) Math.min(BAR, moment.running());
+    return "#".repeat(Math.min(needed, running))
+        + (needed > running ? "!" : ".").repeat(Math.abs(running - needed));
   }
 
   void summary(List<Moment> moments) {
@@ -67,15 +79,17 @@ final class DayTable {
             "replicas        %.1f on average, %d at most",
             moments.stream().mapToLong(Moment::running).average().orElse(0),
             moments.stream().mapToLong(Moment::running).max().orElse(0)));
-    long shortMoments = moments.stream().filter(Moment::isShort).count();
+    double load = moments.stream().mapToDouble(moment -> moment.outlook().observed()).sum();
+    double served =
+        moments.stream()
+            .mapToDouble(moment -> Math.min(moment.outlook().observed(), moment.capacity()))
+            .sum();
     terminal.line(
         String.format(
             Locale.ROOT,
-            "under capacity  %d of %d evaluations (%.0f %% of the time) had more load than the"
-                + " replicas serve",
-            shortMoments,
-            moments.size(),
-            100.0 * shortMoments / moments.size()));
+            "load served     %.2f %%, promised %s %%",
+            load > 0 ? 100 * served / load : 100,
+            Replay.SERVICE_LEVEL));
   }
 
   private static long bySource(List<Moment> moments, String source) {
@@ -103,9 +117,9 @@ final class DayTable {
     return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%.0f", value);
   }
 
-  /** Shortens the start of a reason, so that its end fits on the line. */
+  /** Returns the part of a reason about the promise; all of it if there is none. */
   static String shortened(String reason) {
-    return PLAN_STEP.matcher(reason).replaceFirst("step $1/$2$3: ");
+    return NEED.matcher(reason).results().map(MatchResult::group).findFirst().orElse(reason);
   }
 
   private static String cut(String text, int room) {

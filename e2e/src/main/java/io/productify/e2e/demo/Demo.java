@@ -16,7 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Replays a recorded day with the packaged optimizer and plugin. */
+/** Replays recorded days with the packaged optimizer and plugin. */
 public final class Demo {
   private static final int USAGE_ERROR = 2;
 
@@ -61,14 +61,17 @@ public final class Demo {
               scene,
               token,
               Map.of(
-                  "OPTIMIZER_ONLY_TEST_DATA", "true",
-                  "OPTIMIZER_TEST_DATA_SPEED", Integer.toString(Replay.SPEED),
-                  // Two hours of the replayed day.
-                  "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "5",
-                  // Four of these days of a minute each: the season that the forecast learns.
-                  "OPTIMIZER_TRAINING_WINDOW_MINUTES", "4",
-                  "OPTIMIZER_SARIMAX_ORDER", "(1,0,0)(0,1,0)[60]",
-                  "OPTIMIZER_HISTORY_DAYS", "0"));
+                  "OPTIMIZER_ONLY_TEST_DATA",
+                  "true",
+                  "OPTIMIZER_TEST_DATA_SPEED",
+                  Integer.toString(Replay.SPEED),
+                  "OPTIMIZER_DAY_SECONDS",
+                  Integer.toString(Replay.DAY_SECONDS),
+                  "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
+                  "6",
+                  // The eight days before the demo, from which the optimizer learns.
+                  "OPTIMIZER_TRAINING_WINDOW_MINUTES",
+                  "4"));
       PluginProcess plugin = scene.startPlugin(token, Map.of("optimizer_url", optimizer.address()));
       terminal.line("optimizer  " + terminal.styled(Style.BOLD, optimizer.address()));
       // The token is valid for this optimizer only.
@@ -86,7 +89,7 @@ public final class Demo {
     DayTable table = new DayTable(terminal);
     table.head();
     List<Moment> moments = replay.play(options.evaluations(), table::row);
-    table.foot();
+
     terminal.line("");
     new DayChart(terminal).draw(moments);
     terminal.line("");

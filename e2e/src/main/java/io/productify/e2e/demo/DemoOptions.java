@@ -10,17 +10,17 @@ import java.util.List;
  * @param help whether only the usage is wanted
  */
 record DemoOptions(int evaluations, String app, boolean help) {
-  static final int DAY = 60;
+  private static final int TWO_DAYS = 2 * Replay.DAY_SECONDS;
 
   static final String USAGE =
       """
       usage: demo [--evaluations N] [--app NAME] [--help]
 
-      Replays a recorded day of load in a minute: the real optimizer plans, the real strategy plugin
-      answers, and the count follows. One evaluation a second, each 24 minutes of the day.
+      Replays two recorded days of load in a minute: the real optimizer plans, the real strategy
+      plugin answers, and the count follows. One evaluation a second; a day takes 30 seconds.
 
-        --evaluations N  how many evaluations, 1 to 1000 (60: one day)
-        --app NAME       diurnal, bursty, queue-heavy, idle or cold-start (diurnal)
+        --evaluations N  how many evaluations, 1 to 1000 (60: two days)
+        --app NAME       opening-hours (the default), diurnal, bursty, queue-heavy, idle or cold-start
       """;
 
   private static final int MOST = 1000;
@@ -36,8 +36,8 @@ record DemoOptions(int evaluations, String app, boolean help) {
   }
 
   static DemoOptions parse(List<String> arguments) {
-    int evaluations = DAY;
-    String app = "diurnal";
+    int evaluations = TWO_DAYS;
+    String app = "opening-hours";
     boolean help = false;
     for (int i = 0; i < arguments.size(); i++) {
       switch (arguments.get(i)) {

@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * One evaluation of the replayed day.
  *
- * @param time how far the replayed day has come
+ * @param time since the first evaluation
  * @param outlook what the optimizer saw
  * @param running replicas at the time
  * @param action what the plugin answered

@@ -21,7 +21,9 @@ import java.util.function.Consumer;
  */
 final class Replay {
 
-  static final int SPEED = 1440;
+  static final int DAY_SECONDS = 30;
+  static final int SPEED = 86_400 / DAY_SECONDS;
+  static final String SERVICE_LEVEL = "99.9";
   static final String GROUP = "web";
 
   private static final Duration TICK = Duration.ofSeconds(1);
@@ -30,8 +32,8 @@ final class Replay {
   private static final int MIN = 1;
   private static final int MAX = 20;
 
-  /** Three steps ahead, so that two of three answers come from the plugin's own plan. */
-  private static final int CACHE_SECONDS = 3;
+  /** One step, so that each reason belongs to the count beside it. */
+  private static final int CACHE_SECONDS = 1;
 
   private final PluginProcess plugin;
   private final String optimizer;
@@ -51,16 +53,17 @@ final class Replay {
   /** Plays so many evaluations and shows each when it happens. */
   List<Moment> play(int evaluations, Consumer<Moment> shown) throws IOException {
     // The first request takes the optimizer a second: the day begins after it.
-    outlook(1);
+    Outlook first = outlook(1, "&dry_run=true");
     List<Moment> moments = new ArrayList<>();
     long start = System.nanoTime();
     long due = start;
-    long running = 1;
+    long running =
+        Math.max(MIN, (long) Math.ceil(first.observed() / first.requestsPerSecondPerReplica()));
     for (int i = 0; i < evaluations; i++) {
       // A late evaluation delays the later ones, so two are never less than a second apart.
       due = awaitTick(due) + TICK.toNanos();
-      Duration time = Duration.ofNanos(System.nanoTime() - start).multipliedBy(SPEED);
-      Outlook outlook = outlook(running);
+      Duration time = Duration.ofNanos(System.nanoTime() - start);
+      Outlook outlook = outlook(running, "");
       Action action = plugin.run(evaluation(outlook.observed()), running);
       Moment moment = new Moment(time, outlook, running, action);
       moments.add(moment);
@@ -92,21 +95,29 @@ final class Replay {
             Integer.toString(MIN),
             "max",
             Integer.toString(MAX),
+            "service_level",
+            SERVICE_LEVEL,
+            "override_max_scale_down",
+            Integer.toString(MAX),
             "cache_size",
             Integer.toString(CACHE_SECONDS));
     return new Evaluation(CHECK, query, config, observed);
   }
 
   /** Asks the optimizer for its explanation; this changes no count. */
-  private Outlook outlook(long running) throws IOException {
+  private Outlook outlook(long running, String parameters) throws IOException {
     ObjectNode request = JSON.createObjectNode();
     ObjectNode check = request.putObject("check");
     check.put("name", CHECK).put("source", "prometheus").put("query", query);
     check.put("group", GROUP).put("metric_app_name", app).put("task", "server");
     request.put("current_replicas", running).put("min_replicas", MIN).put("max_replicas", MAX);
     request.put("cache_size", CACHE_SECONDS).putArray("metrics");
+    request
+        .putObject("overrides")
+        .put("max_scale_down", MAX)
+        .put("service_level", Double.parseDouble(SERVICE_LEVEL));
     HttpResponse<String> response =
-        Http.postJson(optimizer + "/optimize?explain=true", token, request.toString());
+        Http.postJson(optimizer + "/optimize?explain=true" + parameters, token, request.toString());
     if (response.statusCode() != 200) {
       throw new IOException(
           "the optimizer answered " + response.statusCode() + ": " + response.body());

@@ -69,6 +69,31 @@ public final class PrometheusServer {
     return new PrometheusServer(scene, name, jobs, EACH_SECOND);
   }
 
+  /**
+   * Starts a Prometheus that holds a history and scrapes nothing.
+   *
+   * @param openMetrics samples with their times, ended by {@code # EOF}
+   */
+  public static PrometheusServer holding(Scene scene, String name, String openMetrics) {
+    String file = scene.write(name + "/history.txt", openMetrics).toString();
+    ChildProcess tool =
+        scene.start(
+            "promtool",
+            List.of(
+                "promtool",
+                "tsdb",
+                "create-blocks-from",
+                "openmetrics",
+                "--max-block-duration=500h",
+                file,
+                scene.path(name + "/data").toString()),
+            Map.of());
+    if (tool.awaitExit(READY_LIMIT).orElse(-1) != 0) {
+      throw new IllegalStateException("promtool made no blocks: " + tool.log().tail(5));
+    }
+    return start(scene, name, Map.of());
+  }
+
   /** Adds a port to the first job. */
   public void scrape(int another) {
     scraped.add(target(another));

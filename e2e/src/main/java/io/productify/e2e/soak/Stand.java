@@ -150,7 +150,8 @@ final class Stand implements AutoCloseable {
 
   /**
    * Returns the shipped policy; every second application has no reactive guard, so that only the
-   * plan scales it.
+   * plan scales it. Every fifth one keeps the service level; the others plan by prices and so have
+   * less headroom that could hide a fault.
    */
   private HclText policy(Application app) {
     HclText policy =
@@ -158,6 +159,7 @@ final class Stand implements AutoCloseable {
             .setText("evaluation_interval", EVALUATION_SECONDS + "s")
             .setText("cooldown", "15s")
             .setText("cooldown_on_scale_up", "5s")
+            .set("service_level", workload.applications().indexOf(app) % 5 == 0 ? "99.9" : "0")
             .set("cache_size", Integer.toString(PLAN_SECONDS))
             .replace("[1m]", "[" + 3 * STEP_SECONDS + "s]")
             .replace("\"web\"", '"' + app.group().group() + '"')

@@ -47,8 +47,8 @@ class DemoPicture {
               Map.of());
       Matcher console = CONSOLE.matcher(demo.awaitLine(0, CONSOLE.pattern(), LIMIT));
       assertThat(console.find()).isTrue();
-      // Late in the morning: the load still rises, and the plan goes ahead of it.
-      demo.awaitLine(0, "^ *(09|10):", LIMIT);
+      // The second night ends: the load is still low, and the plan goes ahead of it.
+      demo.awaitLine(0, "^ +30 ", LIMIT);
       browser.open(console.group(1), 1120, 860);
       browser.press(console.group(2), Keys.ENTER);
       browser.awaitText("#headline", "planned");

@@ -46,19 +46,23 @@ class DayTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "plan step 1 of 3 from milp: load 2 requests/s now | step 1/3: load 2 requests/s now",
-        "plan step 1 of 1 from milp (the optimizer's fallback): late"
-            + " | step 1/1 (the optimizer's fallback): late",
+        "2 replicas; serving 99.9 % needs room; 100 % served | serving 99.9 % needs room",
         "optimizer unreachable, holding 3 | optimizer unreachable, holding 3"
       })
-  void shortensOnlyTheBeginningOfAReason(String reason, String shown) {
+  void showsThePartOfAReasonAboutThePromise(String reason, String shown) {
     assertThat(DayTable.shortened(reason)).isEqualTo(shown);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"150, 4, ##..", "300, 3, ###", "301, 3, ###!"})
+  void drawsBusyWaitingAndMissingReplicas(double load, int running, String bar) {
+    assertThat(DayTable.bar(at(load, running))).isEqualTo(bar);
   }
 
   private static Moment at(double load, long running) {
     return new Moment(
         Duration.ZERO,
-        new Outlook(load, load, load, SERVED_BY_ONE),
+        new Outlook(load, SERVED_BY_ONE),
         running,
         new Action(Action.Direction.NONE, running, "", JsonNodeFactory.instance.objectNode()));
   }

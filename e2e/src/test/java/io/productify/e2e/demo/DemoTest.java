@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class DemoTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final Duration TO_NOTICE = Duration.ofSeconds(20);
+  private static final String ROW = "^ +\\d+ +\\d+ +\\d+  #.*";
   private static final int EVALUATIONS = 4;
 
   private final Parts parts = Parts.fromSystemProperties();
@@ -37,13 +38,10 @@ class DemoTest {
     assertThat(lines)
         .anyMatch(
             line ->
-                line.matches("console +http://127\\.0\\.0\\.1:\\d+/#/web/diurnal  token: \\w+"));
-    assertThat(lines)
-        .filteredOn(
-            line ->
-                line.matches(" *\\d\\d:\\d\\d .* (fresh|cached) .*step \\d+/\\d+: .* requests/s.*"))
-        .hasSize(EVALUATIONS);
-    assertThat(lines).anyMatch(line -> line.contains("moves ahead of the load"));
+                line.matches(
+                    "console +http://127\\.0\\.0\\.1:\\d+/#/web/opening-hours  token: \\w+"));
+    assertThat(lines).filteredOn(line -> line.matches(ROW)).hasSize(EVALUATIONS);
+    assertThat(lines).anyMatch(line -> line.contains("promised 99.9 %"));
     assertThat(lines).anyMatch(line -> line.contains("load served"));
     assertThat(lines)
         .anyMatch(line -> line.matches("evaluations +" + EVALUATIONS + ": .* 0 fallback"));
@@ -55,7 +53,7 @@ class DemoTest {
   @Test
   void endsEverythingItStartedWhenItIsInterrupted() {
     ChildProcess demo = demo();
-    demo.awaitLine(0, "step 1/", LIMIT);
+    demo.awaitLine(0, ROW, LIMIT);
     List<ProcessHandle> started = ProcessHandle.of(demo.pid()).orElseThrow().descendants().toList();
     assertThat(started).hasSizeGreaterThanOrEqualTo(2);
 

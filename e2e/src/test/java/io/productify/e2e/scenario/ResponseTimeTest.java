@@ -90,6 +90,8 @@ class ResponseTimeTest {
 
   private static void serve(Stage stage, GroupId group, int asked, long running) {
     double answered = Math.min(asked, 50.0 * running);
-    stage.exporter.load(group, answered, answered < asked ? 1 : 0.1);
+    // Answers slow down from 90 % of the capacity on, to ten times the usual time.
+    double seconds = 0.1 + 9 * Math.max(0, answered / (50.0 * running) - 0.9);
+    stage.exporter.load(group, answered, seconds);
   }
 }

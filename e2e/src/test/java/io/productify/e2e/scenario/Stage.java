@@ -114,10 +114,14 @@ final class Stage implements AutoCloseable {
     return group;
   }
 
-  /** The shipped predictive policy for a group, at the pace of a test. */
+  /**
+   * The shipped predictive policy for a group, at the pace of a test. It plans by prices, so that
+   * counts follow the load closely from the first minute.
+   */
   HclText policy(GroupId group) {
     return policy("predictive.hcl", "shop", group)
         .setText("cooldown_on_scale_up", "2s")
+        .set("service_level", "0")
         .replace("[1m]", "[4s]");
   }
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.planning.ErrorCode;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.container.ContainerRequestContext;

@@ -1,10 +1,13 @@
 package io.productify.optimizer.api;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.OverloadedException;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.smallrye.mutiny.Uni;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -136,5 +139,37 @@ public final class OptimizeResource {
     outcomes.count(body.fallback() ? "fallback" : "planned");
     RestResponse.ResponseBuilder<OptimizeResponse> response = RestResponse.ResponseBuilder.ok(body);
     return (tokenInHeader ? response : response.header("Deprecation", "true")).build();
+  }
+
+  /** Counts requests by outcome: {@code pfy_optimizer_requests_total{outcome}}. */
+  @ApplicationScoped
+  static class Outcomes {
+
+    private final MeterRegistry meters;
+
+    Outcomes(MeterRegistry meters) {
+      this.meters = meters;
+    }
+
+    /**
+     * Counts one request.
+     *
+     * @param outcome planned, fallback or the error code
+     */
+    void count(String outcome) {
+      Counter.builder("pfy_optimizer_requests")
+          .description("planning requests by outcome")
+          .tag("outcome", outcome.replace(' ', '_'))
+          .register(meters)
+          .increment();
+    }
+
+    /** Counts samples of a check that were null or not finite. */
+    void countDroppedSamples(int samples) {
+      Counter.builder("pfy_optimizer_samples_dropped")
+          .description("samples of checks that were null or not finite")
+          .register(meters)
+          .increment(samples);
+    }
   }
 }

@@ -35,7 +35,7 @@ public record OptimizeResponse(
         @Nullable ExplanationBody explanation) {
 
   /**
-   * What the plan costs over its horizon.
+   * The cost of the plan over its horizon.
    *
    * @param replicaCost cost units
    * @param expectedShortfall soft and hard shortfall, demand units

@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.planning.ErrorCode;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpHeaders;

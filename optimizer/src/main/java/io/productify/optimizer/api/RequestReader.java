@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.PlanRequest;
 import io.smallrye.mutiny.Uni;

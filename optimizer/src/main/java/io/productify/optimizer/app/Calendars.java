@@ -44,7 +44,11 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
   static Calendars of(OptimizerConfig config) {
     LocalCalendar common =
         with(
-            LocalCalendar.in(zone("optimizer.timezone", config.timezone())),
+            new LocalCalendar(
+                zone("optimizer.timezone", config.timezone()),
+                Map.of(),
+                List.of(),
+                config.daySeconds()),
             "optimizer.calendar",
             config.calendar().orElse(List.of()));
     Set<String> apps = new LinkedHashSet<>(config.appTimezone().keySet());
@@ -58,7 +62,7 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
       own.put(
           app,
           with(
-              new LocalCalendar(zone, common.likeWeekday(), common.events()),
+              new LocalCalendar(zone, common.likeWeekday(), common.events(), common.daySeconds()),
               "optimizer.app-calendar." + app,
               config.appCalendar().getOrDefault(app, List.of())));
     }
@@ -87,7 +91,7 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
     }
     Map<LocalDate, DayOfWeek> all = new HashMap<>(calendar.likeWeekday());
     all.putAll(weekdays);
-    return new LocalCalendar(calendar.zone(), all, events);
+    return new LocalCalendar(calendar.zone(), all, events, calendar.daySeconds());
   }
 
   private static void add(String entry, Map<LocalDate, DayOfWeek> weekdays, List<Event> events) {

@@ -145,6 +145,13 @@ public interface OptimizerConfig {
   @WithDefault("3600")
   int historyRefreshSeconds();
 
+  /**
+   * Length of a day in seconds, for demos and tests: at least 20, and a divisor of 86400. Shorter
+   * days are learned from the training window, without the history.
+   */
+  @WithDefault("86400")
+  int daySeconds();
+
   /** Time zone of the users, for example {@code Europe/Berlin}. */
   @WithDefault("UTC")
   String timezone();

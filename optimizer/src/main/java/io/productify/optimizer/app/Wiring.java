@@ -9,15 +9,19 @@ import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.fit.FitCache;
 import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
+import io.productify.optimizer.metrics.prometheus.PrometheusObjectives;
+import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
 import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
 import io.productify.optimizer.planning.Delivery;
 import io.productify.optimizer.planning.Evaluation.PlanningSettings;
@@ -213,11 +217,23 @@ class Wiring {
 
   @Produces
   @Singleton
-  Observation observation(
-      MetricsSource source, Calendars calendars, Sensing senses, LastKnown lastKnown) {
+  Observation.Sources sources(
+      MetricsSource source, Calendars calendars, Sensing senses, PrometheusSignals signals) {
+    Objectives.Source objectives =
+        config.onlyTestData()
+            ? Objectives.Source.NONE
+            : new PrometheusObjectives(
+                signals, PrometheusWiring.signals(config), config.servingCapacity());
+    return new Observation.Sources(
+        source, histories(source), calendars::forApp, senses, objectives);
+  }
+
+  @Produces
+  @Singleton
+  Observation observation(Observation.Sources sources, LastKnown lastKnown) {
     String requestRate = PrometheusWiring.series(config).requestCounter();
     return new Observation(
-        new Observation.Sources(source, histories(source), calendars::forApp, senses),
+        sources,
         new ReadingRules(requestRate, config.stalenessSeconds()),
         lastKnown,
         new Observation.Defaults(
@@ -233,7 +249,9 @@ class Wiring {
             : (target, grid) -> CompletableFuture.completedStage(new MetricsWindow(grid, Map.of()));
     HistorySettings settings =
         new HistorySettings(
-            config.historyDays(), config.historyStepSeconds(), config.historyRefreshSeconds());
+            config.daySeconds() < LocalCalendar.DAY_SECONDS ? 0 : config.historyDays(),
+            config.historyStepSeconds(),
+            config.historyRefreshSeconds());
     return new HistoryMemory(histories, settings, config.servingCapacity());
   }
 

@@ -46,7 +46,7 @@ public sealed interface Fact {
   }
 
   /**
-   * What was learned of the headroom that an application needs, with its error budget.
+   * The learned headroom of an application, with its error budget.
    *
    * @param target the scaled group
    * @param state in the form of the headroom rules

@@ -125,6 +125,11 @@ public record DemandModel(Map<Series, Double> weights) {
       return new Levels(values);
     }
 
+    /** Tells whether items enter or leave the queue. */
+    public boolean queueWorks() {
+      return get(Series.QUEUE_ARRIVAL_RATE) > 0 || get(Series.QUEUE_PROCESSED_RATE) > 0;
+    }
+
     double get(Series series) {
       return values.getOrDefault(series, 0.0);
     }

@@ -4,6 +4,7 @@ import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.node.NodeView;
 import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.Promise;
 import java.time.Duration;
 import java.util.Arrays;
@@ -118,14 +119,20 @@ public record PlanProblem(
    * @param startupDelaySteps steps until a replica ordered now serves, at least 0
    * @param budgetReplicaSteps most replica-steps of the whole plan; empty for no budget
    * @param timeLimit most time a solver may take
-   * @param promise the service level that the coverage keeps; empty if prices decide
+   * @param headroom the load that the coverage stands for, and its service level; empty if prices
+   *     decide
    */
   public record PlanTerms(
       Prices prices,
       int startupDelaySteps,
       OptionalLong budgetReplicaSteps,
       Duration timeLimit,
-      Optional<Promise> promise) {
+      Optional<Headroom> headroom) {
+
+    /** Returns the promised service level; empty if prices decide. */
+    public Optional<Promise> promise() {
+      return headroom.map(Headroom::promise);
+    }
 
     /** Creates terms without a service level. */
     public PlanTerms(
@@ -264,7 +271,7 @@ public record PlanProblem(
             terms.startupDelaySteps(),
             OptionalLong.of(replicaSteps),
             terms.timeLimit(),
-            terms.promise()));
+            terms.headroom()));
   }
 
   /** Returns this problem with another time limit. */
@@ -275,7 +282,7 @@ public record PlanProblem(
             terms.startupDelaySteps(),
             terms.budgetReplicaSteps(),
             limit,
-            terms.promise()));
+            terms.headroom()));
   }
 
   /** Returns this problem with other terms. */

@@ -100,7 +100,7 @@ public final class CalendarCursor {
       throw new IllegalArgumentException("days must be at least 0, was " + days);
     }
     current = spanAt(epochSecond, current);
-    long atSameOffset = epochSecond - (long) days * SECONDS_PER_DAY;
+    long atSameOffset = epochSecond - (long) days * calendar.daySeconds();
     earlier = spanAt(atSameOffset, earlier);
     ZoneOffset now = current.offset();
     if (earlier.offset().equals(now)) {

@@ -2,48 +2,20 @@ package io.productify.optimizer.forecast;
 
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.RefreshingCache;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * A cache for the load of the last weeks of each application.
- *
- * <p>Only the first request of an application waits for a read. Later reads run in the background.
- * After a failure the old history stays, and the next attempt follows after {@value #RETRY_SECONDS}
- * seconds. The least recently used application is dropped when the cache is full. Thread-safe.
- */
+/** A cache for the load of the last weeks of each application. Thread-safe. */
 public final class HistoryMemory {
-
-  static final int RETRY_SECONDS = 60;
-
-  /** Maximum number of concurrent reads in the background, so that they do not delay requests. */
-  static final int MOST_REFRESHES = 16;
 
   private final HistorySource source;
   private final HistorySettings settings;
-  private final Map<String, Entry> entries;
-  private int refreshes;
-
-  /** The history of one application; guarded by the cache. */
-  private static final class Entry {
-    private final CompletableFuture<LoadHistory> first = new CompletableFuture<>();
-    private LoadHistory known = LoadHistory.NONE;
-    private boolean answered;
-    private boolean reading = true;
-    private long readEpochSecond;
-    private long dueEpochSecond;
-
-    CompletionStage<LoadHistory> answer() {
-      return answered ? CompletableFuture.completedStage(known) : first.minimalCompletionStage();
-    }
-  }
+  private final RefreshingCache<String, LoadHistory> histories;
 
   /**
    * Creates an empty cache.
@@ -51,18 +23,10 @@ public final class HistoryMemory {
    * @param capacity number of applications, at least 1
    */
   public HistoryMemory(HistorySource source, HistorySettings settings, int capacity) {
-    if (capacity < 1) {
-      throw new IllegalArgumentException("capacity must be at least 1, was " + capacity);
-    }
+
     this.source = source;
     this.settings = settings;
-    this.entries =
-        new LinkedHashMap<>(16, 0.75f, true) {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<String, Entry> eldest) {
-            return size() > capacity;
-          }
-        };
+    this.histories = new RefreshingCache<>(capacity, history -> settings.refreshSeconds());
   }
 
   /** Returns the history of the application; the stage never fails. */
@@ -70,41 +34,15 @@ public final class HistoryMemory {
     if (settings.days() == 0) {
       return CompletableFuture.completedStage(LoadHistory.NONE);
     }
-    Entry entry;
-    boolean read;
-    CompletionStage<LoadHistory> answer;
-    synchronized (this) {
-      Entry known = entries.get(target.app());
-      entry = known == null ? new Entry() : known;
-      read = known == null || refreshes(known, now);
-      answer = entry.answer();
-      entries.put(target.app(), entry);
-    }
-    if (read) {
-      read(entry, target, now);
-    }
-    return answer;
-  }
-
-  private boolean refreshes(Entry entry, Instant now) {
-    long second = now.getEpochSecond();
-    // A last read in the future means that the clock was set back: read again.
-    boolean due = second >= entry.dueEpochSecond || second < entry.readEpochSecond - RETRY_SECONDS;
-    if (entry.reading || !due || refreshes >= MOST_REFRESHES) {
-      return false;
-    }
-    entry.reading = true;
-    refreshes++;
-    return true;
-  }
-
-  private void read(Entry entry, ScalingTarget target, Instant now) {
-    // With thenCompose an exception of the source also ends as a failed read.
-    CompletableFuture.completedStage(settings.gridEndingAt(now))
-        .thenCompose(grid -> source.history(target, grid))
-        .thenApply(HistoryMemory::historyOf)
-        .handle((history, failure) -> Optional.ofNullable(failure == null ? history : null))
-        .thenAccept(history -> keep(entry, history, now));
+    return histories
+        .get(
+            target.app(),
+            now,
+            old ->
+                source
+                    .history(target, settings.gridEndingAt(now))
+                    .thenApply(HistoryMemory::historyOf))
+        .thenApply(known -> known.orElse(LoadHistory.NONE));
   }
 
   private static LoadHistory historyOf(MetricsWindow window) {
@@ -112,21 +50,6 @@ public final class HistoryMemory {
         .column(Series.REQUEST_RATE)
         .map(rates -> LoadHistory.fromFirstRate(window.grid(), rates))
         .orElse(LoadHistory.NONE);
-  }
-
-  private void keep(Entry entry, Optional<LoadHistory> read, Instant now) {
-    LoadHistory history;
-    synchronized (this) {
-      refreshes -= entry.answered ? 1 : 0;
-      entry.known = read.orElse(entry.known);
-      entry.answered = true;
-      entry.reading = false;
-      int rest = read.isPresent() ? settings.refreshSeconds() : RETRY_SECONDS;
-      entry.readEpochSecond = now.getEpochSecond();
-      entry.dueEpochSecond = entry.readEpochSecond + rest;
-      history = entry.known;
-    }
-    entry.first.complete(history);
   }
 
   /**

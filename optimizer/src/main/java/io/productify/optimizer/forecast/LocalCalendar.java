@@ -16,9 +16,15 @@ import java.util.Map;
  * @param zone time zone of the users
  * @param likeWeekday dates that are treated as another weekday, for example a holiday as a Sunday
  * @param events times with an unusual load or a lowest replica count
+ * @param daySeconds length of a day; below 86400 only in demos and tests
  */
 public record LocalCalendar(
-    ZoneId zone, Map<LocalDate, DayOfWeek> likeWeekday, List<Event> events) {
+    ZoneId zone, Map<LocalDate, DayOfWeek> likeWeekday, List<Event> events, int daySeconds) {
+
+  /** Length of a real day. */
+  public static final int DAY_SECONDS = 86_400;
+
+  private static final int SHORTEST_DAY_SECONDS = 20;
 
   /** No daylight saving, no holidays, no events. */
   public static final LocalCalendar UTC = in(ZoneOffset.UTC);
@@ -61,7 +67,16 @@ public record LocalCalendar(
     }
   }
 
+  /** Creates a calendar with real days. */
+  public LocalCalendar(ZoneId zone, Map<LocalDate, DayOfWeek> likeWeekday, List<Event> events) {
+    this(zone, likeWeekday, events, DAY_SECONDS);
+  }
+
   public LocalCalendar {
+    if (daySeconds < SHORTEST_DAY_SECONDS || DAY_SECONDS % daySeconds != 0) {
+      throw new IllegalArgumentException(
+          "optimizer.day-seconds must be at least 20 and divide 86400, was " + daySeconds);
+    }
     likeWeekday = Map.copyOf(likeWeekday);
     events = List.copyOf(events);
   }
@@ -69,6 +84,11 @@ public record LocalCalendar(
   /** Returns a calendar without holidays and events. */
   public static LocalCalendar in(ZoneId zone) {
     return new LocalCalendar(zone, Map.of(), List.of());
+  }
+
+  /** Returns the number of days of this calendar that pass in a real day. */
+  public int speed() {
+    return DAY_SECONDS / daySeconds;
   }
 
   /** Returns a reader of this calendar. */

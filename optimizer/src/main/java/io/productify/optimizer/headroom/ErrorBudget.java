@@ -17,6 +17,7 @@ final class ErrorBudget {
   private final float[] avoidable = new float[load.length];
 
   private long newest = Long.MIN_VALUE;
+  private long newPeakSlot = Long.MIN_VALUE;
   private double allRequests;
   private double allMissed;
 
@@ -51,9 +52,20 @@ final class ErrorBudget {
    */
   void exchange(SavedState state) {
     newest = state.whole(newest);
+    newPeakSlot = state.whole(newPeakSlot);
     state.all(load);
     state.all(unserved);
     state.all(avoidable);
+  }
+
+  /** Notes that the newest step missed a load above all earlier ones. */
+  void missedNewPeak() {
+    newPeakSlot = newest;
+  }
+
+  /** Tells whether a load above all earlier ones was missed in the last days. */
+  boolean hasMissedNewPeak(int windowDays) {
+    return newPeakSlot + (long) windowDays * SLOTS_PER_DAY > newest;
   }
 
   private int index(long slot) {

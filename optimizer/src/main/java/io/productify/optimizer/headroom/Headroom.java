@@ -2,15 +2,18 @@ package io.productify.optimizer.headroom;
 
 import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The load that replicas must be able to serve, so that the promised service level is kept.
  *
  * @param requestsPerSecond one value for each forecast step; 0 if no replica is needed
  * @param promise the promise, and how much of it was kept
- * @param rule the rule behind these values, for people
+ * @param grounds the rule behind the value of each step, for people
+ * @param budgetRemark why so little of the error budget is left, for people; may be empty
  */
-public record Headroom(double[] requestsPerSecond, Promise promise, String rule) {
+public record Headroom(
+    double[] requestsPerSecond, Promise promise, List<String> grounds, String budgetRemark) {
 
   /** Returns this load as a forecast without any doubt. */
   public Forecast forecast() {
@@ -19,6 +22,6 @@ public record Headroom(double[] requestsPerSecond, Promise promise, String rule)
             .mapToObj(rate -> new double[] {rate})
             .toArray(double[][]::new);
     return new Forecast(
-        requestsPerSecond, requestsPerSecond, scenarios, new Forecast.Model("headroom", rule));
+        requestsPerSecond, requestsPerSecond, scenarios, new Forecast.Model("headroom", ""));
   }
 }

@@ -3,6 +3,7 @@ package io.productify.optimizer.headroom;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * The headroom of every application with a promised service level. Kept in memory; when it is full,
@@ -63,28 +64,33 @@ public final class HeadroomBook {
   /**
    * Learns from the steps since the last request, and returns the headroom for the next ones.
    *
+   * @param teamBudgetLeft share of the error budget that is left by the team's own records; it
+   *     counts if it is lower
    * @param preview whether this must leave no trace
    */
-  public Headroom headroom(ScalingTarget target, HeadroomTask task, boolean preview) {
+  public Headroom headroom(
+      ScalingTarget target, HeadroomTask asked, OptionalDouble teamBudgetLeft, boolean preview) {
+    HeadroomTask task = asked.inWholeDays();
+    double teamLeft = teamBudgetLeft.orElse(1);
     HeadroomLearner learner;
     synchronized (learners) {
       HeadroomLearner known = learners.get(target);
-      learner = known == null ? new HeadroomLearner() : known;
+      learner = known == null || known.isAheadOf(task) ? new HeadroomLearner() : known;
       if (!preview) {
         learners.put(target, learner);
       }
     }
     synchronized (learner) {
       if (preview) {
-        HeadroomLearner asked = learner.isNew() ? learner.copy() : learner;
-        if (asked.isNew()) {
-          asked.observe(task);
+        HeadroomLearner shown = learner.isNew() ? learner.copy() : learner;
+        if (shown.isNew()) {
+          shown.observe(task);
         }
-        return asked.headroom(task, asked.choose(task));
+        return shown.preview(task, teamLeft);
       }
       learner.observe(task);
       learner.due().ifPresent(state -> keeper.keep(target, state));
-      return learner.headroom(task, learner.rule(task));
+      return learner.serve(task, teamLeft);
     }
   }
 }

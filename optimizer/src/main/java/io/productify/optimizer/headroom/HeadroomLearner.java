@@ -1,6 +1,5 @@
 package io.productify.optimizer.headroom;
 
-import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.metrics.MetricsWindow;
@@ -15,31 +14,24 @@ import java.util.Optional;
  */
 final class HeadroomLearner {
 
+  private static final int MINUTE_SECONDS = 60;
   private static final int HOUR_SECONDS = 3600;
   private static final int DAY_SECONDS = 86_400;
 
   /** With less history, the headroom is a guess. */
   private static final int LEARNED_DAYS = 2;
 
-  /** Least headroom until then: the load is this share of the capacity. */
-  private static final double LEARNING_UTILIZATION = 0.6;
-
   /** Steps of an answer that are played; a longer answer repeats the last one. */
   private static final int MOST_PLAYED = 16;
-
-  /** Without any load for so long, an application may have no replica. */
-  private static final int IDLE_SECONDS = 900;
-
-  /** A forecast below this share of the highest load is none. */
-  private static final double NO_LOAD = 1e-3;
 
   /** The share of the error budget that the choice of a rule leaves. */
   private static final double RESERVE = 0.25;
 
-  /** Bounds of the misses that a rule may have, as a multiple of the promised ones. */
+  /**
+   * The misses that a rule may have even if the budget is spent, as a multiple of the promised
+   * ones.
+   */
   private static final double LEAST_SPENDING = 0.3;
-
-  private static final double MOST_SPENDING = 3.0;
 
   /**
    * Weight of the records of the long history. It is small because its forecasts are simpler, and
@@ -50,15 +42,19 @@ final class HeadroomLearner {
   private final ErrorBook errors = new ErrorBook();
   private final HourPattern pattern = new HourPattern();
   private final DailyPeaks peaks = new DailyPeaks();
+
   private final RuleRecords records = new RuleRecords();
   private final ErrorBudget budget = new ErrorBudget();
+  private final ServedLoad served = new ServedLoad(budget);
+  private Jumps jumps = new Jumps();
+  private RecentHighs highs = new RecentHighs(Outlook.ROWS, 1);
   private Optional<Outlook> before = Optional.empty();
   private int stepSeconds;
-  private long newestEpochSecond;
+  private volatile long newestEpochSecond;
   private long knownSinceEpochSecond = Long.MAX_VALUE;
-  private long billedEpochSecond;
+
   private boolean historyPlayed;
-  private int running;
+
   private long chosenHour = Long.MIN_VALUE;
   private double chosenLevel;
   private HeadroomRule chosen = HeadroomRule.ALL.get(0);
@@ -72,6 +68,14 @@ final class HeadroomLearner {
   /** Tells whether there was no request yet, or none since a state was restored. */
   boolean isNew() {
     return stepSeconds == 0;
+  }
+
+  /**
+   * Tells whether the known load lies more than a day in the future, because the clock or the
+   * length of a day was changed. Needs no lock.
+   */
+  boolean isAheadOf(HeadroomTask task) {
+    return newestEpochSecond - task.window().grid().endEpochSecond() > DAY_SECONDS;
   }
 
   /**
@@ -104,6 +108,7 @@ final class HeadroomLearner {
     errors.exchange(state);
     pattern.exchange(state);
     peaks.exchange(state);
+    jumps.exchange(state);
     records.exchange(state);
     budget.exchange(state);
   }
@@ -141,43 +146,29 @@ final class HeadroomLearner {
   /** Learns from the steps since the last request. */
   void observe(HeadroomTask task) {
     TimeGrid grid = task.window().grid();
-    long passed = (grid.endEpochSecond() - billedEpochSecond) / grid.stepSeconds();
-    // A clock that was set back far would otherwise stop the learning for as long.
-    boolean otherTime = grid.stepSeconds() != stepSeconds || passed < -grid.length();
-    if (otherTime || (!historyPlayed && isLong(task.past().history()))) {
+    if (grid.stepSeconds() != stepSeconds) {
+      served.start(task);
       playPast(task);
-    } else if (passed > 0 && passed < grid.length()) {
-      bill(task, (int) passed);
+    } else if (!historyPlayed && isOlder(task.past().history()) && earlierPoints(task) > 0) {
+      playPast(task);
     }
-    billedEpochSecond = otherTime || passed > 0 ? grid.endEpochSecond() : billedEpochSecond;
+    served.book(task, peaks.highest());
     if (task.certain()) {
       learn(task);
     }
-    running = task.running();
   }
 
-  private static boolean isLong(LoadHistory history) {
-    return history.length() * (long) history.stepSeconds() >= DAY_SECONDS;
+  /** Tells whether a history goes back a day further than the load that was learned. */
+  private boolean isOlder(LoadHistory history) {
+    return history.grid().startEpochSecond() + DAY_SECONDS <= knownSinceEpochSecond;
   }
 
-  /**
-   * Adds the steps since the last request to the error budget. The count is assumed to have changed
-   * evenly, because a long plan has many steps.
-   */
-  private void bill(HeadroomTask task, int passed) {
-    double from = running == 0 ? task.running() : running;
-    double change = (task.running() - from) / passed;
-    double[] rates = task.window().requestsPerSecond();
-    for (int k = 0; k < passed; k++) {
-      double rate = Math.max(task.leastOffered(), rates[rates.length - passed + k]);
-      if (Double.isFinite(rate)) {
-        double count = Math.floor(from + Math.min(change * k, change * (k + 1)));
-        double served = count * task.perReplica();
-        double missed = stepSeconds * Math.max(0, rate - served);
-        double atFault = stepSeconds * Math.max(0, Math.min(rate, task.mostServed()) - served);
-        budget.add(billedEpochSecond, rate * stepSeconds, missed, atFault);
-      }
-    }
+  /** Returns the points of the history before the window; 0 for a history of less than a day. */
+  private static int earlierPoints(HeadroomTask task) {
+    LoadHistory history = task.past().history();
+    int before = history.grid().nearestIndex(task.window().grid().startEpochSecond());
+    boolean isLong = history.length() * (long) history.stepSeconds() >= DAY_SECONDS;
+    return isLong ? Math.max(0, Math.min(history.length(), before)) : 0;
   }
 
   /**
@@ -186,14 +177,21 @@ final class HeadroomLearner {
    */
   private void playPast(HeadroomTask task) {
     boolean restored = isNew() && stored;
-    historyPlayed = restored || isLong(task.past().history());
+    int points = earlierPoints(task);
+    historyPlayed = restored || points > 0;
     long since = restored ? newestEpochSecond : Long.MIN_VALUE;
     LoadHistory history = task.past().history();
     TimeGrid grid = task.window().grid();
-    if (!restored && isLong(history)) {
-      play(task, new LoadWindow(history.grid(), history.requestsPerSecond()), since);
-      records.start(
-          HISTORY_WEIGHT * Math.min(1, (double) grid.stepSeconds() / history.stepSeconds()));
+    if (!restored && points > 0) {
+      // The history may come after the first request, and jumps are learned in the order of time.
+      jumps = new Jumps();
+      TimeGrid earlier =
+          new TimeGrid(history.grid().startEpochSecond(), history.stepSeconds(), points);
+      play(
+          task, new LoadWindow(earlier, Arrays.copyOf(history.requestsPerSecond(), points)), since);
+      double fineness =
+          (double) Math.max(MINUTE_SECONDS, grid.stepSeconds()) / history.stepSeconds();
+      records.start(HISTORY_WEIGHT * Math.min(1, fineness));
     }
     LoadWindow window = task.window().fromFirstSample();
     play(task, window, since);
@@ -202,7 +200,6 @@ final class HeadroomLearner {
             (long) window.observations() * window.grid().stepSeconds(),
             (long) history.observations() * history.stepSeconds());
     knownSinceEpochSecond = Math.min(knownSinceEpochSecond, grid.endEpochSecond() - known);
-    running = task.running();
   }
 
   /** Plays the rules over a load; they learn nothing from the steps until a time. */
@@ -213,17 +210,15 @@ final class HeadroomLearner {
         (int) Math.ceil((double) task.startupSteps() * task.window().grid().stepSeconds() / step);
     restart(load, Math.max(untilEpochSecond, load.grid().startEpochSecond()));
     PastForecasts forecasts = new PastForecasts(rates, step, startup + 1);
-    int hour = Math.max(1, HOUR_SECONDS / step);
+    int points = Jumps.pointsNeeded(step);
     for (int i = 0; i < rates.length - 1; i++) {
       double[] medians = forecasts.at(i);
-      if (i >= hour) {
-        int from = i + 1 - hour;
-        double[] newest = Arrays.copyOfRange(rates, from, i + 1);
-        // No rule is judged by a load that was not measured.
-        newest[hour - 1] = load.requestsPerSecond()[i];
-        TimeGrid grid = new TimeGrid(load.grid().epochSecondAt(from), step, hour);
-        learn(task.at(new LoadWindow(grid, newest), medians, startup));
-      }
+      int from = Math.max(0, i + 1 - points);
+      double[] newest = Arrays.copyOfRange(rates, from, i + 1);
+      // No rule is judged by a load that was not measured.
+      newest[i - from] = load.requestsPerSecond()[i];
+      TimeGrid grid = new TimeGrid(load.grid().epochSecondAt(from), step, newest.length);
+      learn(task.at(new LoadWindow(grid, newest), medians, startup));
     }
   }
 
@@ -232,6 +227,7 @@ final class HeadroomLearner {
     errors.start(load.requestsPerSecond());
     before = Optional.empty();
     stepSeconds = load.grid().stepSeconds();
+    highs = new RecentHighs(Outlook.ROWS, stepSeconds);
     newestEpochSecond = sinceEpochSecond;
   }
 
@@ -248,18 +244,24 @@ final class HeadroomLearner {
     records.fade(end);
     boolean followed = passed <= task.answerSteps() + MOST_PLAYED;
     for (int i = (int) Math.max(0, rates.length - passed); i < rates.length; i++) {
+      long at = window.grid().epochSecondAt(i);
+      if (Double.isFinite(rates[i])) {
+        jumps.observe(window, i, peaks.highest());
+        came(at, rates[i], usual);
+      }
       if (followed && before.isPresent()) {
         int step = (int) (passed - (rates.length - i));
-        records.play(task, before.get(), step, rates[i]);
-      }
-      if (Double.isFinite(rates[i])) {
-        came(window.grid().epochSecondAt(i), rates[i], usual);
+        records.play(task, before.get(), step, jumps.excuses(task, at) ? Double.NaN : rates[i]);
       }
     }
     newestEpochSecond = end;
     errors.remember(Math.floorDiv(end, stepSeconds) + 1, task.medians());
     int steps = task.startupSteps() + Math.min(MOST_PLAYED, task.answerSteps());
-    before = Optional.of(outlook(task, steps));
+    Outlook outlook = outlook(task, steps);
+    for (int row = 0; row < Outlook.ROWS; row++) {
+      highs.observe(row, end, outlook.row(row)[task.startupSteps()]);
+    }
+    before = Optional.of(held(outlook, task));
   }
 
   /**
@@ -275,56 +277,70 @@ final class HeadroomLearner {
     peaks.observe(endEpochSecond, rate);
   }
 
+  private Outlook held(Outlook outlook, HeadroomTask task) {
+    for (int row = 0; row < Outlook.ROWS; row++) {
+      highs.hold(row, outlook.row(row), task.window().grid(), task.startupSteps());
+    }
+    return outlook;
+  }
+
   private Outlook outlook(HeadroomTask task, int steps) {
-    return Outlook.of(task, new Outlook.Known(errors, pattern, peaks), steps);
+    return Outlook.of(task, new Outlook.Known(errors, pattern, peaks, jumps), steps);
   }
 
-  /** Returns the headroom that a rule asks for, one value for each forecast step. */
-  Headroom headroom(HeadroomTask task, HeadroomRule rule) {
-    TimeGrid grid = task.window().grid();
-    boolean learning =
-        grid.endEpochSecond() - knownSinceEpochSecond < (long) LEARNED_DAYS * DAY_SECONDS;
-    double guess = learning ? task.window().latest() / LEARNING_UTILIZATION : 0;
-    CalendarCursor calendar = task.past().calendar().cursor();
-    double multiplier = calendar.multiplier(grid.endEpochSecond());
-    Outlook outlook = outlook(task, task.medians().length);
-    double[] needed = new double[outlook.steps()];
-    for (int step = 0; step < needed.length; step++) {
-      double asked = Math.max(guess, outlook.need(rule, step));
-      if (calendar.multiplier(grid.epochSecondAt(grid.length() + step)) > multiplier) {
-        // Only the forecast knows of the event.
-        asked = Math.max(asked, task.medians()[step]);
-      }
-      boolean none = asked <= task.perReplica() && idle(task, step);
-      needed[step] = none ? 0 : Math.max(Double.MIN_NORMAL, asked);
+  /**
+   * Returns the headroom by the rule that serves, which is chosen anew every hour.
+   *
+   * @param teamLeft share of the error budget that is left by the team's own records
+   */
+  Headroom serve(HeadroomTask task, double teamLeft) {
+    chosen = rule(task, teamLeft);
+    chosenHour = hourOf(task);
+    chosenLevel = task.serviceLevel();
+    Headroom headroom = preview(task, teamLeft);
+    served.planned(
+        Arrays.stream(headroom.requestsPerSecond())
+            .limit(MOST_PLAYED)
+            .mapToInt(task::countFor)
+            .toArray());
+    return headroom;
+  }
+
+  /** Returns the same headroom as {@link #serve}, and remembers nothing. */
+  Headroom preview(HeadroomTask task, double teamLeft) {
+    long known = task.window().grid().endEpochSecond() - knownSinceEpochSecond;
+    Promise promise =
+        budget.promise(
+            task.serviceLevel(), task.windowDays(), known < (long) LEARNED_DAYS * DAY_SECONDS);
+    Needs needs =
+        new Needs(task, held(outlook(task, task.medians().length), task), rule(task, teamLeft));
+    if (promise.learning()) {
+      needs.whileLearning();
     }
-    return new Headroom(
-        needed, budget.promise(task.serviceLevel(), task.windowDays(), learning), rule.text());
+    needs.forEvents();
+    needs.noneWhileIdle(peaks.highest());
+    return needs.headroom(promise.withBudgetAtMost(teamLeft), remark(promise, teamLeft));
   }
 
-  /** Returns the rule that serves, which is chosen anew every hour. */
-  HeadroomRule rule(HeadroomTask task) {
-    long hour = Math.floorDiv(task.window().grid().endEpochSecond(), HOUR_SECONDS);
-    if (hour != chosenHour || task.serviceLevel() != chosenLevel) {
-      chosen = choose(task);
-      chosenHour = hour;
-      chosenLevel = task.serviceLevel();
+  private String remark(Promise promise, double teamLeft) {
+    if (teamLeft < promise.budgetLeft()) {
+      return "by the objectives in Sloth";
     }
-    return chosen;
+    boolean newPeak = promise.budgetLeft() <= 0 && budget.hasMissedNewPeak(promise.windowDays());
+    return newPeak ? "the load was higher than any known before" : "";
   }
 
-  /** Chooses a rule by the records so far and the error budget. */
-  HeadroomRule choose(HeadroomTask task) {
-    double left = 1 - budget.used(task.serviceLevel(), task.windowDays());
-    double spending = Math.max(LEAST_SPENDING, Math.min(MOST_SPENDING, 1 + left - RESERVE));
+  private static long hourOf(HeadroomTask task) {
+    return Math.floorDiv(task.window().grid().endEpochSecond(), HOUR_SECONDS);
+  }
+
+  /** Returns the rule of this hour, else chooses one by the records so far and the error budget. */
+  private HeadroomRule rule(HeadroomTask task, double teamLeft) {
+    if (hourOf(task) == chosenHour && task.serviceLevel() == chosenLevel) {
+      return chosen;
+    }
+    double left = Math.min(teamLeft, 1 - budget.used(task.serviceLevel(), task.windowDays()));
+    double spending = Math.max(LEAST_SPENDING, 1 + left - RESERVE);
     return records.choose(100 - spending * (100 - task.serviceLevel()));
-  }
-
-  private boolean idle(HeadroomTask task, int step) {
-    double[] rates = task.window().requestsPerSecond();
-    int points = Math.max(1, IDLE_SECONDS / task.window().grid().stepSeconds());
-    return rates.length >= points
-        && Arrays.stream(rates, rates.length - points, rates.length).allMatch(rate -> rate == 0)
-        && task.medians()[step] <= NO_LOAD * peaks.highest();
   }
 }

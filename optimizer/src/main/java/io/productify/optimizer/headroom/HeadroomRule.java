@@ -2,7 +2,6 @@ package io.productify.optimizer.headroom;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A headroom rule: replicas must be able to serve a multiple of some earlier load, and at least a
@@ -50,6 +49,12 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
     Basis(String text) {
       this.text = text;
     }
+
+    /** Returns its row in an {@link Outlook}. */
+    @SuppressWarnings("EnumOrdinal") // The rows are never stored.
+    int row() {
+      return ordinal();
+    }
   }
 
   private static List<HeadroomRule> all() {
@@ -65,8 +70,11 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
     for (double factor : new double[] {0.7, 0.85, 1, 1.2, 1.5}) {
       rules.add(new HeadroomRule(Basis.HOUR, factor, -1));
     }
-    for (double factor : new double[] {0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.2}) {
+    for (double factor : new double[] {0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1, 1.1, 1.2}) {
       rules.add(new HeadroomRule(Basis.RECURRING_PEAK, factor, 4));
+    }
+    for (double factor : new double[] {0.5, 0.65}) {
+      rules.add(new HeadroomRule(Basis.SAME_MINUTES, factor, 2));
     }
     for (int quantile : new int[] {2, 6, 10, 13}) {
       for (double factor : new double[] {0.8, 1, 1.2}) {
@@ -82,20 +90,8 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
     return List.copyOf(rules);
   }
 
-  /** Describes the rule in a few words. */
+  /** Describes the earlier load that the rule asks for. */
   String text() {
-    String forecast =
-        quantile < 0
-            ? ""
-            : String.format(Locale.ROOT, "the %s %% quantile of the forecast", percent());
-    if (factor == 0) {
-      return forecast;
-    }
-    String earlier = String.format(Locale.ROOT, "%.2f times %s", factor, basis.text);
-    return forecast.isEmpty() ? earlier : earlier + ", at least " + forecast;
-  }
-
-  private String percent() {
-    return String.format(Locale.ROOT, "%.2f", 100 * QUANTILES[quantile]).replaceAll("\\.?0+$", "");
+    return factor == 1 ? basis.text : Math.round(100 * factor) + " % of " + basis.text;
   }
 }

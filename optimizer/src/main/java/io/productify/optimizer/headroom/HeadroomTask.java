@@ -1,7 +1,10 @@
 package io.productify.optimizer.headroom;
 
 import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.TimeGrid;
 
 /**
  * The load of an application when a request comes, its forecast, and the terms of the plan.
@@ -51,10 +54,35 @@ public record HeadroomTask(
         true);
   }
 
+  /** Stretches the short days of a demo to 24 hours, so that rules know only one kind of day. */
+  HeadroomTask inWholeDays() {
+    int speed = past.calendar().speed();
+    if (speed == 1) {
+      return this;
+    }
+    TimeGrid grid = window.grid();
+    TimeGrid stretched =
+        new TimeGrid(grid.startEpochSecond() * speed, grid.stepSeconds() * speed, grid.length());
+    double[] rates = window.requestsPerSecond();
+    return new HeadroomTask(
+        new LoadWindow(stretched, rates),
+        new ForecastTask.Past(LoadHistory.fromFirstRate(stretched, rates), LocalCalendar.UTC),
+        medians,
+        startupSteps,
+        perReplica,
+        answerSteps,
+        mostServed,
+        running,
+        serviceLevel,
+        windowDays,
+        leastOffered,
+        certain);
+  }
+
   /** Returns the smallest whole number of replicas that serves a load, at least 1. */
   int countFor(double requestsPerSecond) {
-    double most = Math.ceil(mostServed / perReplica - ROUNDING);
-    return (int) Math.max(1, Math.min(most, Math.ceil(requestsPerSecond / perReplica - ROUNDING)));
+    double servable = requestsPerSecond < mostServed ? requestsPerSecond : mostServed;
+    return Math.max(1, (int) Math.ceil(servable / perReplica - ROUNDING));
   }
 
   private static final double ROUNDING = 1e-9;

@@ -1,9 +1,9 @@
 package io.productify.optimizer.headroom;
 
 /**
- * How far the load of each minute of the hour has exceeded the usual load of its hour. Many loads
- * come from timers, which start at the same minutes of every hour. Old peaks fade: after a day
- * about half of a peak is left. Not thread-safe.
+ * The peak load of each minute of the hour, relative to the usual load of its hour. Many loads come
+ * from timers, which start at the same minutes of every hour. Old peaks fade: after a day about
+ * half of a peak is left. Not thread-safe.
  */
 final class HourPattern {
 

@@ -6,34 +6,38 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.HeadroomRule.Basis;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.Objects;
 
 /**
  * The loads that headroom rules refer to, for each of the next steps: earlier loads, and quantiles
  * of the forecast. All are requests per second.
  *
- * @param earlier the load of each basis, one value for each step
+ * @param earlier one row for each {@link Basis}
  * @param forecasts one row for each of {@link HeadroomRule#QUANTILES}
+ * @param jumps height of the jump that is expected in each step; every rule covers it
  */
-record Outlook(Map<Basis, double[]> earlier, double[][] forecasts) {
+record Outlook(double[][] earlier, double[][] forecasts, double[] jumps) {
+
+  private static final Basis[] BASES = Basis.values();
+
+  /** The number of rows of earlier loads and of forecasts. */
+  static final int ROWS = BASES.length + HeadroomRule.QUANTILES.length;
 
   private static final int SECONDS_AROUND = 300;
   private static final int HOUR_SECONDS = 3600;
   private static final int WEEK = 7;
 
-  /** A forecast this many times above anything seen is none. */
-  private static final double LARGEST_GROWTH = 2;
+  /** The margin of a forecast ends at this many times the highest load of two weeks. */
+  private static final double LARGEST_GROWTH = 1.2;
 
   /**
-   * What an application's load has been so far.
+   * The learned properties of an application's load.
    *
    * @param errors errors of its forecasts
    * @param pattern peaks at the same minutes of every hour
    * @param peaks highest load of each of the last days
+   * @param jumps its sudden rises
    */
-  record Known(ErrorBook errors, HourPattern pattern, DailyPeaks peaks) {}
+  record Known(ErrorBook errors, HourPattern pattern, DailyPeaks peaks, Jumps jumps) {}
 
   /** Returns the outlook for the first steps after the task's window. */
   static Outlook of(HeadroomTask task, Known known, int steps) {
@@ -48,8 +52,8 @@ record Outlook(Map<Basis, double[]> earlier, double[][] forecasts) {
     double most = LARGEST_GROWTH * known.peaks().highest();
     SameTime past =
         new SameTime(task.past().history(), task.past().calendar().cursor(), stepSeconds);
-    Map<Basis, double[]> earlier = new EnumMap<>(Basis.class);
-    for (Basis basis : Basis.values()) {
+    double[][] earlier = new double[BASES.length][];
+    for (Basis basis : BASES) {
       double[] loads = new double[steps];
       for (int step = 0; step < steps; step++) {
         long begin = grid.endEpochSecond() + (long) step * stepSeconds;
@@ -67,9 +71,12 @@ record Outlook(Map<Basis, double[]> earlier, double[][] forecasts) {
               case TWO_WEEKS -> (past.daysAgo(WEEK, begin) + past.daysAgo(2 * WEEK, begin)) / 2;
             };
       }
-      earlier.put(basis, loads);
+      earlier[basis.row()] = loads;
     }
-    return new Outlook(earlier, forecasts(task.medians(), known, steps));
+    return new Outlook(
+        earlier,
+        forecasts(task.medians(), known, steps),
+        known.jumps().expected(past.calendar(), grid, steps));
   }
 
   private static double[][] forecasts(double[] medians, Known known, int steps) {
@@ -91,9 +98,13 @@ record Outlook(Map<Basis, double[]> earlier, double[][] forecasts) {
   static double usual(LoadWindow window) {
     double[] rates = window.requestsPerSecond();
     int from = Math.max(0, rates.length - Math.max(1, HOUR_SECONDS / window.grid().stepSeconds()));
-    double[] known =
-        Arrays.stream(rates, from, rates.length).filter(Double::isFinite).sorted().toArray();
-    return known.length == 0 ? 0 : known[known.length / 2];
+    double[] sorted = Arrays.copyOfRange(rates, from, rates.length);
+    Arrays.sort(sorted);
+    int known = sorted.length;
+    while (known > 0 && !Double.isFinite(sorted[known - 1])) {
+      known--;
+    }
+    return known == 0 ? 0 : sorted[known / 2];
   }
 
   private static double highest(LoadWindow window, int seconds) {
@@ -131,11 +142,26 @@ record Outlook(Map<Basis, double[]> earlier, double[][] forecasts) {
 
   /** Returns the requests per second that replicas must be able to serve in a step. */
   double need(HeadroomRule rule, int step) {
-    double[] loads = Objects.requireNonNull(earlier.get(rule.basis()));
-    double earlierLoad = rule.factor() * loads[step];
+    double[] loads = earlier[rule.basis().row()];
+    double earlierLoad = Math.max(jumps[step], rule.factor() * loads[step]);
     return rule.quantile() < 0
         ? earlierLoad
         : Math.max(earlierLoad, forecasts[rule.quantile()][step]);
+  }
+
+  /** Names the part of a rule that decides in a step. */
+  String grounds(HeadroomRule rule, int step) {
+    double need = need(rule, step);
+    if (need > 0 && need == jumps[step]) {
+      return "the load jumped at this time on earlier days";
+    }
+    boolean byForecast = rule.quantile() >= 0 && need == forecasts[rule.quantile()][step];
+    return byForecast ? "the forecast and a margin for its errors" : rule.text();
+  }
+
+  /** Returns a row of earlier loads or of forecasts, not a copy. */
+  double[] row(int row) {
+    return row < earlier.length ? earlier[row] : forecasts[row - earlier.length];
   }
 
   /** Returns the number of steps. */

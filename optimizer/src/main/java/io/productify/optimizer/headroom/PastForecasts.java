@@ -45,7 +45,8 @@ final class PastForecasts {
       for (int method = 0; method < METHODS; method++) {
         learn(known, method, point, ahead);
         double forecast = forecast(method, point, ahead);
-        double weight = Math.pow(known[method] + 1e-9, -6);
+        double square = (known[method] + 1e-9) * (known[method] + 1e-9);
+        double weight = 1 / (square * square * square);
         if (Double.isFinite(forecast)) {
           sum += weight * forecast;
           total += weight;

@@ -29,6 +29,18 @@ public record Promise(
     this(serviceLevel, windowDays, served, budgetLeft, learning, 0, 0);
   }
 
+  /** Returns this promise with no more than a share of its error budget left. */
+  Promise withBudgetAtMost(double left) {
+    return new Promise(
+        serviceLevel,
+        windowDays,
+        served,
+        Math.min(left, budgetLeft),
+        learning,
+        loadRequests,
+        unservedRequests);
+  }
+
   public Promise {
     if (!(serviceLevel > 0 && serviceLevel < 100)) {
       throw new IllegalArgumentException(

@@ -17,11 +17,12 @@ final class RuleRecords {
 
   private static final int HOUR_SECONDS = 3600;
 
+  /** Each allowance that a rule overspends is worth replicas for this many times the load. */
   private static final double MISSED_PRICE = 3.0;
 
-  private final HeadroomRule[] rules = HeadroomRule.ALL.toArray(HeadroomRule[]::new);
-  private final double[] spent = new double[rules.length];
-  private final double[] missed = new double[rules.length];
+  private static final HeadroomRule[] RULES = HeadroomRule.ALL.toArray(HeadroomRule[]::new);
+  private final double[] spent = new double[RULES.length];
+  private final double[] missed = new double[RULES.length];
   private double load;
 
   /** Counts that each rule wanted last: one row for each of the steps of a startup delay. */
@@ -34,8 +35,12 @@ final class RuleRecords {
   void start(double weight) {
     wanted = new int[0][];
     hour = Long.MIN_VALUE;
+    weigh(weight);
+  }
+
+  private void weigh(double weight) {
     load *= weight;
-    for (int rule = 0; rule < rules.length; rule++) {
+    for (int rule = 0; rule < RULES.length; rule++) {
       spent[rule] *= weight;
       missed[rule] *= weight;
     }
@@ -58,7 +63,7 @@ final class RuleRecords {
   void play(HeadroomTask task, Outlook seen, int step, double came) {
     int delay = task.startupSteps();
     if (wanted.length != delay + 1) {
-      wanted = new int[delay + 1][rules.length];
+      wanted = new int[delay + 1][RULES.length];
       int count = task.countFor(task.window().latest());
       Arrays.stream(wanted).forEach(row -> Arrays.fill(row, count));
     }
@@ -66,9 +71,18 @@ final class RuleRecords {
     newest = (before + 1) % wanted.length;
     double reachable = Math.min(came, task.mostServed());
     load += Double.isFinite(came) ? reachable : 0;
-    for (int rule = 0; rule < rules.length; rule++) {
+    int serves = Math.min(step + delay, seen.steps() - 1);
+    for (int rule = 0; rule < RULES.length; rule++) {
       int last = wanted[before][rule];
-      wanted[newest][rule] = order(task, seen, step, rule, last);
+      int count = task.countFor(seen.need(RULES[rule], serves));
+      if (count < last) {
+        // A lower count must still be enough until a new replica could serve.
+        count =
+            Math.min(
+                last,
+                task.countFor(highest(seen, RULES[rule], Math.min(step, serves), serves + 1)));
+      }
+      wanted[newest][rule] = count;
       int running = wanted[0][rule];
       for (int row = 1; row < wanted.length; row++) {
         running = Math.min(running, wanted[row][rule]);
@@ -81,29 +95,20 @@ final class RuleRecords {
     }
   }
 
-  /**
-   * Returns the count for the step in which an order of now serves. A lower count must still be
-   * enough for the steps until then.
-   */
-  private int order(HeadroomTask task, Outlook seen, int step, int rule, int last) {
-    int end = Math.min(step + task.startupSteps(), seen.steps() - 1);
-    int needed = task.countFor(seen.need(rules[rule], end));
-    for (int i = Math.min(step, end); i < end && needed < last; i++) {
-      needed = Math.max(needed, Math.min(last, task.countFor(seen.need(rules[rule], i))));
+  /** Returns the highest load that a rule asks for in some steps, requests per second. */
+  private static double highest(Outlook seen, HeadroomRule rule, int from, int until) {
+    double highest = 0;
+    for (int step = from; step < until; step++) {
+      highest = Math.max(highest, seen.need(rule, step));
     }
-    return needed;
+    return highest;
   }
 
   /** Lets old records fade; to be called with the time of each request. */
   void fade(long epochSecond) {
     long now = Math.floorDiv(epochSecond, HOUR_SECONDS);
     if (now != hour && hour != Long.MIN_VALUE) {
-      double kept = KEPT_EACH_HOUR;
-      load *= kept;
-      for (int rule = 0; rule < rules.length; rule++) {
-        spent[rule] *= kept;
-        missed[rule] *= kept;
-      }
+      weigh(KEPT_EACH_HOUR);
     }
     hour = now;
   }
@@ -118,23 +123,13 @@ final class RuleRecords {
     double share = 1 - serviceLevel / 100;
     int best = 0;
     double lowest = Double.POSITIVE_INFINITY;
-    for (int rule = 0; rule < rules.length; rule++) {
+    for (int rule = 0; rule < RULES.length; rule++) {
       double price = spent[rule] + MISSED_PRICE / share * Math.max(0, missed[rule] - share * load);
       if (price < lowest) {
         lowest = price;
         best = rule;
       }
     }
-    return rules[best];
-  }
-
-  /** Tells whether any rule kept a service level, percent. */
-  boolean keeps(double serviceLevel) {
-    return Arrays.stream(missed).anyMatch(miss -> miss <= (1 - serviceLevel / 100) * load);
-  }
-
-  /** Tells whether there is no record yet. */
-  boolean isEmpty() {
-    return load == 0;
+    return RULES[best];
   }
 }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
- * What is known of one application, as a line of numbers that survives a restart. Each part passes
- * its numbers through this object in the same order: to save them, or to get the saved ones.
+ * The state of one application, as a line of numbers that survives a restart. Each part passes its
+ * numbers through this object in the same order: to save them, or to get the saved ones.
  */
 final class SavedState {
 

@@ -70,7 +70,11 @@ public final class UsageHistory {
     /** Allocations that run, start or wait for a node: the requested count. */
     ASKED,
     /** Instances of the application that have answered a request. */
-    SERVING;
+    SERVING,
+    /** Requests per second of one replica, mean over the step. */
+    REPLICA_RATE,
+    /** Time within which 95 % of the requests of the step were answered, seconds. */
+    LATENCY_SECONDS;
 
     /** Returns the name for messages. */
     public String label() {

@@ -59,7 +59,7 @@ public record Answers(
   private static final MathContext TWO_DIGITS = new MathContext(2);
 
   /**
-   * What follows from the response time.
+   * The conclusion from the response time.
    *
    * @param note remark for the operator; empty if the response time is as usual
    * @param atLeast fewest replicas; 0 if the load alone decides

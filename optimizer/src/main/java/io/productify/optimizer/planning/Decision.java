@@ -57,7 +57,8 @@ public record Decision(
     boolean promised = problem.terms().promise().isPresent();
     PlanningParameters asked = evaluation.parameters();
     boolean pricesRaised = !promised && !problem.terms().prices().equals(asked.prices());
-    SafePlan noted = CalendarFloor.noted(guarded, evaluation);
+    SafePlan noted =
+        evaluation.calendarFloor() == 0 ? guarded : CalendarFloor.noted(guarded, evaluation);
     SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
     SafePlan plan =
         load.flatMap(expected -> expected.observed().answers().note())

@@ -3,7 +3,9 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.InvalidCapacityException;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.Objectives.MissingHistogramException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -34,6 +36,15 @@ public record Failure(ErrorCode code, String explanation, Map<String, Object> de
           ErrorCode.UNKNOWN_ENGINE,
           String.valueOf(unknown.getMessage()),
           Map.of("engine", unknown.engine(), "known", unknown.known()));
+    }
+    if (cause instanceof MissingHistogramException) {
+      String key = Parameter.LATENCY_MS.key();
+      Map<String, String> violation =
+          Map.of("field", "overrides." + key, "message", String.valueOf(cause.getMessage()));
+      return new Failure(
+          ErrorCode.VALIDATION_FAILED,
+          key + " " + cause.getMessage(),
+          Map.of("violations", List.of(violation)));
     }
     if (cause instanceof InvalidCapacityException) {
       return told(ErrorCode.INVALID_CAPACITY, cause);

@@ -14,6 +14,7 @@ import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
@@ -47,12 +48,23 @@ public record Observation(
    * @param histories the load of the last weeks, cached
    * @param calendars the calendar of an application, by its name
    * @param senses signals and nodes
+   * @param objectives latency and error budget of the team
    */
   public record Sources(
       MetricsSource windows,
       HistoryMemory histories,
       Function<String, LocalCalendar> calendars,
-      Sensing senses) {
+      Sensing senses,
+      Objectives.Source objectives) {
+
+    /** Creates sources without objectives. */
+    public Sources(
+        MetricsSource windows,
+        HistoryMemory histories,
+        Function<String, LocalCalendar> calendars,
+        Sensing senses) {
+      this(windows, histories, calendars, senses, Objectives.Source.NONE);
+    }
 
     /** Creates sources without signals and nodes. */
     public Sources(
@@ -102,7 +114,10 @@ public record Observation(
   /** Reads the load, signals and nodes that the engine needs, and the calendar. */
   CompletionStage<Reading> read(Evaluation asked) {
     LocalCalendar calendar = sources.calendars().apply(asked.request().target().app());
-    Evaluation evaluation = asked.withCalendarFloor(CalendarFloor.of(calendar, asked));
+    Evaluation evaluation =
+        calendar.events().isEmpty()
+            ? asked
+            : asked.withCalendarFloor(CalendarFloor.of(calendar, asked));
     Set<Need> needs = evaluation.engine().needs();
     Instant now = evaluation.stamp().now();
     CompletionStage<Senses> senses =
@@ -125,13 +140,18 @@ public record Observation(
     MetricsQuery query = new MetricsQuery(request.target(), request.counts().current(), now);
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<LoadHistory> history = sources.histories().history(request.target(), now);
+    CompletionStage<Objectives> objectives =
+        sources.objectives().read(request.target(), evaluation.parameters().latencySeconds(), now);
     // If the window cannot be read, the request fails at once, without waiting for the history.
     return window
         .thenApply(reading -> admitted(evaluation, query, reading))
         .thenCompose(
             read ->
                 finding(evaluation, read.answers())
-                    .thenCombine(history, (answers, past) -> observed(read, past, answers)));
+                    .thenCompose(
+                        answers ->
+                            history.thenCombine(
+                                objectives, (past, own) -> observed(read, past, answers, own))));
   }
 
   /**
@@ -176,7 +196,8 @@ public record Observation(
         : CompletableFuture.completedStage(answers.withoutWaiting(evaluation, lastKnown));
   }
 
-  private Observed observed(Admitted read, LoadHistory history, Answers.Finding answers) {
+  private Observed observed(
+      Admitted read, LoadHistory history, Answers.Finding answers, Objectives objectives) {
     MetricsWindow window = read.reading().window();
     double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
     ForecastTask.Past past =
@@ -193,7 +214,8 @@ public record Observation(
         lastKnown.allocationFor(read.query(), read.reading()),
         read.present(),
         answers,
-        window.doubt().or(() -> negativeSeries(window)));
+        objectives,
+        window.doubt().or(() -> negativeSeries(window)).or(objectives::doubt));
   }
 
   private static Optional<String> negativeSeries(MetricsWindow window) {
@@ -209,7 +231,8 @@ public record Observation(
    * @param levels current values of the other series that add to the demand
    * @param allocation size of one replica
    * @param present the series that Prometheus has
-   * @param answers what follows from the response time
+   * @param answers the conclusion from the response time
+   * @param objectives latency and error budget of the team
    * @param doubt why there may be more work than this, in requests or in another series; empty if
    *     there is no doubt
    */
@@ -219,6 +242,7 @@ public record Observation(
       Allocation allocation,
       Set<Series> present,
       Answers.Finding answers,
+      Objectives objectives,
       Optional<String> doubt) {
 
     /**

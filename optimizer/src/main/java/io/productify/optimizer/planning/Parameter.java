@@ -61,6 +61,10 @@ public enum Parameter {
   TWO_STREAM(flag(), false),
   /** Requests per second that one replica serves; overrides {@code capacity_per_replica}. */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
+  /**
+   * Time within which 95 % of the answers must come, milliseconds; sets the capacity of a replica.
+   */
+  LATENCY_MS(positive(1e6), null),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */

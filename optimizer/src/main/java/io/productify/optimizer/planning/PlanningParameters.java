@@ -213,6 +213,11 @@ public final class PlanningParameters {
         : optionalDecimal(Parameter.CAPACITY_PER_REPLICA);
   }
 
+  /** Returns the time within which 95 % of the answers must come, seconds; empty for any time. */
+  OptionalDouble latencySeconds() {
+    return optionalDecimal(Parameter.LATENCY_MS).stream().map(millis -> millis / 1000).findAny();
+  }
+
   /** Returns the time limit of the solver. */
   public Duration solverTimeLimit() {
     return Duration.ofMillis(whole(Parameter.MILP_TIME_LIMIT_MS));

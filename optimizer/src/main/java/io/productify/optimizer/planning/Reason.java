@@ -8,7 +8,9 @@ import io.productify.optimizer.engine.binding.BindingLimits;
 import io.productify.optimizer.engine.binding.Limit;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
 import io.productify.optimizer.planning.Observation.Observed;
@@ -20,6 +22,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The sentence that explains a decision to an operator: {@code 42.0 requests/s now, daily rise to
@@ -50,9 +53,24 @@ final class Reason {
             : outlook(load, expected.forecast());
     return now
         + otherWork(expected.forecast(), problem, firstStep)
-        + problem.workload().deferrable().map(queue -> queueWork(queue, firstStep)).orElse("")
+        + problem
+            .workload()
+            .deferrable()
+            .map(queue -> queueWork(queue, firstStep, problem.replica().capacity()))
+            .orElse("")
         + replicas(safe.raw()[0], capacity(problem))
-        + problem.terms().promise().map(Reason::promised).orElse("")
+        + expected
+            .observed()
+            .objectives()
+            .capacity()
+            .filter(LatencyCapacity::isLimit)
+            .map(limit -> " within latency_ms")
+            .orElse("")
+        + problem
+            .terms()
+            .headroom()
+            .map(headroom -> needed(headroom, problem, safe.raw()[0]) + kept(headroom))
+            .orElse("")
         + capped(problem, firstStep, safe)
         + starting(problem.fleet().pending())
         + remarks(safe);
@@ -121,9 +139,11 @@ final class Reason {
         : "";
   }
 
-  private static String queueWork(DeferrableStream queue, int step) {
-    return ", with %s demand units queued and %s more each step"
-        .formatted(plain(queue.initialBacklog()), plain(queue.arrivals()[step]));
+  /** Expresses a separate queue in the replicas that would work it off in one step. */
+  private static String queueWork(DeferrableStream queue, int step, double capacity) {
+    return ", with queued work for %s replicas and %s more each step"
+        .formatted(
+            plain(queue.initialBacklog() / capacity), plain(queue.arrivals()[step] / capacity));
   }
 
   private static String replicas(int count, String capacity) {
@@ -156,25 +176,49 @@ final class Reason {
     return capped ? "; capped at max %d, the load needs %d".formatted(max, needed) : "";
   }
 
-  /** Names the promised service level, and how much of it was kept so far. */
-  private static String promised(Promise promise) {
-    String level = BigDecimal.valueOf(promise.serviceLevel()).stripTrailingZeros().toPlainString();
-    String kept =
-        promise.loadRequests() == 0
-            ? ""
-            : "; %s %% served in %d days, %s"
-                .formatted(
-                    // Rounded down, so that a missed promise never looks kept.
-                    BigDecimal.valueOf(promise.served())
-                        .setScale(SERVED_DECIMALS, RoundingMode.FLOOR)
-                        .toPlainString(),
-                    promise.windowDays(),
-                    promise.budgetLeft() > 0
-                        ? "%.0f %% of the error budget left".formatted(100 * promise.budgetLeft())
-                        : "the error budget is spent");
+  /**
+   * Names the promise, and the load of the first step that needs the count: a later one if the ramp
+   * must begin now.
+   */
+  private static String needed(Headroom headroom, PlanProblem problem, int count) {
+    double[] needed = headroom.requestsPerSecond();
+    int first = problem.forecastStep(problem.firstStep());
+    double each = problem.replica().requestsPerSecond();
+    double ramp = problem.fleet().ramp().maxUp();
+    int step =
+        IntStream.range(first, needed.length)
+            .filter(i -> needed[i] > (count - 1 + (i - first) * ramp) * each)
+            .findFirst()
+            .orElse(first);
+    return "; serving %s %% needs room for %s requests/s (%s)"
+        .formatted(
+            BigDecimal.valueOf(headroom.promise().serviceLevel())
+                .stripTrailingZeros()
+                .toPlainString(),
+            plain(needed[step]),
+            headroom.grounds().get(step));
+  }
+
+  /** Says how much of the promise was kept so far. */
+  private static String kept(Headroom headroom) {
+    Promise promise = headroom.promise();
     String learning =
-        promise.learning() ? "; the headroom is a guess until two days of load are known" : "";
-    return " to serve %s %%".formatted(level) + kept + learning;
+        promise.learning() ? "; still learning: less than two days of load are known" : "";
+    if (promise.loadRequests() == 0) {
+      return learning;
+    }
+    // Rounded down, so that a missed promise never looks kept.
+    BigDecimal served =
+        BigDecimal.valueOf(promise.served()).setScale(SERVED_DECIMALS, RoundingMode.FLOOR);
+    String left =
+        promise.budgetLeft() > 0
+            ? "%.0f %% of the error budget left".formatted(100 * promise.budgetLeft())
+            : "the error budget is spent";
+    String remark = headroom.budgetRemark().isEmpty() ? "" : " (" + headroom.budgetRemark() + ")";
+    return "; %s %% served in %d days, %s"
+            .formatted(served.stripTrailingZeros().toPlainString(), promise.windowDays(), left)
+        + remark
+        + learning;
   }
 
   private static String starting(int pending) {

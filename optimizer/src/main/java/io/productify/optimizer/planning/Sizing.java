@@ -27,7 +27,7 @@ import java.util.OptionalLong;
  *
  * @param demandModel converts requests per second to demand units
  * @param costModel computes capacity and cost of a replica from its size
- * @param headrooms what is known of the headroom that each application needs
+ * @param headrooms the learned headroom of each application
  */
 public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook headrooms) {
 
@@ -43,16 +43,12 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
     PlanningParameters parameters = evaluation.parameters();
     Observed observed = load.observed();
     Demand demand = demand(parameters, observed, load.forecast());
-    double workPerRequest = demandModel.workPerRequest(observed.levels());
-    ReplicaProfile sized =
-        costModel.profile(observed.allocation(), parameters.capacityPerReplica(workPerRequest));
-    ReplicaProfile replica =
-        sized.serving(demandModel.requestsPerSecondPerReplica(sized.capacity(), observed.levels()));
+    ReplicaProfile replica = replica(parameters, observed);
     Optional<Headroom> headroom = headroom(evaluation, load, replica);
     Workload workload =
         headroom
             .map(needed -> demand(parameters, observed, needed.forecast()))
-            .map(needed -> covering(needed, demand, replica))
+            .map(needed -> covering(needed, demand, replica, observed.levels().queueWorks()))
             .orElseGet(
                 () ->
                     new Workload(
@@ -63,8 +59,30 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
             parameters.startupDelaySteps(),
             parameters.budgetReplicaSteps(replica, evaluation.horizon()),
             evaluation.solverTimeLimit(),
-            headroom.map(Headroom::promise));
+            headroom);
     return new PlanProblem(evaluation.fleet(), workload, replica, terms);
+  }
+
+  /** Returns a replica with its capacity: by its latency, else by the policy, else by its size. */
+  private ReplicaProfile replica(PlanningParameters parameters, Observed observed) {
+    double workPerRequest = demandModel.workPerRequest(observed.levels());
+    ReplicaProfile sized =
+        costModel.profile(observed.allocation(), parameters.capacityPerReplica(workPerRequest));
+    double assumed = demandModel.requestsPerSecondPerReplica(sized.capacity(), observed.levels());
+    return observed
+        .objectives()
+        .capacity()
+        .map(measured -> measured.insteadOf(assumed))
+        .map(rate -> new ReplicaProfile(rate * workPerRequest, sized.costPerHour(), rate))
+        .orElse(sized.serving(assumed));
+  }
+
+  /** Returns the highest count that the limits and the cost budget allow in every step. */
+  private static long most(Evaluation evaluation, ReplicaProfile replica) {
+    Horizon horizon = evaluation.horizon();
+    long replicaSteps =
+        evaluation.parameters().budgetReplicaSteps(replica, horizon).orElse(Long.MAX_VALUE);
+    return Math.min(evaluation.fleet().limits().ceiling(), replicaSteps / horizon.steps());
   }
 
   /** Returns the headroom for the promised service level; empty if prices decide. */
@@ -87,14 +105,16 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
             parameters.startupDelaySteps(),
             perReplica,
             evaluation.horizon().answerSteps(),
-            perReplica * evaluation.fleet().limits().ceiling(),
+            perReplica * (double) most(evaluation, replica),
             evaluation.request().counts().current(),
             parameters.serviceLevel(),
             parameters.serviceLevelWindowDays(),
             observed.load().lowerBound() ? perReplica * observed.answers().atLeast() : 0,
             observed.doubt().isEmpty() && !observed.load().lowerBound());
     boolean preview = evaluation.request().options().dryRun();
-    return Optional.of(headrooms.headroom(evaluation.request().target(), task, preview));
+    return Optional.of(
+        headrooms.headroom(
+            evaluation.request().target(), task, observed.objectives().budgetLeft(), preview));
   }
 
   /**
@@ -104,14 +124,16 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
    * @param needed demand that replicas must be able to serve
    * @param expected demand that is forecast; no more than needed counts, so that an idle
    *     application may have no replica
+   * @param queueWorks whether queue items are processed, which takes a replica even if none waits
    */
-  private static Workload covering(Demand needed, Demand expected, ReplicaProfile replica) {
+  private static Workload covering(
+      Demand needed, Demand expected, ReplicaProfile replica, boolean queueWorks) {
     double[] demand = expected.mean().clone();
     double[][] coverage = new double[demand.length][];
     for (int step = 0; step < demand.length; step++) {
       double most = needed.mean()[step];
       double count = Math.ceil(most / replica.capacity() * (1 - ROUNDING));
-      double whole = count * replica.capacity();
+      double whole = Math.max(queueWorks ? 1 : 0, count) * replica.capacity();
       boolean exact = expected.deferrable().isPresent() || !Double.isFinite(whole);
       coverage[step] = new double[] {exact ? most : whole};
       demand[step] = Math.min(demand[step], most);

@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.planning.OverloadedException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import java.lang.reflect.Proxy;

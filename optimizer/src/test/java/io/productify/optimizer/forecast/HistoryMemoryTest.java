@@ -7,6 +7,7 @@ import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.RefreshingCache;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -225,7 +226,7 @@ class HistoryMemoryTest {
 
   @Test
   void refreshesOfManyApplicationsTakeTurns() {
-    int apps = HistoryMemory.MOST_REFRESHES + 1;
+    int apps = RefreshingCache.MOST_REFRESHES + 1;
     HistoryMemory many = memory(HistorySettings.defaults(), apps);
     for (int i = 0; i < apps; i++) {
       many.history(ScalingTarget.of("web", "app" + i, ""), NOW);

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
@@ -230,5 +231,21 @@ class LocalCalendarTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
             "the multiplier of an event must be above 0 and at most 1000, was " + multiplier);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 18, 7000, 172_800})
+  void aDayIsAtLeastTwentySecondsAndDividesARealOne(int seconds) {
+    assertThatThrownBy(() -> new LocalCalendar(ZoneOffset.UTC, Map.of(), List.of(), seconds))
+        .hasMessageContainingAll("optimizer.day-seconds", "was " + seconds);
+  }
+
+  @Test
+  void shortDaysFollowEachOtherSooner() {
+    assertThat(
+            new LocalCalendar(ZoneOffset.UTC, Map.of(), List.of(), 20)
+                .cursor()
+                .sameTimeDaysAgo(1000, 7))
+        .isEqualTo(860);
   }
 }

@@ -12,6 +12,7 @@ import io.productify.optimizer.metrics.TimeGrid;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class HeadroomBookTest {
 
   private static final ScalingTarget SHOP = ScalingTarget.of("web", "shop", "");
+  private static final OptionalDouble NO_SLOTH = OptionalDouble.empty();
   private static final int STEP = 60;
   private static final int HISTORY_STEP = 300;
   private static final int DAY = 86_400;
@@ -67,14 +69,15 @@ class HeadroomBookTest {
         second -> second % DAY > 6 * 3600 && second % DAY <= 20 * 3600 ? 500 : 50;
     long morning = NOW + 5 * 3600;
     HeadroomTask first = task(morning, 14, office, 5);
-    assertThat(book.headroom(SHOP, first, false).promise().learning()).isFalse();
+    assertThat(book.headroom(SHOP, first, NO_SLOTH, false).promise().learning()).isFalse();
     for (int day = 0; day < 3; day++) {
       for (long now = morning + 60; now < morning + 3 * 3600; now += STEP) {
-        book.headroom(SHOP, task(now + (long) day * DAY, 14, office, 50), false);
+        book.headroom(SHOP, task(now + (long) day * DAY, 14, office, 50), NO_SLOTH, false);
       }
     }
     long before = NOW + 3L * DAY + 6 * 3600 - 2 * STEP;
-    double[] needed = book.headroom(SHOP, task(before, 14, office, 5), false).requestsPerSecond();
+    double[] needed =
+        book.headroom(SHOP, task(before, 14, office, 5), NO_SLOTH, false).requestsPerSecond();
     assertThat(needed[2]).isGreaterThanOrEqualTo(500);
   }
 
@@ -82,13 +85,13 @@ class HeadroomBookTest {
   void aSmoothLoadNeedsLittleMoreThanItself() {
     LongToDoubleFunction wave = second -> 300 + 100 * Math.sin(2 * Math.PI * second / DAY);
     double load = wave.applyAsDouble(NOW);
-    Headroom headroom = book.headroom(SHOP, task(NOW, 14, wave, 30), false);
+    Headroom headroom = book.headroom(SHOP, task(NOW, 14, wave, 30), NO_SLOTH, false);
     assertThat(headroom.requestsPerSecond()[1]).isBetween(load * 0.999, load * 1.1);
   }
 
   @Test
   void withoutHistoryTheHeadroomIsAtLeastTwoThirdsOfTheLoad() {
-    Headroom headroom = book.headroom(SHOP, task(NOW, 0, second -> 300, 30), false);
+    Headroom headroom = book.headroom(SHOP, task(NOW, 0, second -> 300, 30), NO_SLOTH, false);
     assertThat(headroom.promise().learning()).isTrue();
     assertThat(headroom.requestsPerSecond()[1]).isCloseTo(500, within(1e-6));
   }
@@ -96,9 +99,10 @@ class HeadroomBookTest {
   @Test
   void anApplicationWithoutRequestsForAQuarterOfAnHourNeedsNoReplica() {
     LongToDoubleFunction idle = second -> second > NOW - 900 ? 0 : 5;
-    assertThat(book.headroom(SHOP, task(NOW, 0, idle, 1), false).requestsPerSecond()[1]).isZero();
+    assertThat(book.headroom(SHOP, task(NOW, 0, idle, 1), NO_SLOTH, false).requestsPerSecond()[1])
+        .isZero();
     LongToDoubleFunction almost = second -> second > NOW - 840 ? 0 : 5;
-    Headroom kept = new HeadroomBook(1).headroom(SHOP, task(NOW, 0, almost, 1), false);
+    Headroom kept = new HeadroomBook(1).headroom(SHOP, task(NOW, 0, almost, 1), NO_SLOTH, false);
     assertThat(kept.requestsPerSecond()[1]).isGreaterThan(0);
   }
 
@@ -106,8 +110,9 @@ class HeadroomBookTest {
   @Test
   void loadAboveTheCapacityOfTheRunningReplicasSpendsTheBudget() {
     LongToDoubleFunction steady = second -> 30;
-    book.headroom(SHOP, task(NOW, 14, steady, 2), false);
-    Promise promise = book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), false).promise();
+    book.headroom(SHOP, task(NOW, 14, steady, 2), NO_SLOTH, false);
+    Promise promise =
+        book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), NO_SLOTH, false).promise();
     assertThat(promise.loadRequests()).isEqualTo(1800);
     assertThat(promise.unservedRequests()).isEqualTo(600);
     assertThat(promise.budgetLeft()).isNegative();
@@ -116,9 +121,10 @@ class HeadroomBookTest {
   @Test
   void aPreviewLeavesNoTrace() {
     LongToDoubleFunction steady = second -> 30;
-    book.headroom(SHOP, task(NOW, 14, steady, 2), false);
-    book.headroom(SHOP, task(NOW + STEP, 14, steady, 2), true);
-    Promise promise = book.headroom(SHOP, task(NOW + 2 * STEP, 14, steady, 2), false).promise();
+    book.headroom(SHOP, task(NOW, 14, steady, 2), NO_SLOTH, false);
+    book.headroom(SHOP, task(NOW + STEP, 14, steady, 2), NO_SLOTH, true);
+    Promise promise =
+        book.headroom(SHOP, task(NOW + 2 * STEP, 14, steady, 2), NO_SLOTH, false).promise();
     assertThat(promise.loadRequests()).isEqualTo(3600);
   }
 
@@ -128,13 +134,13 @@ class HeadroomBookTest {
   }
 
   private static Promise request(HeadroomBook instance, long now, int running) {
-    return instance.headroom(SHOP, task(now, 0, second -> 30, running), false).promise();
+    return instance.headroom(SHOP, task(now, 0, second -> 30, running), NO_SLOTH, false).promise();
   }
 
   /** Two replicas serve 20 of 30 requests a second for the minute before a full hour. */
   private HeadroomBook firstInstance() {
     HeadroomBook first = instance();
-    first.headroom(SHOP, task(NOW - STEP, 14, second -> 30, 2), false);
+    first.headroom(SHOP, task(NOW - STEP, 14, second -> 30, 2), NO_SLOTH, false);
     request(first, NOW, 2);
     return first;
   }
@@ -163,7 +169,7 @@ class HeadroomBookTest {
   void aPreviewOfARestoredApplicationLeavesNoTrace() {
     firstInstance();
     book.restore(SHOP, saved.get(0));
-    Headroom preview = book.headroom(SHOP, task(NOW + STEP, 0, second -> 30, 3), true);
+    Headroom preview = book.headroom(SHOP, task(NOW + STEP, 0, second -> 30, 3), NO_SLOTH, true);
     assertThat(preview.promise().served()).isCloseTo(66.667, within(1e-3));
     assertThat(request(book, NOW + 2 * STEP, 3).loadRequests()).isZero();
   }
@@ -194,10 +200,73 @@ class HeadroomBookTest {
   @Test
   void aClockThatWasSetBackAddsNothingTwice() {
     LongToDoubleFunction steady = second -> 30;
-    book.headroom(SHOP, task(NOW, 14, steady, 3), false);
-    book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), false);
-    book.headroom(SHOP, task(NOW - 2 * STEP, 14, steady, 3), false);
-    Promise promise = book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), false).promise();
+    book.headroom(SHOP, task(NOW, 14, steady, 3), NO_SLOTH, false);
+    book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), NO_SLOTH, false);
+    book.headroom(SHOP, task(NOW - 2 * STEP, 14, steady, 3), NO_SLOTH, false);
+    Promise promise =
+        book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), NO_SLOTH, false).promise();
     assertThat(promise.loadRequests()).isEqualTo(1800);
+  }
+
+  @Test
+  void twoWeeksOfHistoryShowTheFirstRequestWhenTheLoadJumps() {
+    LongToDoubleFunction office = second -> second % DAY > 6 * 3600 ? 500 : 50;
+    Headroom first =
+        book.headroom(SHOP, task(NOW + 6 * 3600 - 300, 14, office, 5), NO_SLOTH, false);
+    assertThat(first.requestsPerSecond()[5]).isBetween(500.0, 600.0);
+  }
+
+  @Test
+  void theBudgetOfTheTeamCountsOnlyIfItIsLower() {
+    HeadroomTask first = task(NOW, 0, second -> 30, 2);
+    Headroom lower = book.headroom(SHOP, first, OptionalDouble.of(0.4), false);
+    assertThat(lower.promise().budgetLeft()).isEqualTo(0.4);
+    assertThat(lower.budgetRemark()).contains("Sloth");
+    Headroom spent =
+        book.headroom(SHOP, task(NOW + STEP, 0, second -> 30, 2), OptionalDouble.of(0.4), false);
+    assertThat(spent.promise().budgetLeft()).isNegative();
+    assertThat(spent.budgetRemark()).isEmpty();
+  }
+
+  @Test
+  void aMissedLoadAboveAllEarlierOnesIsNamed() {
+    request(book, NOW, 3);
+    HeadroomTask surge = task(NOW + STEP, 0, second -> second > NOW ? 90 : 30, 3);
+    assertThat(book.headroom(SHOP, surge, NO_SLOTH, false).budgetRemark()).contains("higher");
+  }
+
+  /**
+   * A start may take its minute and five more. The first minute of load came before anybody could
+   * know.
+   */
+  @Test
+  void requestsThatAreHeldThroughAStartAreServedUnlessNoReplicaComes() {
+    for (int minute = 0; minute <= 8; minute++) {
+      HeadroomTask task = task(NOW + 60L * minute, 0, second -> second > NOW ? 5 : 0, 0);
+      assertThat(book.headroom(SHOP, task, NO_SLOTH, false).promise().unservedRequests())
+          .isEqualTo(minute < 8 ? 0 : 300);
+    }
+  }
+
+  /**
+   * The plan kept its replicas while the load lasted; the next request comes after they were
+   * removed.
+   */
+  @Test
+  void aScaleDownBetweenTwoRequestsSpendsNoBudget() {
+    LongToDoubleFunction closing = second -> second > NOW + 3 * STEP ? 10 : 100;
+    book.headroom(SHOP, task(NOW, 0, closing, 10), NO_SLOTH, false);
+    assertThat(
+            book.headroom(SHOP, task(NOW + 4 * STEP, 0, closing, 1), NO_SLOTH, false)
+                .promise()
+                .unservedRequests())
+        .isZero();
+  }
+
+  @Test
+  void aStateFromTheFarFutureIsDropped() {
+    request(book, NOW + 2 * DAY, 3);
+    request(book, NOW, 3);
+    assertThat(request(book, NOW + STEP, 3).loadRequests()).isEqualTo(1800);
   }
 }

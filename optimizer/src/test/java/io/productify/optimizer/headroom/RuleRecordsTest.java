@@ -6,8 +6,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.HeadroomRule.Basis;
 import io.productify.optimizer.metrics.TimeGrid;
-import java.util.EnumMap;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -34,17 +33,15 @@ class RuleRecordsTest {
   }
 
   private static Outlook seeing(double newest, int steps) {
-    Map<Basis, double[]> earlier = new EnumMap<>(Basis.class);
-    for (Basis basis : Basis.values()) {
-      earlier.put(basis, DoubleStream.generate(() -> newest).limit(steps).toArray());
-    }
+    double[][] earlier = new double[Basis.values().length][];
+    Arrays.fill(earlier, DoubleStream.generate(() -> newest).limit(steps).toArray());
     double[][] forecasts = new double[HeadroomRule.QUANTILES.length][steps];
     for (int step = 0; step < steps; step++) {
       for (double[] row : forecasts) {
         row[step] = newest;
       }
     }
-    return new Outlook(earlier, forecasts);
+    return new Outlook(earlier, forecasts, new double[steps]);
   }
 
   private void play(int steps, int startupSteps, double mostServed, IntToDoubleFunction load) {

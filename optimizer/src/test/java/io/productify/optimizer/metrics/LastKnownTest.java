@@ -135,7 +135,8 @@ class LastKnownTest {
     assertThat(told).containsExactly(TARGET.task() + " " + other);
     told.clear();
     kept.remember(TARGET, reading(answered(0.3, END + 150), other));
-    assertThat(told).hasSize(1).allMatch(text -> text.startsWith("shop 0.27"));
+    // 0.25 s for an hour and 0.3 s for 150 s.
+    assertThat(told).hasSize(1).allMatch(text -> text.startsWith("shop 0.252"));
   }
 
   private static LastKnown.Keeper keeper(List<String> told) {

@@ -104,7 +104,8 @@ class UsualResponseTimeTest {
   @Test
   void theTimeOfTheFirstMinutesIsReplacedAfterAnHour() {
     UsualResponseTime cold = UsualResponseTime.of(firstMinutes(5)).orElseThrow();
-    UsualResponseTime warm = cold.after(until(NOON + HOUR - 15, at -> 100, at -> 0.1));
+    // The first hour fades too, so both weigh the same after 3,549 s.
+    UsualResponseTime warm = cold.after(until(NOON + HOUR - 75, at -> 100, at -> 0.1));
     assertThat(warm.seconds()).isEqualTo(2);
     assertThat(warm.after(until(NOON + HOUR + 15, at -> 100, at -> 0.1)).seconds())
         .isEqualTo(0.1, within(1e-9));

@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
@@ -85,7 +86,7 @@ public final class MadeDecisions {
                     terms.startupDelaySteps(),
                     terms.budgetReplicaSteps(),
                     terms.timeLimit(),
-                    Optional.of(promise)))),
+                    Optional.of(new Headroom(new double[0], promise, List.of(), ""))))),
         decision.plan(),
         decision.reason(),
         decision.stageMillis());

@@ -25,7 +25,11 @@ public final class StrategyConfigParser {
 
   /** Planning parameters that are also read without {@code override_}. */
   private static final List<String> PLAIN_OVERRIDES =
-      List.of("service_level", "service_level_window_days", "requests_per_second_per_replica");
+      List.of(
+          "service_level",
+          "service_level_window_days",
+          "requests_per_second_per_replica",
+          "latency_ms");
 
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);
   private static final Duration LONGEST_GRACE = Duration.ofHours(1);

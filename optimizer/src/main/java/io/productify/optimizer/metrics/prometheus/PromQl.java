@@ -87,13 +87,14 @@ final class PromQl {
 
   /** Returns the selector of a metric of an application. */
   String ofApp(String metric, String app) {
-    return metric + "{" + appMatcher(app) + furtherMatchers() + "}";
+    return metric + "{" + appMatcher(series.appLabel(), app) + furtherMatchers() + "}";
   }
 
-  private String appMatcher(String app) {
+  /** Returns the condition that a label names an application, or one of its aliases. */
+  String appMatcher(String label, String app) {
     String alternatives =
         series.labelValuesOf(app).stream().map(PromQl::literal).collect(Collectors.joining("|"));
-    return series.appLabel() + "=~" + quoted(alternatives);
+    return label + "=~" + quoted(alternatives);
   }
 
   private String furtherMatchers() {

@@ -160,8 +160,28 @@ public final class PrometheusSignals
    * @param grid at most 11,000 points, the limit of Prometheus
    */
   public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
+    return history(queries.usage(target), grid).subscribeAsCompletionStage();
+  }
+
+  /** Reads the rate of one replica and its latency; fails like {@link #usage}. */
+  public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
+    return history(queries.latencies(target, grid.stepSeconds()), grid)
+        .onFailure()
+        .invoke(
+            failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
+        .subscribeAsCompletionStage();
+  }
+
+  /** Reads the error budget that a team records itself; empty if there is none, or no answer. */
+  CompletionStage<OptionalDouble> errorBudgetLeft(String app, Instant now) {
+    return find("error budget", queries.errorBudgetLeft(app), now)
+        .map(answer -> PrometheusAnswer.finite(answer.series()).findFirst())
+        .subscribeAsCompletionStage();
+  }
+
+  private Uni<UsageHistory> history(Map<Usage, String> asked, TimeGrid grid) {
     List<Uni<Map.Entry<Usage, double[]>>> columns =
-        queries.usage(target).entrySet().stream()
+        asked.entrySet().stream()
             .map(query -> column(query.getKey(), query.getValue(), grid))
             .toList();
     return Uni.join()
@@ -172,8 +192,7 @@ public final class PrometheusSignals
         .map(
             read ->
                 new UsageHistory(
-                    grid, read.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue))))
-        .subscribeAsCompletionStage();
+                    grid, read.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue))));
   }
 
   private Uni<Map.Entry<Usage, double[]>> column(Usage usage, String query, TimeGrid grid) {

@@ -80,6 +80,31 @@ final class SignalQueries {
     return queries;
   }
 
+  /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
+  Map<Usage, String> latencies(ScalingTarget target, int stepSeconds) {
+    int span = Math.max(stepSeconds, rateWindowSeconds);
+    String scrapes =
+        "count_over_time(%s[%ds])"
+            .formatted(PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, target), span);
+    String meanReplicas = "(sum(%1$s) / max(%1$s))".formatted(scrapes);
+    String buckets =
+        promQl.ofApp(
+            settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target.app());
+    return Map.of(
+        Usage.REPLICA_RATE,
+        promQl.total(Series.REQUEST_RATE, target.app(), span) + " / " + meanReplicas,
+        Usage.LATENCY_SECONDS,
+        "histogram_quantile(0.95, sum by (le) (rate(%s[%ds])))".formatted(buckets, span));
+  }
+
+  /** Returns the query of the lowest error budget among the objectives of an application. */
+  String errorBudgetLeft(String app) {
+    return "min(%s{%s})"
+        .formatted(
+            settings.nameOf(SignalSeries.ERROR_BUDGET).orElseThrow(),
+            promQl.appMatcher("sloth_service", app));
+  }
+
   /** Returns the query of the time at which the allocations were last measured. */
   Optional<String> newestSample(ScalingTarget target) {
     return selector(SignalSeries.CPU_TICKS, target).map("max(timestamp(%s))"::formatted);

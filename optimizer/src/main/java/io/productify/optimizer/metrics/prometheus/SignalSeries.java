@@ -18,6 +18,11 @@ public enum SignalSeries {
   STARTING("nomad_nomad_job_summary_starting", "Gauge of allocations that start"),
   RUNNING("nomad_nomad_job_summary_running", "Gauge of allocations that run"),
   FAILED("nomad_nomad_job_summary_failed", "Gauge of allocations that failed"),
+  RESPONSE_TIME_BUCKET(
+      "pfy_response_time_seconds_bucket",
+      "Histogram of response times in seconds; read only for `latency_ms`"),
+  ERROR_BUDGET(
+      "", "Gauge of the error budget that is left, as Sloth records it; not read unless named"),
   REJECTED("", "Gauge of allocations that were refused; not read unless named"),
   CONNECTIONS("", "Gauge of the application's open connections; not read unless named"),
   ERRORS("", "Counter of the application's failed requests; not read unless named");
@@ -30,7 +35,7 @@ public enum SignalSeries {
     this.meaning = meaning;
   }
 
-  /** Returns the metric name that Nomad uses; empty if Nomad has no such metric. */
+  /** Returns the usual name of the metric; empty if it is not read by default. */
   public String defaultName() {
     return defaultName;
   }

@@ -27,4 +27,11 @@ public record SignalSettings(Map<String, String> names, String nodeLabel) {
     return Optional.of(names.getOrDefault(series.key(), series.defaultName()))
         .filter(name -> !name.isEmpty());
   }
+
+  /** Says that the histogram of response times is missing, and how to mend that. */
+  public String missingHistogram() {
+    SignalSeries histogram = SignalSeries.RESPONSE_TIME_BUCKET;
+    return "Prometheus has no %s: export it, or set optimizer.signals.%s"
+        .formatted(nameOf(histogram).orElseThrow(), histogram.key());
+  }
 }

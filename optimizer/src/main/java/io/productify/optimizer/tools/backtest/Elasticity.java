@@ -4,8 +4,8 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * How closely the replicas followed the load: the elasticity metrics of the SPEC Research Group,
- * percent. The best value of each is 0.
+ * The match between replicas and load: the elasticity metrics of the SPEC Research Group, percent.
+ * The best value of each is 0.
  *
  * <p>Steps without load are left out, also those whose load was not recorded. If none is left, all
  * values are {@code NaN}.

@@ -148,7 +148,7 @@ final class ReplicaLoadEstimate {
       return Estimate.notEnough(
           "the load of a replica does not depend on its processor use",
           "something else limits it (a database, a lock, memory), or other work uses the processor:"
-              + " measure the capacity with a load test and set override_capacity_per_replica");
+              + " measure the capacity with a load test and set requests_per_second_per_replica");
     }
     List<Stretch> busy = well.stream().filter(stretch -> stretch.utilization() >= at / 2).toList();
     return Estimate.of(

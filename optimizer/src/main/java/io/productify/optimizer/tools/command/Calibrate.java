@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.app.OptimizerConfig;
 import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -12,6 +13,8 @@ import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.calibration.Calibration;
 import io.productify.optimizer.tools.calibration.TargetLoad;
 import java.time.Clock;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +54,13 @@ public final class Calibrate extends Tool {
       description = "Factor by which a slow response takes longer than a usual one.")
   private double slowdown = 1.5;
 
+  @Option(
+      names = "--latency-ms",
+      paramLabel = "MS",
+      description =
+          "Estimate the capacity as the highest rate at which 95 %% of the answers take at most this time.")
+  private @Nullable Double latencyMs;
+
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
@@ -71,9 +81,18 @@ public final class Calibrate extends Tool {
     TimeGrid grid = checked(() -> prometheus.steps(settings.window().scrapeIntervalSeconds()));
     TargetLoad targetLoad = checked(() -> new TargetLoad(utilization, slowdown));
     double requestWeight = checked(() -> requestWeight(config));
+    OptionalDouble millis = checked(this::latencyMillis);
     UsageHistory history;
+    Optional<LatencyCapacity> withinLatency = Optional.empty();
     try {
       history = PrometheusReader.usage(settings, signals, target, grid);
+      if (millis.isPresent()) {
+        TimeGrid steps = prometheus.steps(LatencyCapacity.STEP_SECONDS);
+        withinLatency =
+            LatencyCapacity.of(
+                PrometheusReader.latencies(settings, signals, target, steps),
+                millis.getAsDouble() / 1000);
+      }
     } catch (IllegalArgumentException e) {
       return failed(e.getMessage());
     }
@@ -84,12 +103,21 @@ public final class Calibrate extends Tool {
             Calibration.of(history, targetLoad),
             requestWeight,
             settings.window().stepSeconds(),
-            config.defaultResponseTimeSeconds());
+            config.defaultResponseTimeSeconds(),
+            millis,
+            withinLatency);
     print(json ? Json.text(report.json()) : new CalibrationText(report).text());
     return report.tellsNothing()
         ? failed(
             "the history is not enough to estimate the capacity or the startup delay of a replica")
         : 0;
+  }
+
+  private OptionalDouble latencyMillis() {
+    require(
+        latencyMs == null || (latencyMs > 0 && latencyMs <= 1e6),
+        "--latency-ms must be above 0 and at most 1000000, was " + latencyMs);
+    return latencyMs == null ? OptionalDouble.empty() : OptionalDouble.of(latencyMs);
   }
 
   private ScalingTarget target() {

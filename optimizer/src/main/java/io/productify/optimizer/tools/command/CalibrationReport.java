@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.command;
 
 import static io.productify.optimizer.tools.command.TextTable.four;
 
+import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param requestWeight demand units per second of request work that arrives in one second
  * @param stepSeconds length of a step of the optimizer's plans
  * @param defaultResponseSeconds response time that the optimizer assumes if none is measured
+ * @param latencyMs time within which 95 % of the answers must come; empty for any time
+ * @param withinLatency capacity of a replica within this time; empty if the history shows none
  */
 record CalibrationReport(
     ScalingTarget target,
@@ -35,7 +39,9 @@ record CalibrationReport(
     Calibration calibration,
     double requestWeight,
     int stepSeconds,
-    double defaultResponseSeconds) {
+    double defaultResponseSeconds,
+    OptionalDouble latencyMs,
+    Optional<LatencyCapacity> withinLatency) {
 
   private static final int LONGEST_DELAY_STEPS = 120;
 
@@ -44,9 +50,11 @@ record CalibrationReport(
 
   private static final int LONGEST_GRACE_SECONDS = 3600;
 
-  /** Tells whether both estimates are missing. */
+  /** Tells whether all estimates are missing. */
   boolean tellsNothing() {
-    return calibration.load().known().isEmpty() && calibration.delay().known().isEmpty();
+    return calibration.load().known().isEmpty()
+        && calibration.delay().known().isEmpty()
+        && withinLatency.isEmpty();
   }
 
   /** Returns the response time that the optimizer uses: the measured one, or its default. */
@@ -83,7 +91,15 @@ record CalibrationReport(
     setting(text, "group", quoted(target.group()));
     setting(text, "task", quoted(target.task()));
     text.append("  # min and max: repeat those of the policy\n");
-    calibration.load().known().ifPresent(load -> capacity(text, load));
+    latencyMs.ifPresent(millis -> setting(text, "latency_ms", four(millis)));
+    Optional<ReplicaLoad> byProcessor = calibration.load().known();
+    if (withinLatency.isPresent()) {
+      double assumed = byProcessor.map(ReplicaLoad::requestsPerSecond).orElse(0.0);
+      setting(
+          text, "requests_per_second_per_replica", four(withinLatency.get().insteadOf(assumed)));
+    } else {
+      byProcessor.ifPresent(load -> capacity(text, load));
+    }
     calibration.delay().known().ifPresent(delay -> delay(text, delay));
     return text.append("}\n").toString();
   }
@@ -96,7 +112,7 @@ record CalibrationReport(
             four(load.requestsPerSecond()),
             100 * load.utilization(),
             four(responseSeconds())));
-    setting(text, "override_capacity_per_replica", four(capacity(load)));
+    setting(text, "requests_per_second_per_replica", four(load.requestsPerSecond()));
   }
 
   private void delay(StringBuilder text, StartupDelay delay) {
@@ -137,6 +153,7 @@ record CalibrationReport(
     json.put("stretches", stretches(calibration.stretches()));
     json.put("levels", calibration.levels());
     json.put("replica", replica());
+    latencyMs.ifPresent(millis -> json.put("within_latency", withinLatency.orElse(null)));
     json.put("startup", startup());
     json.put("policy", tellsNothing() ? null : policy());
     return json;

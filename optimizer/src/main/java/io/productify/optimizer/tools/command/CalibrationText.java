@@ -37,6 +37,7 @@ record CalibrationText(CalibrationReport report) {
         + load.known()
             .map(this::load)
             .orElseGet(() -> notEnough("requests/s and capacity of a replica", load))
+        + report.latencyMs().stream().mapToObj(this::withinLatency).collect(Collectors.joining())
         + "\n"
         + delay.known().map(this::delay).orElseGet(() -> notEnough("startup delay", delay))
         + starts(calibration.startups())
@@ -104,6 +105,22 @@ record CalibrationText(CalibrationReport report) {
             four(report.responseSeconds()),
             four(report.requestWeight()),
             load.responseSeconds().isPresent() ? "" : ", the default: none is measured");
+  }
+
+  private String withinLatency(double millis) {
+    String capacity =
+        report
+            .withinLatency()
+            .map(
+                found ->
+                    found.isLimit()
+                        ? four(found.requestsPerSecond())
+                        : "at least " + four(found.requestsPerSecond()) + ", no load was too high")
+            .orElse(
+                "not enough: answers were so fast for less than an hour; raise --latency-ms, or check --group and --task");
+    return line(
+        "requests/s of a replica with 95 %% of the answers within %s ms: %s",
+        four(millis), capacity);
   }
 
   private String delay(StartupDelay delay) {

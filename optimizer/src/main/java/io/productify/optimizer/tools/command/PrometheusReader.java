@@ -79,15 +79,7 @@ final class PrometheusReader {
               new PrometheusSignals(vertx, settings, signals, () -> {})) {
             parts = parts(grid, part -> source.usage(target, part));
           }
-          Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
-          for (Usage usage : Usage.values()) {
-            columns.put(
-                usage,
-                parts.stream()
-                    .flatMapToDouble(part -> points(part.column(usage), part.grid()))
-                    .toArray());
-          }
-          UsageHistory history = new UsageHistory(grid, columns);
+          UsageHistory history = joined(grid, parts);
           Tool.require(
               history.has(Usage.REQUEST_RATE),
               "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
@@ -97,6 +89,37 @@ final class PrometheusReader {
                       settings.series().appLabel()));
           return history;
         });
+  }
+
+  /** Returns the rate of one replica and its latency in each step of a grid. */
+  static UsageHistory latencies(
+      PrometheusSettings settings, SignalSettings signals, ScalingTarget target, TimeGrid grid) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusSignals source =
+              new PrometheusSignals(vertx, settings, signals, () -> {})) {
+            UsageHistory history =
+                joined(grid, parts(grid, part -> source.latencies(target, part)));
+            Tool.require(
+                history.has(Usage.LATENCY_SECONDS),
+                "--latency-ms needs a histogram of response times, and "
+                    + signals.missingHistogram());
+            return history;
+          }
+        });
+  }
+
+  private static UsageHistory joined(TimeGrid grid, List<UsageHistory> parts) {
+    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
+    for (Usage usage : Usage.values()) {
+      columns.put(
+          usage,
+          parts.stream()
+              .flatMapToDouble(part -> points(part.column(usage), part.grid()))
+              .toArray());
+    }
+    return new UsageHistory(grid, columns);
   }
 
   /** Asks a question with a client of its own; a failure names the address that was asked. */

@@ -13,6 +13,8 @@ import io.productify.optimizer.tools.calibration.TargetLoad;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -40,7 +42,9 @@ class CalibrationReportTest {
         Calibration.of(history, new TargetLoad(0.75, 1.5)),
         0.05,
         15,
-        0.1);
+        0.1,
+        OptionalDouble.empty(),
+        Optional.empty());
   }
 
   @Test
@@ -61,7 +65,7 @@ class CalibrationReportTest {
     assertThat(json.get("policy").asText()).isEqualTo(report(2).policy());
   }
 
-  /** 59.17 requests/s * 0.05 s * 0.05 = 0.1479; the estimate is within one percent of it. */
+  /** A replica serves 59.17 requests/s; the estimate is within one percent of it. */
   @Test
   void theBlockHasWhatIsKnown() {
     assertThat(report(2).policy())
@@ -73,7 +77,7 @@ class CalibrationReportTest {
               task = "server"
               # min and max: repeat those of the policy
               # (58|59)\\.\\d+ requests/s a replica at 75 % of its processor, 0\\.05 s a request
-              override_capacity_per_replica = 0\\.14\\d+
+              requests_per_second_per_replica = (58|59)\\.\\d+
               # steps of 15 s: 9 of 10 starts took at most 30 s
               override_startup_delay = 2
             }
@@ -84,7 +88,7 @@ class CalibrationReportTest {
   @ValueSource(ints = {1, 5, 40, 230})
   void everyOverrideIsAParameterOfThePlanAndInItsRange(int pointsUntilReady) {
     List<MatchResult> overrides =
-        Pattern.compile("override_(\\w+) = (\\S+)")
+        Pattern.compile("(?:override_|(?=requests_))(\\w+) = (\\S+)")
             .matcher(report(pointsUntilReady).policy())
             .results()
             .toList();

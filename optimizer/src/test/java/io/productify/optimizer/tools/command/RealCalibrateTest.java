@@ -70,7 +70,7 @@ class RealCalibrateTest {
     assertThat(startup.get("startup_delay_steps").asInt()).isEqualTo(3);
     assertThat(report.get("policy").asText())
         .startsWith("strategy \"productify-scaler\" {\n  metric_app_name = \"shop\"\n")
-        .contains("  override_startup_delay = 3\n", "  override_capacity_per_replica = 0.1");
+        .contains("  override_startup_delay = 3\n", "  requests_per_second_per_replica = ");
   }
 
   @Test
@@ -138,6 +138,16 @@ class RealCalibrateTest {
     assertThat(outcome.code()).isZero();
     assertThat(JSON.readTree(outcome.out()).get("policy").asText())
         .contains("override_startup_delay = 3")
-        .doesNotContain("override_capacity_per_replica");
+        .doesNotContain("requests_per_second_per_replica");
+  }
+
+  @Test
+  void aLatencyNeedsAHistogram() {
+    Outcome outcome = run("--group web --app shop --task server --latency-ms 200 " + DAY);
+    assertThat(outcome.code()).isEqualTo(1);
+    assertThat(outcome.err().lines())
+        .singleElement()
+        .asString()
+        .contains("pfy_response_time_seconds_bucket", "optimizer.signals.response-time-bucket");
   }
 }

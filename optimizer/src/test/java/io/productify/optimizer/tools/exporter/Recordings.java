@@ -32,6 +32,7 @@ public final class Recordings {
     return switch (name) {
       case "diurnal" -> csv(2 * DAY_MINUTES, wave(new LoadShape(60, 900, 250, 2), 20260101));
       case "bursty" -> csv(DAY_MINUTES, wave(new LoadShape(80, 80, 500, 12), 20260102));
+      case "opening-hours" -> csv(DAY_MINUTES, Recordings::openingHours);
       case "idle" -> csv(240, minute -> resting());
       case "queue-heavy" -> queueHeavy();
       case "cold-start" -> csv(240, Recordings::coldStart);
@@ -42,6 +43,19 @@ public final class Recordings {
   private static IntFunction<Map<Series, Double>> wave(LoadShape shape, long seed) {
     SyntheticLoad load = new SyntheticLoad(shape, seed);
     return minute -> load.at(minute * 60.0);
+  }
+
+  /** 150 requests/s, and 900 from 11:00 to 20:00, with noise. */
+  private static Map<Series, Double> openingHours(int minute) {
+    double rate = minute >= 11 * 60 && minute < 20 * 60 ? 900 : 150;
+    Map<Series, Double> load = resting();
+    load.put(
+        Series.REQUEST_RATE,
+        Math.rint(
+            new SyntheticLoad(new LoadShape(rate, rate, 0, 0), 20260104)
+                .requestsPerSecond(minute * 60.0)));
+    load.put(Series.RESPONSE_TIME, 0.1);
+    return load;
   }
 
   /** Returns an idle load: without requests there are no response times. */

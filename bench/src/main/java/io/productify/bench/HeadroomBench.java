@@ -1,0 +1,96 @@
+package io.productify.bench;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomTask;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.lang.ref.Reference;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.Random;
+
+/** Measures the time and the memory of a service level, with two weeks of opening hours. */
+public final class HeadroomBench {
+
+  private static final int APPLICATIONS = 300;
+  private static final Instant NOW = Instant.parse("2026-01-15T12:00:00Z");
+
+  private HeadroomBench() {}
+
+  public static void main(String[] arguments) {
+    // Loads and compiles the classes.
+    medianMillis(new HeadroomBook(1), NOW);
+    long before = heapBytes();
+    HeadroomBook book = new HeadroomBook(APPLICATIONS);
+    print("first choice over 14 days: %.1f ms", medianMillis(book, NOW));
+    double later = 0;
+    for (int minute = 1; minute <= 60; minute++) {
+      later = medianMillis(book, NOW.plusSeconds(60L * minute));
+    }
+    print("a later request: %.3f ms", later);
+    try {
+      print("memory of an application: %.1f kB", (heapBytes() - before) / 1000.0 / APPLICATIONS);
+    } finally {
+      Reference.reachabilityFence(book);
+    }
+  }
+
+  private static double medianMillis(HeadroomBook book, Instant now) {
+    TimeGrid window = TimeGrid.endingAt(now, 15, 960);
+    TimeGrid history = TimeGrid.endingAt(now, 300, 4032);
+    ForecastTask.Past past =
+        new ForecastTask.Past(
+            new LoadHistory(history, rates(history)), LocalCalendar.in(ZoneId.of("Europe/Berlin")));
+    double[] medians = new double[41];
+    Arrays.fill(medians, 1000);
+    HeadroomTask task =
+        new HeadroomTask(
+            new LoadWindow(window, rates(window)),
+            past,
+            medians,
+            1,
+            50,
+            4,
+            5000,
+            22,
+            99.9,
+            7,
+            0,
+            true);
+    double[] millis = new double[APPLICATIONS];
+    for (int app = 0; app < APPLICATIONS; app++) {
+      long start = System.nanoTime();
+      book.headroom(ScalingTarget.of("web", "app" + app, ""), task, OptionalDouble.empty(), false);
+      millis[app] = (System.nanoTime() - start) / 1e6;
+    }
+    Arrays.sort(millis);
+    return millis[APPLICATIONS / 2];
+  }
+
+  private static double[] rates(TimeGrid grid) {
+    Random noise = new Random(grid.endEpochSecond());
+    double[] rates = new double[grid.length()];
+    Arrays.setAll(
+        rates,
+        i ->
+            (grid.epochSecondAt(i) % 86_400 > 6 * 3600 ? 1000 : 100)
+                * (1 + 0.03 * noise.nextGaussian()));
+    return rates;
+  }
+
+  private static long heapBytes() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+
+  private static void print(String format, double figure) {
+    System.out.println(String.format(Locale.ROOT, format, figure));
+  }
+}

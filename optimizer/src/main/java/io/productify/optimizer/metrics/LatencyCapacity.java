@@ -1,0 +1,99 @@
+package io.productify.optimizer.metrics;
+
+import io.productify.optimizer.metrics.UsageHistory.Usage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
+
+/**
+ * The highest rate of one replica at which 95 % of the answers stay within a latency.
+ *
+ * <p>Each point of a history has a rate per replica, and is fast or slow. The limit is the rate
+ * that separates them best: above it, slow points outnumber fast ones by the most. So an hour with
+ * a slow database sets no limit, as long as the same rates were fast for longer.
+ *
+ * @param requestsPerSecond highest rate of one replica with fast answers, above 0
+ * @param isLimit whether answers were slow at higher rates; if not, a replica may serve more
+ */
+public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
+
+  /** The length of a point of the history. */
+  public static final int STEP_SECONDS = 300;
+
+  /** An hour of fast answers proves a rate. */
+  private static final int FEWEST_FAST = 12;
+
+  /** A quarter of an hour of slow answers proves a limit. */
+  private static final int FEWEST_SLOW = 3;
+
+  /** Answers that are this many times faster than usual are errors, and prove nothing. */
+  private static final double FAILING_FAST = 4;
+
+  /** Largest change from one estimate to the next, as a factor. */
+  private static final double PACE = 1.1;
+
+  /** Growth of a limit in which answers were never slow, because a release may have moved it. */
+  private static final double PROBE = 1.001;
+
+  /** Estimates the capacity from a history; empty if too few of its points had fast answers. */
+  public static Optional<LatencyCapacity> of(UsageHistory history, double latencySeconds) {
+    double[] none = new double[history.grid().length()];
+    double[] rates = history.column(Usage.REPLICA_RATE).orElse(none);
+    double[] seconds = history.column(Usage.LATENCY_SECONDS).orElse(none);
+    double usual = new Median().evaluate(seconds);
+    List<Integer> descending =
+        IntStream.range(0, rates.length)
+            .filter(
+                point ->
+                    rates[point] > 0
+                        && seconds[point] > Math.min(usual, latencySeconds) / FAILING_FAST)
+            .boxed()
+            .sorted(
+                Comparator.<Integer>comparingDouble(point -> -rates[point])
+                    .thenComparingDouble(point -> seconds[point]))
+            .toList();
+    int surplus = 0;
+    int largest = FEWEST_SLOW - 1;
+    int aboveLimit = 0;
+    for (int i = 0; i < descending.size(); i++) {
+      surplus += seconds[descending.get(i)] > latencySeconds ? 1 : -1;
+      if (surplus > largest) {
+        largest = surplus;
+        aboveLimit = i + 1;
+      }
+    }
+    List<Integer> fast =
+        descending.stream()
+            .skip(aboveLimit)
+            .filter(point -> seconds[point] <= latencySeconds)
+            .toList();
+    return fast.size() < FEWEST_FAST
+        ? Optional.empty()
+        : Optional.of(new LatencyCapacity(rates[fast.get(FEWEST_FAST - 1)], aboveLimit > 0));
+  }
+
+  /**
+   * Moves this capacity towards the estimate of an hour later. A limit outlives the slow answers
+   * that showed it.
+   */
+  public LatencyCapacity towards(LatencyCapacity next) {
+    double goal = next.requestsPerSecond;
+    if (isLimit && !next.isLimit) {
+      boolean reached = goal * PACE >= requestsPerSecond;
+      goal = Math.max(goal, reached ? PROBE * requestsPerSecond : requestsPerSecond);
+    }
+    double moved = Math.max(requestsPerSecond / PACE, Math.min(requestsPerSecond * PACE, goal));
+    return new LatencyCapacity(moved, isLimit || next.isLimit);
+  }
+
+  /**
+   * Returns the requests per second of one replica to plan with.
+   *
+   * @param assumed the capacity by the policy, or by the size of a replica
+   */
+  public double insteadOf(double assumed) {
+    return isLimit ? requestsPerSecond : Math.max(assumed, requestsPerSecond);
+  }
+}

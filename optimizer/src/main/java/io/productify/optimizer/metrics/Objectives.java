@@ -1,0 +1,53 @@
+package io.productify.optimizer.metrics;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The measurements for a team's own objectives: a latency, and an error budget that Sloth records.
+ *
+ * @param capacity capacity of a replica within {@code latency_ms}; empty if it is not asked for, or
+ *     not known yet
+ * @param budgetLeft share of the team's error budget that is left; empty if none is recorded
+ * @param doubt why a replica may serve less than assumed; empty if there is no doubt
+ */
+public record Objectives(
+    Optional<LatencyCapacity> capacity, OptionalDouble budgetLeft, Optional<String> doubt) {
+
+  /** Port: reads the objectives of an application. */
+  @FunctionalInterface
+  public interface Source {
+
+    /** Has neither histograms nor budgets, like a recorded load. */
+    Source NONE =
+        (target, latencySeconds, now) ->
+            latencySeconds.isPresent()
+                ? CompletableFuture.failedStage(
+                    new MissingHistogramException("a recorded load has none: remove latency_ms"))
+                : CompletableFuture.completedStage(
+                    new Objectives(Optional.empty(), OptionalDouble.empty(), Optional.empty()));
+
+    /**
+     * Reads without blocking the caller. The stage fails only with {@link
+     * MissingHistogramException}.
+     */
+    CompletionStage<Objectives> read(
+        ScalingTarget target, OptionalDouble latencySeconds, Instant now);
+  }
+
+  /**
+   * Thrown if {@code latency_ms} is set for an application without a histogram of response times.
+   */
+  public static final class MissingHistogramException extends RuntimeException {
+
+    /**
+     * @param remedy what is missing, and how to mend it
+     */
+    public MissingHistogramException(String remedy) {
+      super("needs a histogram of response times, and " + remedy);
+    }
+  }
+}

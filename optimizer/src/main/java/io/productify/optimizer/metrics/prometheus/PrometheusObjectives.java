@@ -1,0 +1,112 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.Objectives;
+import io.productify.optimizer.metrics.RefreshingCache;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.UsageHistory;
+import io.productify.optimizer.metrics.UsageHistory.Usage;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads a team's objectives from Prometheus in the background: the latencies of the last three days
+ * every hour, and the error budget every minute.
+ */
+public final class PrometheusObjectives implements Objectives.Source {
+
+  private static final int POINTS = 3 * 86_400 / LatencyCapacity.STEP_SECONDS;
+  private static final int HOUR_SECONDS = 3600;
+  private static final int MINUTE_SECONDS = 60;
+
+  private final PrometheusSignals signals;
+  private final SignalSettings names;
+
+  /** By target and latency. */
+  private final RefreshingCache<List<Object>, Learned> latencies;
+
+  private final RefreshingCache<String, OptionalDouble> budgets;
+
+  /** The capacity so far, and whether the application has requests but no histogram. */
+  private record Learned(Optional<LatencyCapacity> capacity, boolean lacksHistogram) {
+
+    static final Learned NOTHING = new Learned(Optional.empty(), false);
+
+    /** An idle application has no latencies either, and must still be able to start. */
+    Learned after(UsageHistory history, double latencySeconds) {
+      boolean requests =
+          history.column(Usage.REPLICA_RATE).stream()
+              .flatMapToDouble(Arrays::stream)
+              .anyMatch(rate -> rate > 0);
+      return new Learned(
+          LatencyCapacity.of(history, latencySeconds)
+              .map(next -> capacity.orElse(next).towards(next))
+              .or(() -> capacity),
+          requests && !history.has(Usage.LATENCY_SECONDS));
+    }
+
+    int lifetimeSeconds() {
+      if (lacksHistogram) {
+        return MINUTE_SECONDS;
+      }
+      return capacity.isPresent() ? HOUR_SECONDS : LatencyCapacity.STEP_SECONDS;
+    }
+  }
+
+  /**
+   * @param applications number of applications to remember, at least 1
+   */
+  public PrometheusObjectives(PrometheusSignals signals, SignalSettings names, int applications) {
+    this.signals = signals;
+    this.names = names;
+    this.latencies = new RefreshingCache<>(applications, Learned::lifetimeSeconds);
+    this.budgets = new RefreshingCache<>(applications, left -> MINUTE_SECONDS);
+  }
+
+  @Override
+  public CompletionStage<Objectives> read(
+      ScalingTarget target, OptionalDouble latencySeconds, Instant now) {
+    CompletionStage<Optional<Learned>> learned =
+        latencySeconds.isPresent()
+            ? learned(target, latencySeconds.getAsDouble(), now)
+            : CompletableFuture.completedStage(Optional.of(Learned.NOTHING));
+    return learned.thenCombine(budgetLeft(target.app(), now), this::objectives);
+  }
+
+  private CompletionStage<Optional<Learned>> learned(
+      ScalingTarget target, double seconds, Instant now) {
+    int step = LatencyCapacity.STEP_SECONDS;
+    TimeGrid grid = new TimeGrid(now.getEpochSecond() - (POINTS - 1L) * step, step, POINTS);
+    return latencies.get(
+        List.of(target, seconds),
+        now,
+        old ->
+            signals
+                .latencies(target, grid)
+                .thenApply(history -> old.orElse(Learned.NOTHING).after(history, seconds)));
+  }
+
+  private CompletionStage<OptionalDouble> budgetLeft(String app, Instant now) {
+    return names.nameOf(SignalSeries.ERROR_BUDGET).isEmpty()
+        ? CompletableFuture.completedStage(OptionalDouble.empty())
+        : budgets
+            .get(app, now, old -> signals.errorBudgetLeft(app, now))
+            .thenApply(left -> left.orElse(OptionalDouble.empty()));
+  }
+
+  private Objectives objectives(Optional<Learned> learned, OptionalDouble budgetLeft) {
+    if (learned.filter(Learned::lacksHistogram).isPresent()) {
+      throw new Objectives.MissingHistogramException(names.missingHistogram());
+    }
+    return new Objectives(
+        learned.flatMap(Learned::capacity),
+        budgetLeft,
+        learned.isPresent() ? Optional.empty() : Optional.of("the latencies could not be read"));
+  }
+}

@@ -1,0 +1,100 @@
+package io.productify.optimizer.headroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Plays a new application minute by minute, from Monday, 16 March 2026 in Berlin; the clocks change
+ * on the 29th. It needs one replica, and ten while it is busy. The forecast never sees a change,
+ * and a replica serves a minute after it was ordered.
+ */
+class RecurringLoadTest {
+
+  private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+  private static final long START = LocalDate.of(2026, 3, 16).atStartOfDay(BERLIN).toEpochSecond();
+  private static final int WINDOW = 80;
+
+  /** Days of the month on which replicas were missing. */
+  private final Set<Integer> shortDays = new TreeSet<>();
+
+  private double replicasOfLastDay;
+
+  private static LocalDateTime time(int minute) {
+    return LocalDateTime.ofInstant(Instant.ofEpochSecond(START + 60L * minute), BERLIN);
+  }
+
+  private void play(int days, int max, Predicate<LocalDateTime> busy) {
+    double[] rates = new double[days * 1440];
+    Arrays.setAll(rates, minute -> busy.test(time(minute)) ? 950 : 95);
+    HeadroomBook book = new HeadroomBook(1);
+    ForecastTask.Past past = new ForecastTask.Past(LoadHistory.NONE, LocalCalendar.in(BERLIN));
+    int running = 1;
+    for (int minute = WINDOW; minute < rates.length; minute++) {
+      LoadWindow window =
+          new LoadWindow(
+              new TimeGrid(START + 60L * (minute + 1 - WINDOW), 60, WINDOW),
+              Arrays.copyOfRange(rates, minute - WINDOW, minute));
+      double[] medians = {window.latest(), window.latest()};
+      HeadroomTask task =
+          new HeadroomTask(
+              window, past, medians, 1, 100, 1, 100.0 * max, running, 99.9, 7, 0, true);
+      double[] needed =
+          book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
+              .requestsPerSecond();
+      int ordered = Math.max(task.countFor(needed[1]), Math.min(running, task.countFor(needed[0])));
+      if (100 * Math.min(running, ordered) < rates[minute]) {
+        shortDays.add(time(minute).getDayOfMonth());
+      }
+      replicasOfLastDay += minute >= rates.length - 1440 ? running / 1440.0 : 0;
+      running = ordered;
+    }
+  }
+
+  /** A working day needs 4.75 replicas on average. */
+  @Test
+  void openingHoursAreServedFromTheThirdDayAlsoAfterWeekendsAndAChangeOfTheClock() {
+    play(
+        15,
+        20,
+        time -> time.getDayOfWeek().getValue() <= 5 && time.getHour() >= 8 && time.getHour() < 18);
+    assertThat(shortDays).isSubsetOf(16, 17);
+    assertThat(replicasOfLastDay).isLessThan(1.15 * 4.75);
+  }
+
+  @Test
+  void aBurstOfTwoMinutesIsServedFromTheThirdDay() {
+    play(5, 20, time -> time.getHour() == 3 && time.getMinute() / 2 == 8);
+    assertThat(shortDays).isSubsetOf(16, 17);
+    assertThat(replicasOfLastDay).isLessThan(1.3);
+  }
+
+  @Test
+  void aWeeklyStepIsServedFromTheThirdWeek() {
+    play(15, 20, time -> time.getDayOfWeek() == DayOfWeek.MONDAY && time.getHour() == 9);
+    assertThat(shortDays).isSubsetOf(16, 23);
+  }
+
+  @Test
+  void anHourAboveTheHighestCountLeavesNoReplicasBehind() {
+    play(5, 5, time -> time.getDayOfMonth() == 18 && time.getHour() == 12);
+    assertThat(shortDays).containsExactly(18);
+    assertThat(replicasOfLastDay).isLessThan(1.1);
+  }
+}
