@@ -191,6 +191,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- make test runs these tests in a second build, beside those of the other modules. -->
+          <skipExec>${optimizer.tests.skip}</skipExec>
           <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm}</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -223,7 +225,6 @@
                 <id>default-test</id>
                 <configuration>
                   <forkCount>${test.forks}</forkCount>
-                  <skip>${units.skip}</skip>
                   <excludes>
                     <exclude>**/api/*Test.java</exclude>
                     <exclude>**/*$*</exclude>

@@ -156,7 +156,7 @@ class ParameterEdgesTest {
     Told told = running(10).where("two_stream", true).where("carry_cost", 10).told();
     assertThat(told.desired()).startsWith(15).endsWith(10);
     assertThat(told.cost("backlog_carry_cost")).isCloseTo(50, within(1e-4));
-    assertThat(told.reason()).contains("queued work for 10.0 replicas");
+    assertThat(told.reason()).contains("queued work for 5.00 replicas");
     JsonNode queue = told.body().at("/explanation/queue");
     assertThat(queue.get("initial_backlog").asDouble()).isCloseTo(5, within(1e-9));
     assertThat(queue.get("backlog").get(0).asDouble()).isCloseTo(5, within(1e-9));
