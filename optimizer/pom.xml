@@ -193,7 +193,8 @@
         <configuration>
           <!-- make test runs these tests in a second build, beside those of the other modules. -->
           <skipExec>${optimizer.tests.skip}</skipExec>
-          <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm}</argLine>
+          <!-- Each test profile loads Quarkus anew; the scenarios run the same classes with verification. -->
+          <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm} -XX:-PrintWarnings -XX:-BytecodeVerificationRemote</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>

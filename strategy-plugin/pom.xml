@@ -201,6 +201,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <forkCount>2</forkCount>
               <includes>
                 <include>**/*ConformanceTest.java</include>
               </includes>

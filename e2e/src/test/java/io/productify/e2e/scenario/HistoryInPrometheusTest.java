@@ -142,9 +142,9 @@ class HistoryInPrometheusTest {
 
   @Test
   void aLatencyWithoutAHistogramIsRefused() throws IOException {
-    JsonNode violation = ask("office", "\"latency_ms\": 200").at("/violations/0");
-    assertThat(violation.path("field").asText()).isEqualTo("overrides.latency_ms");
-    assertThat(violation.path("message").asText())
+    JsonNode refusal = ask("office", "\"latency_ms\": 200");
+    assertThat(refusal.path("error").asText()).isEqualTo("metrics_unavailable");
+    assertThat(refusal.path("message").asText())
         .contains("pfy_response_time_seconds_bucket", "optimizer.signals.response-time-bucket");
   }
 

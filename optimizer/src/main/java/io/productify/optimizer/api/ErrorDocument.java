@@ -42,7 +42,10 @@ final class ErrorDocument {
             "Every error has a code. The code decides which other fields it has.")
         .addRequired("error")
         .addProperty("error", code)
-        .addProperty("message", schema(SchemaType.STRING, "malformed_json: reason of the error."))
+        .addProperty(
+            "message",
+            schema(
+                SchemaType.STRING, "malformed_json, or a missing histogram: reason of the error."))
         .addProperty(
             "violations",
             schema(SchemaType.ARRAY, "validation_failed: every wrong field.").items(violation))

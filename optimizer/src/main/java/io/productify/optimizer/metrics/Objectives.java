@@ -17,6 +17,9 @@ import java.util.concurrent.CompletionStage;
 public record Objectives(
     Optional<LatencyCapacity> capacity, OptionalDouble budgetLeft, Optional<String> doubt) {
 
+  /** The usual name of the histogram of response times. */
+  public static final String HISTOGRAM = "pfy_response_time_seconds_bucket";
+
   /** Port: reads the objectives of an application. */
   @FunctionalInterface
   public interface Source {
@@ -26,7 +29,8 @@ public record Objectives(
         (target, latencySeconds, now) ->
             latencySeconds.isPresent()
                 ? CompletableFuture.failedStage(
-                    new MissingHistogramException("a recorded load has none: remove latency_ms"))
+                    new MissingHistogramException(
+                        HISTOGRAM, "a recorded load has none: remove latency_ms"))
                 : CompletableFuture.completedStage(
                     new Objectives(Optional.empty(), OptionalDouble.empty(), Optional.empty()));
 
@@ -43,11 +47,19 @@ public record Objectives(
    */
   public static final class MissingHistogramException extends RuntimeException {
 
+    private final String series;
+
     /**
-     * @param remedy what is missing, and how to mend it
+     * @param series name of the histogram
+     * @param remedy the end of the message, which says how to mend it
      */
-    public MissingHistogramException(String remedy) {
-      super("needs a histogram of response times, and " + remedy);
+    public MissingHistogramException(String series, String remedy) {
+      super("latency_ms needs a histogram of response times, and " + remedy);
+      this.series = series;
+    }
+
+    public String series() {
+      return series;
     }
   }
 }

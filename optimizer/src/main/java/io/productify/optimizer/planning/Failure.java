@@ -37,14 +37,12 @@ public record Failure(ErrorCode code, String explanation, Map<String, Object> de
           String.valueOf(unknown.getMessage()),
           Map.of("engine", unknown.engine(), "known", unknown.known()));
     }
-    if (cause instanceof MissingHistogramException) {
-      String key = Parameter.LATENCY_MS.key();
-      Map<String, String> violation =
-          Map.of("field", "overrides." + key, "message", String.valueOf(cause.getMessage()));
+    if (cause instanceof MissingHistogramException missing) {
+      String message = String.valueOf(missing.getMessage());
       return new Failure(
-          ErrorCode.VALIDATION_FAILED,
-          key + " " + cause.getMessage(),
-          Map.of("violations", List.of(violation)));
+          ErrorCode.METRICS_UNAVAILABLE,
+          message,
+          Map.of("series", List.of(missing.series()), "message", message));
     }
     if (cause instanceof InvalidCapacityException) {
       return told(ErrorCode.INVALID_CAPACITY, cause);

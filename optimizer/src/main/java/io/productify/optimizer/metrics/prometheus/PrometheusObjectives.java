@@ -102,7 +102,8 @@ public final class PrometheusObjectives implements Objectives.Source {
 
   private Objectives objectives(Optional<Learned> learned, OptionalDouble budgetLeft) {
     if (learned.filter(Learned::lacksHistogram).isPresent()) {
-      throw new Objectives.MissingHistogramException(names.missingHistogram());
+      throw new Objectives.MissingHistogramException(
+          names.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), names.missingHistogram());
     }
     return new Objectives(
         learned.flatMap(Learned::capacity),
