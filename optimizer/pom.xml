@@ -194,7 +194,7 @@
           <!-- make test runs these tests in a second build, beside those of the other modules. -->
           <skipExec>${optimizer.tests.skip}</skipExec>
           <!-- Each test profile loads Quarkus anew; the scenarios run the same classes with verification. -->
-          <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm} -XX:-PrintWarnings -XX:-BytecodeVerificationRemote</argLine>
+          <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm} -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>

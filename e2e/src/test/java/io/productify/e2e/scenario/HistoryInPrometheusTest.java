@@ -143,7 +143,7 @@ class HistoryInPrometheusTest {
   @Test
   void aLatencyWithoutAHistogramIsRefused() throws IOException {
     JsonNode refusal = ask("office", "\"latency_ms\": 200");
-    assertThat(refusal.path("error").asText()).isEqualTo("metrics_unavailable");
+    assertThat(refusal.path("error").asText()).isEqualTo("missing_histogram");
     assertThat(refusal.path("message").asText())
         .contains("pfy_response_time_seconds_bucket", "optimizer.signals.response-time-bucket");
   }

@@ -36,18 +36,20 @@ class OpeningHoursTest {
                   .set("service_level", "99.9")
                   .setText("cooldown", "1s")
                   .setText("cooldown_on_scale_up", "1s")
-                  .set("cache_size", "1\n        override_startup_delay = 3"))
+                  .set(
+                      "cache_size",
+                      "1\n        override_startup_delay = 3\n        override_max_scale_down = 20"))
           .awaitEvaluation(shop, 0, line -> line.reason().contains("learning"));
 
       List<Long> atOpening = new CopyOnWriteArrayList<>();
       daily(
           stage,
-          4,
+          7,
           () -> {
             atOpening.add(stage.cluster.running(shop));
             stage.exporter.load(shop, 550);
           });
-      daily(stage, 10, () -> stage.exporter.load(shop, 50));
+      daily(stage, 13, () -> stage.exporter.load(shop, 50));
       Await.until(
           "three mornings", Duration.ofSeconds(4 * DAY_SECONDS), () -> atOpening.size() >= 3);
       List<Long> thirdDay = new CopyOnWriteArrayList<>();

@@ -81,7 +81,8 @@ final class ApiException extends RuntimeException {
     }
     Failure failure = Failure.of(cause);
     Map<String, Object> details = new LinkedHashMap<>(failure.details());
-    details.replaceAll((name, value) -> value instanceof String text ? Excerpt.of(text) : value);
+    // The only detail that the caller wrote.
+    details.computeIfPresent("engine", (name, engine) -> Excerpt.of(engine.toString()));
     return new ApiException(failure.code(), failure.explanation(), details);
   }
 

@@ -44,8 +44,7 @@ final class ErrorDocument {
         .addProperty("error", code)
         .addProperty(
             "message",
-            schema(
-                SchemaType.STRING, "malformed_json, or a missing histogram: reason of the error."))
+            schema(SchemaType.STRING, "malformed_json, missing_histogram: reason of the error."))
         .addProperty(
             "violations",
             schema(SchemaType.ARRAY, "validation_failed: every wrong field.").items(violation))

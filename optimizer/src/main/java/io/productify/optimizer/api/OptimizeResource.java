@@ -82,6 +82,9 @@ public final class OptimizeResource {
   @APIResponse(
       responseCode = "400",
       description = "The body is not valid JSON of this schema, or the engine does not exist.")
+  @APIResponse(
+      responseCode = "409",
+      description = "latency_ms is set, and the application has no histogram of response times.")
   @APIResponse(responseCode = "422", description = "A field or parameter is out of range.")
   @APIResponse(
       responseCode = "503",

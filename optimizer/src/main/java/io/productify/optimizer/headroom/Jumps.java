@@ -110,7 +110,7 @@ final class Jumps {
   boolean excuses(HeadroomTask task, long endEpochSecond) {
     int step = task.window().grid().stepSeconds();
     long begin = (long) begins[KEPT - 1];
-    long reaction = (long) (task.startupSteps() + task.answerSteps() + 1) * step;
+    long reaction = (long) (task.startupSteps() + task.answerSteps() + 1 + riseSteps(step)) * step;
     if (endEpochSecond <= begin || endEpochSecond > begin + reaction) {
       return false;
     }

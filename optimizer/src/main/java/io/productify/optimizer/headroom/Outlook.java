@@ -14,8 +14,9 @@ import java.util.Arrays;
  * @param earlier one row for each {@link Basis}
  * @param forecasts one row for each of {@link HeadroomRule#QUANTILES}
  * @param jumps height of the jump that is expected in each step; every rule covers it
+ * @param peak highest load of two weeks
  */
-record Outlook(double[][] earlier, double[][] forecasts, double[] jumps) {
+record Outlook(double[][] earlier, double[][] forecasts, double[] jumps, double peak) {
 
   private static final Basis[] BASES = Basis.values();
 
@@ -25,6 +26,9 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps) {
   private static final int SECONDS_AROUND = 300;
   private static final int HOUR_SECONDS = 3600;
   private static final int WEEK = 7;
+
+  /** A multiple of an earlier load ends at this many times the highest load of two weeks. */
+  private static final double LARGEST_MULTIPLE = 2;
 
   /** The margin of a forecast ends at this many times the highest load of two weeks. */
   private static final double LARGEST_GROWTH = 1.2;
@@ -76,7 +80,8 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps) {
     return new Outlook(
         earlier,
         forecasts(task.medians(), known, steps),
-        known.jumps().expected(past.calendar(), grid, steps));
+        known.jumps().expected(past.calendar(), grid, steps),
+        Math.max(newest, known.peaks().highest()));
   }
 
   private static double[][] forecasts(double[] medians, Known known, int steps) {
@@ -143,7 +148,8 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps) {
   /** Returns the requests per second that replicas must be able to serve in a step. */
   double need(HeadroomRule rule, int step) {
     double[] loads = earlier[rule.basis().row()];
-    double earlierLoad = Math.max(jumps[step], rule.factor() * loads[step]);
+    double earlierLoad =
+        Math.max(jumps[step], Math.min(LARGEST_MULTIPLE * peak, rule.factor() * loads[step]));
     return rule.quantile() < 0
         ? earlierLoad
         : Math.max(earlierLoad, forecasts[rule.quantile()][step]);
@@ -154,6 +160,9 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps) {
     double need = need(rule, step);
     if (need > 0 && need == jumps[step]) {
       return "the load jumped at this time on earlier days";
+    }
+    if (need == LARGEST_MULTIPLE * peak) {
+      return "twice the highest load of two weeks";
     }
     boolean byForecast = rule.quantile() >= 0 && need == forecasts[rule.quantile()][step];
     return byForecast ? "the forecast and a margin for its errors" : rule.text();

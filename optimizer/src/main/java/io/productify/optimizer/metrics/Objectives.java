@@ -17,9 +17,6 @@ import java.util.concurrent.CompletionStage;
 public record Objectives(
     Optional<LatencyCapacity> capacity, OptionalDouble budgetLeft, Optional<String> doubt) {
 
-  /** The usual name of the histogram of response times. */
-  public static final String HISTOGRAM = "pfy_response_time_seconds_bucket";
-
   /** Port: reads the objectives of an application. */
   @FunctionalInterface
   public interface Source {
@@ -29,8 +26,7 @@ public record Objectives(
         (target, latencySeconds, now) ->
             latencySeconds.isPresent()
                 ? CompletableFuture.failedStage(
-                    new MissingHistogramException(
-                        HISTOGRAM, "a recorded load has none: remove latency_ms"))
+                    new MissingHistogramException("a recorded load has none: remove latency_ms"))
                 : CompletableFuture.completedStage(
                     new Objectives(Optional.empty(), OptionalDouble.empty(), Optional.empty()));
 
@@ -47,19 +43,11 @@ public record Objectives(
    */
   public static final class MissingHistogramException extends RuntimeException {
 
-    private final String series;
-
     /**
-     * @param series name of the histogram
      * @param remedy the end of the message, which says how to mend it
      */
-    public MissingHistogramException(String series, String remedy) {
+    public MissingHistogramException(String remedy) {
       super("latency_ms needs a histogram of response times, and " + remedy);
-      this.series = series;
-    }
-
-    public String series() {
-      return series;
     }
   }
 }

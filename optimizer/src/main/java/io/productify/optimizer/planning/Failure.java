@@ -5,7 +5,6 @@ import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.Objectives.MissingHistogramException;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -37,12 +36,9 @@ public record Failure(ErrorCode code, String explanation, Map<String, Object> de
           String.valueOf(unknown.getMessage()),
           Map.of("engine", unknown.engine(), "known", unknown.known()));
     }
-    if (cause instanceof MissingHistogramException missing) {
-      String message = String.valueOf(missing.getMessage());
-      return new Failure(
-          ErrorCode.METRICS_UNAVAILABLE,
-          message,
-          Map.of("series", List.of(missing.series()), "message", message));
+    if (cause instanceof MissingHistogramException) {
+      String message = String.valueOf(cause.getMessage());
+      return new Failure(ErrorCode.MISSING_HISTOGRAM, message, Map.of("message", message));
     }
     if (cause instanceof InvalidCapacityException) {
       return told(ErrorCode.INVALID_CAPACITY, cause);

@@ -22,6 +22,7 @@ import io.productify.optimizer.decisions.LogUnavailableException;
 import io.productify.optimizer.demand.InvalidCapacityException;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.Objectives.MissingHistogramException;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.OverloadedException;
 import io.productify.optimizer.planning.Parameter;
@@ -608,6 +609,7 @@ class OptimizeResourceTest {
           ApiException.malformedJson("x"),
           ApiException.of(new UnknownEngineException("x", List.of())),
           ApiException.of(ErrorCode.UNAUTHORIZED),
+          ApiException.of(new MissingHistogramException("x")),
           ApiException.of(ErrorCode.NOT_FOUND),
           ApiException.of(ErrorCode.METHOD_NOT_ALLOWED),
           ApiException.of(ErrorCode.PAYLOAD_TOO_LARGE),

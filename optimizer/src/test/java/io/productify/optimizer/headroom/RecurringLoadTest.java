@@ -14,11 +14,16 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Plays a new application minute by minute, from Monday, 16 March 2026 in Berlin; the clocks change
@@ -96,5 +101,47 @@ class RecurringLoadTest {
     play(5, 5, time -> time.getDayOfMonth() == 18 && time.getHour() == 12);
     assertThat(shortDays).containsExactly(18);
     assertThat(replicasOfLastDay).isLessThan(1.1);
+  }
+
+  /**
+   * Days of 24 s, a request every 2 s, and a start of 3 s. A rate spreads a jump over up to three
+   * samples.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "550, 550, 0",
+    "118, 550, 0",
+    "118, 550, 1",
+    "70, 550, 0",
+    "70, 550, 1",
+    "80, 300, 0",
+    "80, 300, 1",
+    "300, 550, 1"
+  })
+  void theFirstTwoJumpsLeaveNoHeadroomForTheNights(double first, double second, int phase) {
+    double[] day = new double[24];
+    Arrays.fill(day, 50);
+    Arrays.fill(day, 10, 16, 550);
+    day[10] = first;
+    day[11] = second;
+    ForecastTask.Past past =
+        new ForecastTask.Past(LoadHistory.NONE, new LocalCalendar(BERLIN, Map.of(), List.of(), 24));
+    HeadroomBook book = new HeadroomBook(1);
+    double[] needed = {};
+    for (int known = 4 + phase; known <= 3 * 24 + 1; known += 2) {
+      LoadWindow window =
+          new LoadWindow(
+              new TimeGrid(START, 1, known),
+              IntStream.range(0, known).mapToDouble(i -> day[i % 24]).toArray());
+      double[] medians = new double[12];
+      Arrays.fill(medians, window.latest());
+      HeadroomTask task =
+          new HeadroomTask(window, past, medians, 3, 100, 1, 2000, 1, 99.9, 7, 0, true);
+      needed =
+          book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
+              .requestsPerSecond();
+    }
+    assertThat(needed[3]).as("the fourth night").isLessThanOrEqualTo(100);
+    assertThat(needed[10 - phase]).as("the fourth morning").isGreaterThanOrEqualTo(550);
   }
 }

@@ -41,7 +41,7 @@ class RuleRecordsTest {
         row[step] = newest;
       }
     }
-    return new Outlook(earlier, forecasts, new double[steps]);
+    return new Outlook(earlier, forecasts, new double[steps], 400);
   }
 
   private void play(int steps, int startupSteps, double mostServed, IntToDoubleFunction load) {

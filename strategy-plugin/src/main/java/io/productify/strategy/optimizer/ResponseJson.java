@@ -83,7 +83,7 @@ final class ResponseJson {
         yield (text(violation, "field") + " " + text(violation, "message")).strip();
       }
       case "metrics_unavailable" -> text(first(answer, "series"));
-      case "malformed_json" -> text(answer, "message");
+      case "malformed_json", "missing_histogram" -> text(answer, "message");
       default -> "";
     };
   }

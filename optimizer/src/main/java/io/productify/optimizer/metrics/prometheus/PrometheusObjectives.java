@@ -102,8 +102,7 @@ public final class PrometheusObjectives implements Objectives.Source {
 
   private Objectives objectives(Optional<Learned> learned, OptionalDouble budgetLeft) {
     if (learned.filter(Learned::lacksHistogram).isPresent()) {
-      throw new Objectives.MissingHistogramException(
-          names.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), names.missingHistogram());
+      throw new Objectives.MissingHistogramException(names.missingHistogram());
     }
     return new Objectives(
         learned.flatMap(Learned::capacity),

@@ -1,6 +1,5 @@
 package io.productify.optimizer.metrics.prometheus;
 
-import io.productify.optimizer.metrics.Objectives;
 import java.util.Locale;
 
 /**
@@ -20,7 +19,8 @@ public enum SignalSeries {
   RUNNING("nomad_nomad_job_summary_running", "Gauge of allocations that run"),
   FAILED("nomad_nomad_job_summary_failed", "Gauge of allocations that failed"),
   RESPONSE_TIME_BUCKET(
-      Objectives.HISTOGRAM, "Histogram of response times in seconds; read only for `latency_ms`"),
+      "pfy_response_time_seconds_bucket",
+      "Histogram of response times in seconds; read only for `latency_ms`"),
   ERROR_BUDGET(
       "", "Gauge of the error budget that is left, as Sloth records it; not read unless named"),
   REJECTED("", "Gauge of allocations that were refused; not read unless named"),
