@@ -132,12 +132,22 @@ class HistoryInPrometheusTest {
   }
 
   @Test
-  void aLatencySetsTheCapacityOfAReplica() throws IOException {
+  void aLatencySetsTheCapacityOfAReplicaAlsoAfterARestart() throws IOException {
     JsonNode answer = ask("api", "\"latency_ms\": 200");
     assertThat(answer.at("/explanation/replica/requests_per_second").asDouble())
         .as(answer.toString())
         .isBetween(39.9, 40.1);
     assertThat(answer.path("reason").asText()).contains("latency_ms");
+
+    // A working limit leaves no slow answers from which it could be learned again.
+    optimizer.process().close();
+    optimizer.restartWith(Map.of("OPTIMIZER_LABEL_MATCHERS", "le!=1"));
+    assertThat(
+            ask("api", "\"latency_ms\": 200")
+                .at("/explanation/replica/requests_per_second")
+                .asDouble())
+        .as("40 and at most a tenth more")
+        .isBetween(39.9, 44.1);
   }
 
   @Test

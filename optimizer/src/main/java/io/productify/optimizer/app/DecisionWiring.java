@@ -158,6 +158,11 @@ class DecisionWiring {
       public void responseTime(String app, double seconds) {
         log.remember(new Fact.ResponseTime(app, seconds));
       }
+
+      @Override
+      public void latencyLimit(double seconds, ScalingTarget target, double rate) {
+        log.remember(new Fact.LatencyLimit(seconds, target, rate));
+      }
     };
   }
 
@@ -248,6 +253,9 @@ class DecisionWiring {
         changes.restore(acted.target(), acted.change(), acted.triggers());
       } else if (fact instanceof Fact.HeadroomState headroom) {
         headrooms.restore(headroom.target(), headroom.state());
+      } else if (fact instanceof Fact.LatencyLimit limit) {
+        lastKnown.restoreLatencyLimit(
+            limit.latencySeconds(), limit.target(), limit.requestsPerSecond());
       }
     }
   }

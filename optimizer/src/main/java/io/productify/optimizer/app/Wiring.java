@@ -217,13 +217,17 @@ class Wiring {
 
   @Produces
   @Singleton
+  Objectives.Source objectives(PrometheusSignals signals, LastKnown lastKnown) {
+    return config.onlyTestData()
+        ? Objectives.Source.NONE
+        : new PrometheusObjectives(
+            signals, PrometheusWiring.signals(config), lastKnown, config.servingCapacity());
+  }
+
+  @Produces
+  @Singleton
   Observation.Sources sources(
-      MetricsSource source, Calendars calendars, Sensing senses, PrometheusSignals signals) {
-    Objectives.Source objectives =
-        config.onlyTestData()
-            ? Objectives.Source.NONE
-            : new PrometheusObjectives(
-                signals, PrometheusWiring.signals(config), config.servingCapacity());
+      MetricsSource source, Calendars calendars, Sensing senses, Objectives.Source objectives) {
     return new Observation.Sources(
         source, histories(source), calendars::forApp, senses, objectives);
   }

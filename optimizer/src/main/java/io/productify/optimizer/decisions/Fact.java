@@ -59,6 +59,21 @@ public sealed interface Fact {
   }
 
   /**
+   * The rate of one replica above which its answers were slower than a latency.
+   *
+   * @param latencySeconds the latency
+   * @param target the scaled group
+   * @param requestsPerSecond the rate
+   */
+  record LatencyLimit(double latencySeconds, ScalingTarget target, double requestsPerSecond)
+      implements Fact {
+    @Override
+    public Object key() {
+      return List.of("latency", target);
+    }
+  }
+
+  /**
    * The last count that was answered.
    *
    * @param target the scaled group

@@ -300,7 +300,7 @@ final class HeadroomLearner {
     Headroom headroom = preview(task, teamLeft);
     served.planned(
         Arrays.stream(headroom.requestsPerSecond())
-            .limit(MOST_PLAYED)
+            .limit(Math.max(MOST_PLAYED, task.answerSteps()))
             .mapToInt(task::countFor)
             .toArray());
     return headroom;

@@ -10,7 +10,7 @@ import java.util.List;
  * @param basis the earlier load
  * @param factor multiple of it; 0 for a rule that follows the forecast alone
  * @param quantile index of the forecast's quantile in {@link #QUANTILES}; below 0 for a rule that
- *     ignores the forecast
+ *     ignores the forecast, and covers at least the newest load
  */
 record HeadroomRule(Basis basis, double factor, int quantile) {
 

@@ -151,7 +151,7 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps, double 
     double earlierLoad =
         Math.max(jumps[step], Math.min(LARGEST_MULTIPLE * peak, rule.factor() * loads[step]));
     return rule.quantile() < 0
-        ? earlierLoad
+        ? Math.max(earlierLoad, earlier[Basis.NEWEST.row()][step])
         : Math.max(earlierLoad, forecasts[rule.quantile()][step]);
   }
 
@@ -165,7 +165,10 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps, double 
       return "twice the highest load of two weeks";
     }
     boolean byForecast = rule.quantile() >= 0 && need == forecasts[rule.quantile()][step];
-    return byForecast ? "the forecast and a margin for its errors" : rule.text();
+    if (byForecast) {
+      return "the forecast and a margin for its errors";
+    }
+    return need == earlier[Basis.NEWEST.row()][step] ? "the newest load" : rule.text();
   }
 
   /** Returns a row of earlier loads or of forecasts, not a copy. */

@@ -25,15 +25,18 @@ final class RuleRecords {
   private final double[] missed = new double[RULES.length];
   private double load;
 
-  /** Counts that each rule wanted last: one row for each of the steps of a startup delay. */
-  private int[][] wanted = {};
+  /**
+   * Requests per second of the replicas that each rule wanted last: a ring with one row for each
+   * step of the longest startup delay. Policies with other capacities or delays can share it.
+   */
+  private float[][] wanted = {};
 
   private int newest;
   private long hour = Long.MIN_VALUE;
 
   /** Starts with another series or startup delay; the records stay, weighted. */
   void start(double weight) {
-    wanted = new int[0][];
+    wanted = new float[0][];
     hour = Long.MIN_VALUE;
     weigh(weight);
   }
@@ -62,10 +65,10 @@ final class RuleRecords {
    */
   void play(HeadroomTask task, Outlook seen, int step, double came) {
     int delay = task.startupSteps();
-    if (wanted.length != delay + 1) {
-      wanted = new int[delay + 1][RULES.length];
-      int count = task.countFor(task.window().latest());
-      Arrays.stream(wanted).forEach(row -> Arrays.fill(row, count));
+    if (wanted.length <= delay) {
+      wanted = new float[delay + 1][RULES.length];
+      float capacity = capacity(task, task.window().latest());
+      Arrays.stream(wanted).forEach(row -> Arrays.fill(row, capacity));
     }
     int before = newest % wanted.length;
     newest = (before + 1) % wanted.length;
@@ -73,26 +76,34 @@ final class RuleRecords {
     load += Double.isFinite(came) ? reachable : 0;
     int serves = Math.min(step + delay, seen.steps() - 1);
     for (int rule = 0; rule < RULES.length; rule++) {
-      int last = wanted[before][rule];
-      int count = task.countFor(seen.need(RULES[rule], serves));
-      if (count < last) {
+      float last = wanted[before][rule];
+      float ordered = capacity(task, seen.need(RULES[rule], serves));
+      if (ordered < last) {
         // A lower count must still be enough until a new replica could serve.
-        count =
-            Math.min(
-                last,
-                task.countFor(highest(seen, RULES[rule], Math.min(step, serves), serves + 1)));
+        double needed = highest(seen, RULES[rule], Math.min(step, serves), serves + 1);
+        ordered = Math.min(last, capacity(task, needed));
       }
-      wanted[newest][rule] = count;
-      int running = wanted[0][rule];
-      for (int row = 1; row < wanted.length; row++) {
-        running = Math.min(running, wanted[row][rule]);
-      }
+      wanted[newest][rule] = ordered;
       if (Double.isFinite(came)) {
-        double served = running * task.perReplica();
+        double served = running(rule, delay);
         spent[rule] += served;
         missed[rule] += Math.max(0, reachable - served);
       }
     }
+  }
+
+  private static float capacity(HeadroomTask task, double needed) {
+    return (float) (task.countFor(needed) * task.perReplica());
+  }
+
+  /** Returns the requests per second that the running replicas of a rule serve. */
+  private float running(int rule, int delay) {
+    float running = wanted[newest][rule];
+    for (int back = 1; back <= delay; back++) {
+      int row = back <= newest ? newest - back : newest - back + wanted.length;
+      running = Math.min(running, wanted[row][rule]);
+    }
+    return running;
   }
 
   /** Returns the highest load that a rule asks for in some steps, requests per second. */

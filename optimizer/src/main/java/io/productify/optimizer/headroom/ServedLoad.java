@@ -12,6 +12,9 @@ final class ServedLoad {
   /** An activator holds requests for this long after the startup delay, at most. */
   private static final int HELD_SECONDS = 300;
 
+  /** In more steps than these, the count may have risen and fallen again. */
+  private static final int LONG_PLAN_STEPS = 8;
+
   private final ErrorBudget budget;
   private long bookedEpochSecond;
   private long asleepEpochSecond;
@@ -49,7 +52,7 @@ final class ServedLoad {
         double served =
             isStarting(task) ? rate : count(task, step, (int) passed) * task.perReplica();
         double missed = Math.max(0, rate - served);
-        double atFault = Math.max(0, Math.min(rate, task.mostServed()) - served);
+        double atFault = Math.max(0, Math.min(measured, task.mostServed()) - served);
         int seconds = grid.stepSeconds();
         budget.add(bookedEpochSecond, rate * seconds, missed * seconds, atFault * seconds);
         if (missed > 0 && rate > peak) {
@@ -78,8 +81,7 @@ final class ServedLoad {
     double change = (double) (task.running() - running) / passed;
     double even = Math.floor(running + Math.min(change * step, change * (step + 1)));
     boolean byPlan = change > 0 ? step >= task.startupSteps() : step < passed - 1;
-    return byPlan && step < planned.length
-        ? Math.max(even, Math.min(planned[step], Math.max(running, task.running())))
-        : even;
+    int most = passed > LONG_PLAN_STEPS ? Integer.MAX_VALUE : Math.max(running, task.running());
+    return byPlan && step < planned.length ? Math.max(even, Math.min(planned[step], most)) : even;
   }
 }

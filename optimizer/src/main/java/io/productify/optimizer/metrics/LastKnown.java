@@ -25,6 +25,10 @@ public final class LastKnown {
   private final Map<String, UsualResponseTime> responseTimes;
   private final Map<ScalingTarget, Relief> reliefs;
   private final Map<ScalingTarget, SignalReading.Sample> processors;
+
+  /** Requests per second of one replica, by target and latency. */
+  private final Map<List<Object>, Double> latencyLimits;
+
   private final Keeper keeper;
 
   /** Port: saves new values, so that they can be restored after a restart. */
@@ -45,6 +49,10 @@ public final class LastKnown {
 
     /** Saves the usual response time of an application, if it is new or has changed. */
     void responseTime(String app, double seconds);
+
+    /** Saves the rate of one replica above which its answers are slower than a latency. */
+    default void latencyLimit(
+        double latencySeconds, ScalingTarget target, double requestsPerSecond) {}
   }
 
   private record TaskKey(String group, String task) {
@@ -78,6 +86,7 @@ public final class LastKnown {
     this.keeper = keeper;
     this.allocations = BoundedMap.leastRecentlyUsed(capacity);
     this.responseTimes = BoundedMap.leastRecentlyUsed(capacity);
+    this.latencyLimits = BoundedMap.leastRecentlyUsed(capacity);
     this.reliefs = BoundedMap.leastRecentlyUsed(capacity);
     this.processors = BoundedMap.leastRecentlyUsed(capacity);
   }
@@ -118,6 +127,28 @@ public final class LastKnown {
     if (seconds > 0) {
       responseTimes.putIfAbsent(app, UsualResponseTime.restored(seconds));
     }
+  }
+
+  /**
+   * Remembers and saves the rate of one replica above which its answers are slower than a latency.
+   */
+  public synchronized void rememberLatencyLimit(
+      double latencySeconds, ScalingTarget target, double requestsPerSecond) {
+    restoreLatencyLimit(latencySeconds, target, requestsPerSecond);
+    keeper.latencyLimit(latencySeconds, target, requestsPerSecond);
+  }
+
+  /** Restores such a rate that was saved before a restart, or by another instance. */
+  public synchronized void restoreLatencyLimit(
+      double latencySeconds, ScalingTarget target, double requestsPerSecond) {
+    latencyLimits.put(List.of(target, latencySeconds), requestsPerSecond);
+  }
+
+  /** Returns the capacity of a replica within a latency; empty if answers were never too slow. */
+  public synchronized Optional<LatencyCapacity> latencyLimit(
+      double latencySeconds, ScalingTarget target) {
+    return Optional.ofNullable(latencyLimits.get(List.of(target, latencySeconds)))
+        .map(rate -> new LatencyCapacity(rate, true));
   }
 
   /** Returns the last known allocation of (group, task). */

@@ -33,6 +33,9 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
 
   private static final double ROUNDING = 1e-9;
 
+  /** Requests per second up to which the sums of weeks stay finite. */
+  private static final double HIGHEST_RATE = 1e12;
+
   PlanProblem problem(Evaluation evaluation, Optional<ExpectedLoad> load) {
     evaluation.begin(Stage.SIZE);
     return load.map(expected -> ofLoad(evaluation, expected))
@@ -85,6 +88,17 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
     return Math.min(evaluation.fleet().limits().ceiling(), replicaSteps / horizon.steps());
   }
 
+  /**
+   * Estimates the requests per second that an overload hides: in proportion to the replicas that
+   * are ordered against it, at most twice the answered ones. Returns 0 without an overload.
+   */
+  private static double offered(Observed observed, int running) {
+    double growth = Math.min(2, (double) observed.answers().atLeast() / Math.max(1, running));
+    return observed.load().lowerBound()
+        ? Math.min(HIGHEST_RATE, growth * observed.load().latest())
+        : 0;
+  }
+
   /** Returns the headroom for the promised service level; empty if prices decide. */
   private Optional<Headroom> headroom(
       Evaluation evaluation, ExpectedLoad load, ReplicaProfile replica) {
@@ -96,10 +110,14 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
     Observed observed = load.observed();
     Forecast forecast = load.forecast();
     double[] medians = new double[forecast.horizonSteps()];
-    Arrays.setAll(medians, forecast::median);
+    Arrays.setAll(medians, step -> Math.min(HIGHEST_RATE, forecast.median(step)));
     HeadroomTask task =
         new HeadroomTask(
-            new LoadWindow(observed.load().grid(), observed.load().samples()),
+            new LoadWindow(
+                observed.load().grid(),
+                Arrays.stream(observed.load().samples())
+                    .map(rate -> Math.min(HIGHEST_RATE, rate))
+                    .toArray()),
             observed.load().past(),
             medians,
             parameters.startupDelaySteps(),
@@ -109,7 +127,7 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
             evaluation.request().counts().current(),
             parameters.serviceLevel(),
             parameters.serviceLevelWindowDays(),
-            observed.load().lowerBound() ? perReplica * observed.answers().atLeast() : 0,
+            offered(observed, evaluation.request().counts().current()),
             observed.doubt().isEmpty() && !observed.load().lowerBound());
     boolean preview = evaluation.request().options().dryRun();
     return Optional.of(

@@ -269,4 +269,15 @@ class HeadroomBookTest {
     request(book, NOW, 3);
     assertThat(request(book, NOW + STEP, 3).loadRequests()).isEqualTo(1800);
   }
+
+  @Test
+  void aRiseAndFallWithinOneLongPlanSpendsNoBudget() {
+    LongToDoubleFunction burst = second -> second % DAY > 180 && second % DAY <= 300 ? 100 : 10;
+    book.headroom(SHOP, task(NOW, 14, burst, 1), NO_SLOTH, false);
+    assertThat(
+            book.headroom(SHOP, task(NOW + 10 * STEP, 14, burst, 1), NO_SLOTH, false)
+                .promise()
+                .unservedRequests())
+        .isZero();
+  }
 }

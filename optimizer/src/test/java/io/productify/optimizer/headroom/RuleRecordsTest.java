@@ -86,4 +86,17 @@ class RuleRecordsTest {
     play(1000, 1, 200, step -> 400);
     assertThat(records.choose(99.9).factor()).isLessThanOrEqualTo(1);
   }
+
+  @Test
+  void twoPoliciesWithOtherStartupDelaysLearnTogether() {
+    for (int step = 0; step < 1000; step++) {
+      records.play(task(200, 1 + step % 2, 1000), seeing(200, 3), 0, step % 10 == 9 ? 400 : 200);
+    }
+    assertThat(records.choose(99.9).factor()).isGreaterThanOrEqualTo(2);
+  }
+
+  @Test
+  void noRuleAsksForLessThanALoadThatIsThereAndIsForecastToStay() {
+    assertThat(HeadroomRule.ALL).allMatch(rule -> seeing(200, 1).need(rule, 0) >= 200);
+  }
 }

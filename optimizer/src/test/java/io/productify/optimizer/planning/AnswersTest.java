@@ -344,4 +344,23 @@ class AnswersTest {
     assertThat(answer.desired()).containsOnly(5);
     assertThat(answer.reason()).contains("5 replicas, 50.0 requests/s each");
   }
+
+  /** Two replicas have the capacity for 200 requests/s. */
+  @ParameterizedTest
+  @CsvSource({"50, false", "200, true"})
+  void slowAnswersSpendTheErrorBudgetOnlyNearTheCapacity(double rate, boolean spent) {
+    answer(rate, 1);
+    ask(2, 0, Map.of(Parameter.SERVICE_LEVEL, 99.9));
+    Decision slow = ask(2, 60, Map.of(Parameter.SERVICE_LEVEL, 99.9));
+    assertThat(slow.promise().orElseThrow().unservedRequests() > 0).isEqualTo(spent);
+  }
+
+  @Test
+  void anAbsurdRateLeavesTheErrorBudgetANumber() {
+    answer(50, 0.1);
+    ask(2, 0, Map.of(Parameter.SERVICE_LEVEL, 99.9));
+    answer(1e38, 0.1);
+    assertThat(ask(2, 60, Map.of(Parameter.SERVICE_LEVEL, 99.9)).promise().orElseThrow().served())
+        .isBetween(0.0, 100.0);
+  }
 }

@@ -37,6 +37,7 @@ final class LastKnownTable {
   private static final String ASKED = "asked_count";
   private static final String ACTED = "acted";
   private static final String HEADROOM = "headroom";
+  private static final String LATENCY = "latency_limit";
 
   /** An instance that was disconnected must not overwrite newer facts of others. */
   private static final String UPSERT =
@@ -53,6 +54,7 @@ final class LastKnownTable {
                   "acted_millis",
                   "acted_for",
                   "headroom",
+                  "latency_limit",
                   "written_by"))
           + " where excluded.at_millis >= last_known.at_millis";
 
@@ -61,11 +63,12 @@ final class LastKnownTable {
 
   private static final String OF_OTHERS =
       "select * from last_known where (kind, task_group, app, task)"
-          + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?))"
+          + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?),"
+          + " (?, ?, ?, ?))"
           + " and (written_by is null or written_by <> ?)";
 
   private static final int KEY_COLUMNS = 4;
-  private static final int VALUE_COLUMNS = 8;
+  private static final int VALUE_COLUMNS = 9;
 
   private LastKnownTable() {}
 
@@ -77,7 +80,7 @@ final class LastKnownTable {
     try (PreparedStatement statement = connection.prepareStatement(UPSERT)) {
       for (Known known : facts) {
         statement.setLong(5, known.atMillis());
-        statement.setString(14, writtenBy);
+        statement.setString(15, writtenBy);
         bind(statement, known.fact());
         statement.addBatch();
       }
@@ -109,6 +112,19 @@ final class LastKnownTable {
     } else if (fact instanceof Fact.HeadroomState headroom) {
       bindKey(statement, 1, key(HEADROOM, headroom.target()));
       bindValues(statement, null, null, null, null, null, null, null, headroom.state());
+    } else if (fact instanceof Fact.LatencyLimit limit) {
+      bindKey(statement, 1, key(LATENCY, limit.target()));
+      bindValues(
+          statement,
+          null,
+          null,
+          limit.latencySeconds(),
+          null,
+          null,
+          null,
+          null,
+          null,
+          limit.requestsPerSecond());
     }
   }
 
@@ -141,7 +157,8 @@ final class LastKnownTable {
             key(RESPONSE, new ScalingTarget("", target.app(), "")),
             key(ASKED, target),
             key(ACTED, target),
-            key(HEADROOM, target));
+            key(HEADROOM, target),
+            key(LATENCY, target));
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(OF_OTHERS)) {
       int next = 1;
@@ -159,7 +176,7 @@ final class LastKnownTable {
   static List<Known> read(Connection connection, int limit) throws SQLException {
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(NEWEST)) {
-      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, HEADROOM)) {
+      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, HEADROOM, LATENCY)) {
         statement.setString(1, kind);
         statement.setInt(2, limit);
         add(statement, facts);
@@ -194,6 +211,11 @@ final class LastKnownTable {
                   row.getInt("asked_count"),
                   Instant.ofEpochMilli(row.getLong("acted_millis"))),
               triggers(Cells.words(row.getString("acted_for"))));
+      case LATENCY ->
+          new Fact.LatencyLimit(
+              row.getDouble("response_seconds"),
+              new ScalingTarget(group, app, task),
+              row.getDouble("latency_limit"));
       case HEADROOM ->
           new Fact.HeadroomState(new ScalingTarget(group, app, task), row.getString("headroom"));
       default ->

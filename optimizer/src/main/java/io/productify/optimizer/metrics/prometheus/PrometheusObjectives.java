@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.RefreshingCache;
@@ -27,6 +28,7 @@ public final class PrometheusObjectives implements Objectives.Source {
 
   private final PrometheusSignals signals;
   private final SignalSettings names;
+  private final LastKnown lastKnown;
 
   /** By target and latency. */
   private final RefreshingCache<List<Object>, Learned> latencies;
@@ -60,9 +62,13 @@ public final class PrometheusObjectives implements Objectives.Source {
   }
 
   /**
+   * @param lastKnown keeps the limits over a restart: while a limit is kept, no slow answers show
+   *     it
    * @param applications number of applications to remember, at least 1
    */
-  public PrometheusObjectives(PrometheusSignals signals, SignalSettings names, int applications) {
+  public PrometheusObjectives(
+      PrometheusSignals signals, SignalSettings names, LastKnown lastKnown, int applications) {
+    this.lastKnown = lastKnown;
     this.signals = signals;
     this.names = names;
     this.latencies = new RefreshingCache<>(applications, Learned::lifetimeSeconds);
@@ -89,7 +95,20 @@ public final class PrometheusObjectives implements Objectives.Source {
         old ->
             signals
                 .latencies(target, grid)
-                .thenApply(history -> old.orElse(Learned.NOTHING).after(history, seconds)));
+                .thenApply(history -> learn(target, seconds, old, history)));
+  }
+
+  private Learned learn(
+      ScalingTarget target, double seconds, Optional<Learned> old, UsageHistory history) {
+    Optional<LatencyCapacity> before =
+        lastKnown.latencyLimit(seconds, target).or(() -> old.flatMap(Learned::capacity));
+    Learned learned = new Learned(before, false).after(history, seconds);
+    learned
+        .capacity()
+        .filter(LatencyCapacity::isLimit)
+        .ifPresent(
+            limit -> lastKnown.rememberLatencyLimit(seconds, target, limit.requestsPerSecond()));
+    return learned;
   }
 
   private CompletionStage<OptionalDouble> budgetLeft(String app, Instant now) {

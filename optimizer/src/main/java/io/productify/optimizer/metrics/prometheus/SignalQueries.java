@@ -86,7 +86,15 @@ final class SignalQueries {
     String scrapes =
         "count_over_time(%s[%ds])"
             .formatted(PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, target), span);
-    String meanReplicas = "(sum(%1$s) / max(%1$s))".formatted(scrapes);
+    String requests = promQl.ofApp(series.requestCounter(), target.app());
+    // The higher of two counts, because a Nomad client that is not scraped hides its allocations.
+    Map<String, String> counts =
+        Map.of(
+            "allocations",
+            "sum(%1$s) / max(%1$s)".formatted(scrapes),
+            "instances",
+            "count(sum by (%s) (%s))".formatted(MetricNames.INSTANCE_LABEL, requests));
+    String meanReplicas = "(max(%s) and count(%s))".formatted(PromQl.together(counts), scrapes);
     String buckets =
         promQl.ofApp(
             settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target.app());

@@ -356,4 +356,16 @@ abstract class StoreContract {
       }
     }
   }
+
+
+  @Test
+  void aLatencyLimitReachesOtherInstances() {
+    ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
+    Fact limit = new Fact.LatencyLimit(0.2, shop, 40.5);
+    try (Store one = new Store(database());
+        Store other = new Store(database())) {
+      one.write(List.of(), known(NOW, limit));
+      assertThat(other.factsOfOthers(shop)).isEqualTo(known(NOW, limit));
+    }
+  }
 }
