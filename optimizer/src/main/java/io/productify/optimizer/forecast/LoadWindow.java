@@ -43,7 +43,11 @@ public record LoadWindow(TimeGrid grid, double[] requestsPerSecond) {
 
   /** Returns the number of samples that are not missing. */
   public int observations() {
-    return (int) Arrays.stream(requestsPerSecond).filter(Double::isFinite).count();
+    int count = 0;
+    for (double rate : requestsPerSecond) {
+      count += Double.isFinite(rate) ? 1 : 0;
+    }
+    return count;
   }
 
   /** Returns the newest sample that is not missing, requests per second; 0 if there is none. */

@@ -53,7 +53,13 @@ public final class MetricsWindow {
   }
 
   private static double[] finiteOrNaN(double[] values) {
-    return Arrays.stream(values).map(v -> Double.isFinite(v) ? v : Double.NaN).toArray();
+    double[] finite = values.clone();
+    for (int i = 0; i < finite.length; i++) {
+      if (Double.isInfinite(finite[i])) {
+        finite[i] = Double.NaN;
+      }
+    }
+    return finite;
   }
 
   private static int lastFiniteIndex(double[] values) {
@@ -116,8 +122,8 @@ public final class MetricsWindow {
     Set<Series> negative = EnumSet.noneOf(Series.class);
     columns.forEach(
         (series, values) -> {
-          boolean used = Arrays.stream(values).anyMatch(value -> value >= 0);
-          if (used && values[lastFiniteIndex(values)] < 0) {
+          if (values[lastFiniteIndex(values)] < 0
+              && Arrays.stream(values).anyMatch(value -> value >= 0)) {
             negative.add(series);
           }
         });

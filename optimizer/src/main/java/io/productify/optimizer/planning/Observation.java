@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.PlanProblem.Senses;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
@@ -21,7 +22,6 @@ import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -282,7 +282,8 @@ public record Observation(
 
       /** Returns the share of values that were filled, 0 to 1. */
       public double gapRatio() {
-        return (double) Arrays.stream(samples).filter(Double::isNaN).count() / samples.length;
+        return (double) (samples.length - new LoadWindow(grid, samples).observations())
+            / samples.length;
       }
 
       /** Returns the newest rate, requests per second. */

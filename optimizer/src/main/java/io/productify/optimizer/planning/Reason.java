@@ -212,7 +212,7 @@ final class Reason {
         BigDecimal.valueOf(promise.served()).setScale(SERVED_DECIMALS, RoundingMode.FLOOR);
     String left =
         promise.budgetLeft() > 0
-            ? "%.0f %% of the error budget left".formatted(100 * promise.budgetLeft())
+            ? Math.round(100 * promise.budgetLeft()) + " % of the error budget left"
             : "the error budget is spent";
     String remark = headroom.budgetRemark().isEmpty() ? "" : " (" + headroom.budgetRemark() + ")";
     return "; %s %% served in %d days, %s"

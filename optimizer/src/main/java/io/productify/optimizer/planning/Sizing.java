@@ -111,13 +111,13 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
     Forecast forecast = load.forecast();
     double[] medians = new double[forecast.horizonSteps()];
     Arrays.setAll(medians, step -> Math.min(HIGHEST_RATE, forecast.median(step)));
+    double[] samples = observed.load().samples().clone();
+    for (int i = 0; i < samples.length; i++) {
+      samples[i] = Math.min(HIGHEST_RATE, samples[i]);
+    }
     HeadroomTask task =
         new HeadroomTask(
-            new LoadWindow(
-                observed.load().grid(),
-                Arrays.stream(observed.load().samples())
-                    .map(rate -> Math.min(HIGHEST_RATE, rate))
-                    .toArray()),
+            new LoadWindow(observed.load().grid(), samples),
             observed.load().past(),
             medians,
             parameters.startupDelaySteps(),

@@ -7,6 +7,7 @@ import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.forecast.season.SeasonalProfile;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -39,8 +40,7 @@ final class LoadView {
   private final double[] yesterday;
   private final double[] lastWeek;
 
-  /** Highest rate of the history, requests per second; {@code NaN} without one. */
-  private final double everHighest;
+  private final LoadHistory history;
 
   /**
    * @param horizonSteps number of forecast steps
@@ -58,9 +58,7 @@ final class LoadView {
     this.profile =
         season.values(
             task.past().calendar().cursor(), grid.startEpochSecond(), grid.stepSeconds(), points);
-    LoadHistory history = task.past().history();
-    this.everHighest =
-        history.highest(history.grid().epochSecondAt(-1), history.grid().endEpochSecond());
+    this.history = task.past().history();
     SameTime sameTime = new SameTime(window, task.past());
     this.yesterday = lookUp(sameTime::yesterday, points);
     this.lastWeek = lookUp(sameTime::lastWeek, points);
@@ -76,12 +74,13 @@ final class LoadView {
 
   /** Returns the highest rate in the view, requests per second, at least 0. */
   double highest() {
-    return scale.rate(
-        Stream.of(scaled, yesterday, lastWeek)
-            .flatMapToDouble(Arrays::stream)
-            .filter(Double::isFinite)
-            .max()
-            .orElse(0));
+    double highest = 0;
+    for (double[] values : List.of(scaled, yesterday, lastWeek)) {
+      for (double value : values) {
+        highest = value > highest && Double.isFinite(value) ? value : highest;
+      }
+    }
+    return scale.rate(highest);
   }
 
   /**
@@ -97,6 +96,8 @@ final class LoadView {
         Stream.of(scaled, yesterday, lastWeek)
             .map(values -> Arrays.stream(values).map(scale::rate).toArray())
             .toArray(double[][]::new);
+    double everHighest =
+        history.highest(history.grid().epochSecondAt(-1), history.grid().endEpochSecond());
     double highest = Double.isNaN(everHighest) ? highest() : Math.max(highest(), everHighest);
     int longest = Math.max(1, length() / 2);
     double growth = 0;

@@ -357,7 +357,6 @@ abstract class StoreContract {
     }
   }
 
-
   @Test
   void aLatencyLimitReachesOtherInstances() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
