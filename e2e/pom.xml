@@ -137,6 +137,10 @@
             <configuration>
               <forkCount>${test.forks}</forkCount>
               <excludedGroups>${excludedGroups},alone</excludedGroups>
+              <environmentVariables>
+                <!-- Beside other tests a first answer may be late, and a late answer holds the count. The plugin waits for 4.5 s. -->
+                <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
+              </environmentVariables>
             </configuration>
           </execution>
           <execution>
