@@ -3,14 +3,15 @@
 
 MVN := mvn -B -ntp
 comma := ,
-DEMO := java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.demo.Demo
+DEMO := java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.demo.Demo
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 10
 
-demo: ## build, then replay two days of load in a minute (DEMO_ARGS="--help")
-	@echo "building (a few minutes the first time) ..."
-	@$(MVN) -q package -pl '!bench' -Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn
+demo: ## build, then play a day of a shop in half a minute (DEMO_ARGS="--help")
+	@echo "building (two minutes the first time) ..." >&2
+	@mkdir -p target && touch target/unchecked
+	@$(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g -Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn
 	@$(DEMO) $(DEMO_ARGS)
 
 check: ## format, compile everything, and run the unit tests of the changed classes, in about a minute
@@ -31,8 +32,8 @@ sbom: ## list the shipped libraries in the format CycloneDX: optimizer/target/bo
 		-Dsurefire.failIfNoSpecifiedTests=false -Dspotless.check.skip=true
 	@ls optimizer/target/bom.json strategy-plugin/target/bom.json
 
-docs: ## write the table in docs/configuration.md from the code
-	@$(MVN) -q test -pl optimizer -Dtest=ConfigurationReferenceTest -Ddocs.write=true
+docs: ## write the table in docs/configuration.md and the examples in docs/contract from the code
+	@$(MVN) -q test -pl optimizer -Dtest=ConfigurationReferenceTest,ApplicationsResourceTest -Ddocs.write=true
 
 format: ## format the sources
 	@$(MVN) -q spotless:apply

@@ -30,12 +30,16 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- For the order of the build alone: the tests start what the optimizer's build leaves. -->
+      <!-- For the reactive rules and the recording of the demo. The optimizer itself runs as the process it ships. -->
       <groupId>io.productify</groupId>
       <artifactId>optimizer</artifactId>
       <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -107,7 +107,7 @@
       <groupId>com.google.ortools</groupId>
       <artifactId>ortools-java</artifactId>
     </dependency>
-    <!-- The console's charts: static files, served from the jar. -->
+    <!-- The charts of the backtest's report. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>

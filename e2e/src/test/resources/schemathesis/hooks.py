@@ -1,4 +1,4 @@
-"""Puts pairs of values in order: OpenAPI has no words for "not above that other one"."""
+"""Mends values whose rules OpenAPI cannot state: pairs that must be in order, and the time zone of a schedule."""
 
 from datetime import datetime
 
@@ -26,3 +26,6 @@ def before_call(context, case, kwargs):
         put_in_order(case.query, "from", "to", moment)
     if case.path == "/optimize" and isinstance(case.body, dict) and case.body.get("max_replicas"):
         put_in_order(case.body, "min_replicas", "max_replicas", lambda count: count + 0)
+    overrides = case.body.get("overrides") if isinstance(case.body, dict) else None
+    if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):
+        overrides["schedule"] = "Mon-Fri 08:00-20:00 min 2 max 5; Europe/Berlin"

@@ -27,8 +27,7 @@ export const token = {
 };
 
 /** An empty group is written "-" in a path. */
-export const servingPath = (group, app) =>
-  `/serving/${encodeURIComponent(group || '-')}/${encodeURIComponent(app)}`;
+export const pathOf = ({ group, app }) => `/${encodeURIComponent(group || '-')}/${encodeURIComponent(app)}`;
 
 export const get = (path, query = {}) => request('GET', withQuery(path, query));
 

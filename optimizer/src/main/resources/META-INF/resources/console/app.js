@@ -1,134 +1,141 @@
-// The console: START HERE. It reloads the shown data every ten seconds. While the optimizer cannot be
-// reached, it shows the last state in grey. Without a valid token it sends no requests.
+// The console: START HERE. It shows the overview at #/ and an application at #/group/app, and reloads them every
+// five seconds. While the optimizer cannot be reached, it keeps the last state. Without a token it sends no requests.
 
 import * as api from './api.js';
 import * as application from './application.js';
-import * as applications from './applications.js';
-import { clock } from './format.js';
-import * as whatIf from './what-if.js';
+import { clock, element, html, render, seconds } from './format.js';
+import * as overview from './overview.js';
 
-const REFRESH_MILLIS = 10_000;
-const RETRY_MILLIS = 3_000;
+const REFRESH_MILLIS = 5_000;
 
-const page = (id) => document.getElementById(id);
-let engines = [];
+const main = document.querySelector('main');
 let timer;
 let turn = 0;
 let answered;
 
-function selected() {
-  const [, group, app] = window.location.hash.split('/').map(decodeURIComponent);
-  return app ? { group: group === '-' ? '' : group, app } : undefined;
+const NOTHING_YET = html`<h1>No application has asked for a plan yet.</h1>
+  <p>Name the strategy in a check of a scaling policy. The application appears here after the agent’s next evaluation.</p>
+  <pre>strategy "productify-scaler" {
+  metric_app_name = "shop"
+  group           = "web"
+  task            = "server"
+  service_level   = 99.9
+  min             = 1
+  max             = 20
+}</pre>`;
+
+/** Takes the token from an address such as #/web/shop?token=…, which the demo prints, and removes it there. */
+function takeToken() {
+  const [place, token] = location.hash.split('?token=');
+  if (token) {
+    api.token.set(token);
+    history.replaceState(null, '', place);
+  }
 }
 
-function showList() {
-  const shown = selected();
-  applications.show(page('filter').value, shown && applications.route(shown.group, shown.app));
+function reveal(id) {
+  for (const section of main.children) {
+    section.hidden = section.id !== id;
+  }
+}
+
+function notice(markup) {
+  render('notice', markup);
+  reveal('notice');
+}
+
+function say(status, alarm = '') {
+  element('status').textContent = status;
+  render('alarm', alarm);
+  element('alarm').hidden = !alarm;
+  main.classList.toggle('stale', Boolean(alarm));
+}
+
+function selected() {
+  const [, group, app] = location.hash.split('/').map(decodeURIComponent);
+  return app && { group, app };
 }
 
 async function refresh() {
   clearTimeout(timer);
+  takeToken();
   const mine = ++turn;
-  let pause = REFRESH_MILLIS;
   try {
     if (!api.token.get()) {
       throw new api.ApiError(401, {});
     }
-    await applications.refresh();
-    showList();
-    await refreshApplication(mine);
-    answered = clock(new Date());
-    say(`As of ${answered}`);
+    const answer = await (selected() ? application.read(selected()) : overview.read());
+    if (mine === turn) {
+      show(answer);
+    }
   } catch (problem) {
-    explain(problem);
-    pause = problem.status === 401 ? undefined : RETRY_MILLIS;
-  }
-  if (mine === turn && pause) {
-    timer = setTimeout(() => (document.hidden ? wait() : refresh()), pause);
-  }
-}
-
-function wait() {
-  document.addEventListener('visibilitychange', refresh, { once: true });
-}
-
-async function refreshApplication(mine) {
-  const shown = selected();
-  if (!shown) {
-    return;
-  }
-  const before = application.current;
-  try {
-    const state = await application.read(shown.group, shown.app);
-    // Another one may have been chosen in the meantime.
-    if (mine !== turn) {
+    if (mine === turn) {
+      explain(problem);
+    }
+    if (problem.status === 401) {
       return;
     }
-    application.show(state);
-    if (before?.group !== shown.group || before?.app !== shown.app) {
-      engines = (await api.get('/models', { limit: 1 })).engines.map((engine) => engine.name);
-      whatIf.offer({ ...state, engines });
-      document.title = `${shown.app} – Productify optimizer`;
-    } else {
-      whatIf.follow(state);
-    }
-  } catch (problem) {
-    if (problem.status !== 404) {
-      throw problem;
-    }
-    page('application-body').hidden = true;
-    page('application-title').textContent = shown.app;
-    page('application-note').textContent = 'No request for this application since the optimizer started.';
+  }
+  if (mine === turn) {
+    timer = setTimeout(() => document.hidden || refresh(), REFRESH_MILLIS);
   }
 }
 
-function say(text, problem = false) {
-  page('status').textContent = text;
-  page('status').classList.toggle('problem', problem);
-  document.querySelector('main').classList.toggle('stale', problem);
+function show(answer) {
+  answered = clock(seconds(answer.as_of));
+  say(`Live, ${answered}`);
+  document.title = `${answer.summary?.app ?? 'Applications'} – Productify Autoscaler`;
+  if (answer.summary) {
+    reveal('application');
+    application.show(answer);
+  } else if (answer.totals.applications > 0) {
+    reveal('overview');
+    overview.show(answer);
+  } else {
+    notice(NOTHING_YET);
+  }
 }
 
 function explain(problem) {
   if (problem.status === 401) {
+    say('');
+    notice(html`<h1>The console needs the token.</h1><p>Enter it with the button Token. Scaling goes on without it.</p>`);
     askForToken(api.token.get() ? 'The optimizer does not accept this token.' : '');
-    say('The token is missing or wrong: enter it with the button Token.', true);
-    return;
+  } else if (problem.status === 404 && selected()) {
+    say('Live');
+    notice(html`<h1>No request for ${selected().app} since the optimizer started.</h1><p><a href="#/">All applications</a></p>`);
+  } else {
+    const effect = problem.status === 0 ? ' If it is down, replicas follow their last plan and then stay as they are. Check its process.' : '';
+    say('', `Error: ${problem.message}.${effect}${answered ? ` This page shows the state of ${answered}.` : ''} Trying again …`);
   }
-  const since = answered ? ` This page shows the state of ${answered}.` : '';
-  say(`Error: ${problem.message}.${since} Trying again …`, true);
 }
 
 function askForToken(reason) {
-  const dialog = page('token-dialog');
-  page('token-problem').textContent = reason;
-  page('token-problem').hidden = !reason;
-  if (!dialog.open) {
-    dialog.showModal();
+  element('token-problem').textContent = reason;
+  element('token-problem').hidden = !reason;
+  if (!element('token-dialog').open) {
+    element('token-dialog').showModal();
   }
 }
 
-page('token-form').addEventListener('submit', () => {
-  api.token.set(page('token').value);
-  page('token').value = '';
+element('token-form').addEventListener('submit', () => {
+  api.token.set(element('token').value);
+  element('token').value = '';
   refresh();
 });
-page('token-button').addEventListener('click', () => askForToken(''));
-page('filter').addEventListener('input', showList);
-page('more-applications').addEventListener('click', () => applications.more().then(showList).catch(explain));
-page('more-decisions').addEventListener('click', () => application.readOlder().catch(explain));
-page('what-if-form').addEventListener('submit', (event) => {
-  event.preventDefault();
-  whatIf.plan(event.target);
+element('token-button').addEventListener('click', () => askForToken(''));
+window.addEventListener('hashchange', async () => {
+  await refresh();
+  main.focus();
+  scrollTo(0, 0);
 });
-window.addEventListener('hashchange', () => {
-  refresh().then(() => page('application').focus());
-});
+document.addEventListener('visibilitychange', () => document.hidden || refresh());
 document.addEventListener('keydown', (event) => {
-  const typing = event.target.closest('input, select, textarea, dialog');
-  if (event.key === '/' && !typing) {
+  if (event.key === '/' && !event.target.closest('input, dialog')) {
     event.preventDefault();
-    page('filter').focus();
+    element('search').focus();
   }
 });
-
+overview.listen(refresh);
+application.listen();
 refresh();

@@ -1,47 +1,78 @@
-// Numbers and times as people read them, and elements made of them.
+// Numbers, times and markup. Times are seconds since 1970.
 
-export const UNKNOWN = '–';
+class Markup extends String {}
 
-/** Three significant digits are what a person takes in. */
-export function number(value) {
-  if (value === null || value === undefined || Number.isNaN(value)) {
-    return UNKNOWN;
+function escaped(value) {
+  if (Array.isArray(value)) {
+    return value.map(escaped).join('');
   }
-  return Number.isInteger(value) ? value.toLocaleString('en') : Number(value.toPrecision(3)).toLocaleString('en', { maximumSignificantDigits: 3 });
+  return value instanceof Markup ? value : String(value ?? '').replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
-export const percent = (share) => (share === null || share === undefined ? UNKNOWN : `${number(share * 100)} %`);
+/** Markup in which every value is text, unless it is markup itself. */
+export const html = (parts, ...values) => new Markup(String.raw({ raw: parts }, ...values.map(escaped)));
 
-export function ago(time, now = Date.now()) {
-  if (!time) {
-    return UNKNOWN;
+export const element = (id) => document.getElementById(id);
+
+const rendered = new Map();
+
+/** Replaces the content of an element. Its children with an id keep the focus, and stay open. */
+export function render(id, markup) {
+  const text = String(escaped(markup));
+  if (rendered.get(id) === text) {
+    return;
   }
-  const seconds = Math.max(0, Math.round((now - Date.parse(time)) / 1000));
-  if (seconds < 100) {
-    return `${seconds} s ago`;
+  rendered.set(id, text);
+  const parent = element(id);
+  const focused = parent.contains(document.activeElement) && document.activeElement.id;
+  const open = [...parent.querySelectorAll('details[open]')].map((details) => details.id);
+  parent.innerHTML = text;
+  open.forEach((details) => element(details)?.toggleAttribute('open', true));
+  if (focused) {
+    element(focused)?.focus({ preventScroll: true });
   }
-  return seconds < 6000 ? `${Math.round(seconds / 60)} min ago` : `${Math.round(seconds / 3600)} h ago`;
 }
 
-/** The time of the day; with the date where it was not today. */
-export function moment(time) {
-  const then = new Date(time);
-  const today = then.toDateString() === new Date().toDateString();
-  return today ? clock(time) : `${then.toLocaleDateString([], { day: 'numeric', month: 'short' })} ${clock(time)}`;
-}
-
-export const counted = (count, thing) => `${number(count)} ${thing}${count === 1 ? '' : 's'}`;
-
-export const clock = (time) => (time ? new Date(time).toLocaleTimeString([], { hourCycle: 'h23' }) : UNKNOWN);
-
-/** Text is always set as text: nothing that the optimizer says is taken for markup. */
-export function element(tag, attributes = {}, ...children) {
-  const made = document.createElement(tag);
-  for (const [name, value] of Object.entries(attributes)) {
-    if (value !== undefined && value !== null && value !== false) {
-      made.setAttribute(name, value === true ? '' : value);
+/** Calls an action with the value of the clicked button. */
+export function onButton(id, action) {
+  element(id).addEventListener('click', ({ target }) => {
+    const button = target.closest('button');
+    if (button) {
+      action(button.value);
     }
-  }
-  made.append(...children.map((child) => child ?? UNKNOWN));
-  return made;
+  });
 }
+
+export const seconds = (time) => Date.parse(time) / 1000;
+
+export const clock = (at) => new Date(at * 1000).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
+
+export const number = (value) => value.toLocaleString('en', { maximumSignificantDigits: 3, notation: value < 1e5 ? 'standard' : 'compact' });
+
+export const whole = (count) => count.toLocaleString('en');
+
+export const rate = (value) => `${number(value)} requests/s`;
+
+export const counted = (count, noun) => `${whole(count)} ${noun}${count === 1 ? '' : 's'}`;
+
+export const percent = (share) => `${(100 * share).toLocaleString('en', { maximumSignificantDigits: 2 })}\u00a0%`;
+
+/** A percentage near 100, rounded down so that a broken promise never looks kept. */
+export function level(value) {
+  const scale = value < 99.99 ? 100 : 1000;
+  return `${Math.floor(value * scale + 1e-6) / scale}\u00a0%`;
+}
+
+export function duration(length) {
+  if (length < 60 || (length < 120 && length % 60 !== 0)) {
+    return `${Math.max(0, Math.round(length))}\u00a0s`;
+  }
+  return length < 7200 ? `${Math.round(length / 60)}\u00a0min` : `${Math.round(length / 3600)}\u00a0h`;
+}
+
+/** A bar that is filled to a share. */
+export const bar = (share, tone) => html`
+  <svg class="bar ${tone}" aria-hidden="true"><rect height="100%" rx="4" width="${100 * Math.max(0, Math.min(1, share || 0))}%"/></svg>`;
+
+/** A term with its value, and a line below. */
+export const figure = ([term, value, detail, tone]) => html`<div><dt>${term}</dt><dd class="value ${tone}">${value}</dd><dd>${detail}</dd></div>`;

@@ -1,156 +1,139 @@
-// What if: a dry run of the last request with other limits or prices.
+// Plans the newest request again with other values, as a dry run.
 
 import * as api from './api.js';
-import * as application from './application.js';
-import { draw } from './charts.js';
-import { clock, element, number } from './format.js';
+import { duration, element, html, level, number, onButton, render } from './format.js';
+import { hasForecast, mostNeeded } from './words.js';
 
-const COUNTS = [
-  ['current_replicas', 'Running now'],
-  ['min_replicas', 'Minimum replicas'],
-  ['max_replicas', 'Maximum replicas (0: no limit)'],
-  ['cache_size', 'Length of the plan, seconds'],
-];
-const MEANING = {
-  service_level: 'promised share of the load, percent; 0: prices decide',
-  service_level_window_days: 'days over which this share is measured',
-  sla_soft: 'cost of a demand unit that is not served, first part',
-  sla_hard: 'cost of each further demand unit that is not served',
-  soft_fraction: 'share of the demand in the first part',
-  startup_cost: 'cost of starting a replica',
-  shutdown_cost: 'cost of stopping a replica',
-  carry_cost: 'cost of a demand unit that waits for one step',
-  max_scale_up: 'most replicas added per step',
-  max_scale_down: 'most replicas removed per step',
-  startup_delay: 'steps until a new replica serves',
-  plan_lookahead_seconds: 'minimum length of the plan',
-  budget_scope: 'rate: budget per hour, horizon: for the whole plan',
-  time_discount: 'weight of a step relative to the step before',
-  risk_aware: 'false: plan for the mean forecast',
-  risk: 'mean, band or expected',
-  forecast_quantile: 'quantile of the upper band',
-  cost_budget_per_hour: 'most that all replicas may cost',
-  two_stream: 'plan the queue separately',
-  requests_per_second_per_replica: 'requests per second that a replica serves',
-  latency_ms: 'milliseconds within which 95 % of the answers must come',
-  capacity_per_replica: 'capacity of a replica in demand units',
-  milp_time_limit_ms: 'time limit of the solver',
-};
-const COSTS = [
-  ['replica_cost', 'Replicas'],
-  ['expected_shortfall', 'Shortfall (demand units)'],
-  ['backlog_carry_cost', 'Queued work'],
-  ['scale_event_cost', 'Starts and stops'],
-];
+const MOVING_MILLIS = 150;
 
-/** Builds the fields for the application that is shown. */
-export function offer(state) {
-  const asked = application.request(state.group, state.app, state.decisions.decisions[0]);
-  const counts = COUNTS.map(([key, label]) => field(`count.${key}`, label, { type: 'number', min: 0, step: 1, value: asked[key] }));
-  document.getElementById('what-if-counts').replaceChildren(...counts, engineField(state));
-  const parameters = Object.entries(state.outlook.explanation?.parameters ?? {});
-  document.getElementById('what-if-parameters').replaceChildren(
-    ...parameters.map(([key, { value, origin }]) => field(`parameter.${key}`, [key, MEANING[key]], { placeholder: `${value ?? 'unset'} (${origin})`, autocomplete: 'off' })),
-  );
-  clear();
-}
+let page;
+let sliders = [];
+/** The values that the user has changed, by their key in a strategy block. */
+let changed = {};
+let tried;
+let redraw;
+let turn = 0;
 
-function clear() {
-  document.getElementById('what-if-result').replaceChildren();
-  document.getElementById('what-if-steps').replaceChildren();
-  document.getElementById('what-if-figure').hidden = true;
-}
+/** Returns the plan with the changed values, if there are any. */
+export const plan = () => tried;
 
-/** Updates the counts that the user has not changed. */
-export function follow(state) {
-  const asked = application.request(state.group, state.app, state.decisions.decisions[0]);
-  for (const [key] of COUNTS) {
-    const input = document.querySelector(`[name="count.${key}"]`);
-    if (input.value === input.defaultValue) {
-      input.value = input.defaultValue = asked[key];
-    }
-  }
-}
+/** About a hundred counts from 0 to the top. */
+const counts = (top) => Array.from({ length: 101 }, (_, i) => Math.round(i * top / 100));
 
-function field(name, label, attributes) {
-  const [title, meaning] = [label].flat();
-  return element('label', {}, title, meaning ? element('small', {}, meaning) : '', element('input', { name, ...attributes }));
-}
-
-function engineField(state) {
-  const names = [...new Set([state.serving.engine, ...state.engines])].filter(Boolean);
-  return element('label', {}, 'Engine', element('select', { name: 'engine' }, ...names.map((name) => element('option', { value: name }, name))));
-}
-
-/** Shows the changed plan beside the current one. */
-export async function plan(form) {
-  const result = document.getElementById('what-if-result');
-  const state = application.current;
-  const base = application.request(state.group, state.app, state.decisions.decisions[0]);
-  const query = { explain: true, dry_run: true };
-  try {
-    const [usual, changed] = await Promise.all([api.post('/optimize', query, base), api.post('/optimize', query, { ...base, ...changes(form) })]);
-    result.replaceChildren(element('p', {}, changed.reason), costs(usual, changed));
-    compare(usual, changed);
-  } catch (problem) {
-    clear();
-    const lines = problem.violations?.map((violation) => element('li', {}, `${violation.field} ${violation.message}`)) ?? [];
-    result.replaceChildren(element('p', { class: 'problem' }, `Not planned: ${problem.message}.`), element('ul', {}, ...lines));
-  }
-}
-
-function changes(form) {
-  const body = { overrides: {} };
-  for (const [name, text] of new FormData(form)) {
-    const [kind, key] = name.split('.');
-    if (text.trim() === '') {
-      continue;
-    }
-    if (kind === 'count') {
-      body[key] = Number(text);
-    } else if (kind === 'parameter') {
-      body.overrides[key] = plain(text.trim());
-    } else {
-      body.engine = text;
-    }
-  }
-  return body;
-}
-
-function plain(text) {
-  if (text === 'true' || text === 'false') {
-    return text === 'true';
-  }
-  return Number.isNaN(Number(text)) ? text : Number(text);
-}
-
-function costs(usual, changed) {
-  const rows = COSTS.map(([key, label]) => [label, number(usual.cost_breakdown?.[key]), number(changed.cost_breakdown?.[key])]);
-  return table(['Cost of the plan', 'Current', 'Changed'], rows);
-}
-
-function compare(usual, changed) {
-  const now = Math.round(Date.now() / 1000);
-  const length = Math.max(usual.desired.length, changed.desired.length);
-  const [as, whatIf] = [usual, changed].map((plan) => application.steps(Array.from({ length }, (unused, i) => plan.desired[i] ?? null), now, changed.step_seconds));
-  document.getElementById('what-if-figure').hidden = false;
-  draw('what-if-chart', {
-    label: `Current plan ${Math.min(...usual.desired)} to ${Math.max(...usual.desired)} replicas, changed plan ${Math.min(...changed.desired)} to ${Math.max(...changed.desired)}`,
-    times: as.times,
-    lines: [
-      { label: 'Current', values: as.counts, colour: 'observed', steps: true },
-      { label: 'Changed', values: whatIf.counts, colour: 'planned', steps: true },
-    ],
+function slidersOf({ summary, request, startup_seconds: startup }) {
+  const step = summary.ahead.step_seconds;
+  const top = Math.min(100_000, Math.max(10, 2 * request.max_replicas, 2 * mostNeeded(summary), 2 * summary.replicas.now));
+  const slider = (key, name, now, offered, text) => ({
+    key, name, now, text, values: [...new Set([now, changed[key] ?? now, ...offered])].sort((one, other) => one - other),
   });
-  const changes = as.times.slice(0, -1).map((time, i) => [clock(time * 1000), as.counts[i], whatIf.counts[i]]).filter(([, usually, then], i) => i === 0 || usually !== as.counts[i - 1] || then !== whatIf.counts[i - 1]);
-  document.getElementById('what-if-steps').replaceChildren(table(['From', 'Current', 'Changed'], changes.map(([time, ...counts]) => [time, ...counts.map(number)])));
+  const delays = [0, 15, 30, 60, 120, 180, 300, 600].map((length) => Math.min(120, Math.ceil(length / step)));
+  return [
+    slider('min', 'Minimum', request.min_replicas, counts(top), String),
+    slider('max', 'Maximum', request.max_replicas || Infinity, counts(top).filter(Boolean), (max) => (max < Infinity ? max : 'none')),
+    slider('service_level', 'Service level', summary.service_level?.promised ?? 0, [95, 99, 99.5, 99.9, 99.95, 99.99], (value) => (value ? level(value) : 'none')),
+    slider('override_startup_delay', 'Startup time', startup / step, delays, (steps) => duration(steps * step)),
+  ];
 }
 
-function table(head, rows) {
-  return element(
-    'table',
-    {},
-    element('thead', {}, element('tr', {}, ...head.map((text) => element('th', { scope: 'col' }, text)))),
-    element('tbody', {}, ...rows.map((cells) => element('tr', {}, ...cells.map((text, i) => element('td', { class: i > 0 && 'number' }, text))))),
-  );
+function offer() {
+  sliders = hasForecast(page.summary) ? slidersOf(page) : [];
+  render('sliders', sliders.map(({ key, name, values }) => html`
+    <label for="try-${key}">${name} <b id="value-${key}"></b></label><input id="try-${key}" name="${key}" type="range" max="${values.length - 1}">`));
+  showValues();
+}
+
+function showValues() {
+  for (const { key, now, values, text } of sliders) {
+    const value = changed[key] ?? now;
+    element(`try-${key}`).value = values.indexOf(value);
+    element(`try-${key}`).ariaValueText = text(value);
+    element(`value-${key}`).textContent = text(value);
+  }
+}
+
+export function follow(newest, another) {
+  page = newest;
+  if (another || !hasForecast(page.summary)) {
+    changed = {};
+  }
+  if (Object.keys(changed).length === 0) {
+    offer();
+  }
+  ask();
+}
+
+export function tryMaximum(max) {
+  changed = { max };
+  offer();
+  ask();
+}
+
+function changedRequest() {
+  const { request } = page;
+  return {
+    ...request,
+    min_replicas: changed.min ?? request.min_replicas,
+    max_replicas: changed.max ?? request.max_replicas,
+    overrides: {
+      ...request.overrides,
+      service_level: changed.service_level ?? request.overrides.service_level,
+      startup_delay: changed.override_startup_delay ?? request.overrides.startup_delay,
+    },
+  };
+}
+
+const lines = () => Object.entries(changed).map(([key, value]) => `${key} = ${value}`).join('\n');
+
+function result(ahead) {
+  const current = page.summary.ahead;
+  // Another startup time changes the length of the plan.
+  const steps = Math.min(ahead.replicas.length, current.replicas.length);
+  const hours = ({ replicas }) => number(replicas.slice(0, steps).reduce((sum, count) => sum + count) * ahead.step_seconds / 3600);
+  return html`<p><b class="tried">Next ${duration(steps * ahead.step_seconds)}:</b> ${hours(ahead)} replica-hours (now ${hours(current)}),
+    ${level(ahead.served)} served (now ${level(current.served)}).</p>
+    <p class="quiet">For the strategy block${'min' in changed || 'max' in changed ? '; the limits also for the policy' : ''}:</p><pre id="lines">${lines()}</pre>
+    <div><button id="copy" type="button" value="copy">Copy</button> <button id="reset" type="button" value="reset">Reset</button></div>`;
+}
+
+async function ask() {
+  const mine = ++turn;
+  let ahead;
+  let shown = html`<p class="quiet">${sliders.length > 0 ? 'Move a value, and the chart shows the plan for it. No count changes.' : 'This needs a forecast.'}</p>`;
+  if (Object.keys(changed).length > 0) {
+    try {
+      const answer = await api.post('/optimize', { dry_run: true }, changedRequest());
+      ahead = hasForecast(answer) ? answer.ahead : undefined;
+      shown = ahead ? result(ahead) : html`<p class="bad">Not planned: ${answer.reason}</p>`;
+    } catch (problem) {
+      const mistakes = problem.violations?.map(({ field, message }) => `${field} ${message}`).join('; ');
+      shown = html`<p class="bad">Not planned: ${mistakes || problem.message}</p>`;
+    }
+  }
+  if (mine === turn) {
+    tried = ahead;
+    render('what-if-result', shown);
+    redraw();
+  }
+}
+
+/** Selects the lines too, because a page without TLS has no clipboard. */
+function copy() {
+  getSelection().selectAllChildren(element('lines'));
+  navigator.clipboard?.writeText(lines());
+}
+
+export function listen(draw) {
+  let moving;
+  redraw = draw;
+  element('sliders').addEventListener('input', ({ target }) => {
+    const { key, now, values } = sliders.find((slider) => slider.key === target.name);
+    changed[key] = values[target.value];
+    if (changed[key] === now) {
+      delete changed[key];
+    }
+    showValues();
+    clearTimeout(moving);
+    moving = setTimeout(ask, MOVING_MILLIS);
+  });
+  onButton('what-if-result', (action) => (action === 'copy' ? copy() : follow(page, true)));
 }

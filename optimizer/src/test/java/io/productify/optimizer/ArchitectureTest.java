@@ -125,6 +125,8 @@ class ArchitectureTest {
           .definedBy(ROOT + "safety..")
           .layer("planning")
           .definedBy(ROOT + "planning..")
+          .layer("baseline")
+          .definedBy(ROOT + "baseline..")
           .layer("serving")
           .definedBy(ROOT + "serving..")
           .optionalLayer("decisions")
@@ -141,6 +143,8 @@ class ArchitectureTest {
           .mayOnlyBeAccessedByLayers("tools")
           .whereLayer("api")
           .mayOnlyBeAccessedByLayers("app", "tools")
+          .whereLayer("baseline")
+          .mayOnlyBeAccessedByLayers("serving", "api", "tools")
           .whereLayer("serving")
           .mayOnlyBeAccessedByLayers("api", "app", "tools")
           .whereLayer("decisions")
@@ -151,7 +155,7 @@ class ArchitectureTest {
           .mayOnlyBeAccessedByLayers("planning", "serving", "decisions", "api", "app", "tools")
           .whereLayer("engine")
           .mayOnlyBeAccessedByLayers(
-              "safety", "planning", "serving", "decisions", "api", "app", "tools")
+              "baseline", "safety", "planning", "serving", "decisions", "api", "app", "tools")
           .whereLayer("headroom")
           .mayOnlyBeAccessedByLayers(
               "engine", "safety", "planning", "serving", "decisions", "api", "app", "tools")
@@ -192,6 +196,7 @@ class ArchitectureTest {
           .resideInAnyPackage(
               Stream.of(
                       "metrics",
+                      "baseline",
                       "forecast",
                       "headroom",
                       "demand",

@@ -1,128 +1,114 @@
 package io.productify.e2e.demo;
 
 import io.productify.e2e.demo.Terminal.Style;
-import io.productify.e2e.goplugin.Action.Direction;
-import java.util.List;
+import io.productify.optimizer.baseline.Comparison;
 import java.util.Locale;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
-/** The live table of a day, with one line for each evaluation, and its summary. */
+/**
+ * The output of the demo: our replicas on the left, those of the best reactive rule on the right.
+ */
 final class DayTable {
-  private static final String FORMAT = "%6s %10s %8s  %-20s  ";
 
+  private static final int STEPS_AN_HOUR = 30;
   private static final int BAR = 20;
 
-  /** The part of a reason that says why the promise needs this count. */
-  private static final Pattern NEED = Pattern.compile("serving [\\d.]+ % needs [^;]*");
-
   private final Terminal terminal;
+  private final Day day;
+  private final Comparison.Result rule;
 
-  DayTable(Terminal terminal) {
+  DayTable(Terminal terminal, Day day) {
     this.terminal = terminal;
+    this.day = day;
+    this.rule = day.compared().bestRule(Day.SERVICE_LEVEL);
   }
 
   void head() {
-    terminal.line(
-        "The promise: serve %s %% of the load. A day takes %d seconds, and eight days are known."
-            .formatted(Replay.SERVICE_LEVEL, Replay.DAY_SECONDS));
     terminal.line("");
+    terminal.line(
+        "One day of a shop that promises to serve %s %% of its load.".formatted(Day.SERVICE_LEVEL));
+    terminal.line(
+        "A replica serves %d requests/s and starts in %d minutes."
+            .formatted(Day.PER_REPLICA, Day.STEP.toMinutes()));
+    terminal.line(
+        "The reactive rule is the best of %d, chosen in hindsight:"
+            .formatted(Comparison.RULES.size()));
+    terminal.line(rule.name());
+    terminal.line("");
+    if (terminal.isRich()) {
+      terminal.line(
+          "%19s%s busy  %s spare  %s missing"
+              .formatted(
+                  "",
+                  terminal.styled(Style.GOOD, "#"),
+                  terminal.styled(Style.DIM, "."),
+                  terminal.styled(Style.BAD, "!")));
+    }
     terminal.line(
         terminal.styled(
             Style.BOLD,
-            FORMAT.formatted("second", "requests/s", "replicas", "# busy  . waiting")
-                + "decision"));
+            (" time  requests/s  %-" + (terminal.isRich() ? BAR + 3 : 10) + "s  reactive rule")
+                .formatted("Productify")));
   }
 
-  void row(Moment moment) {
-    String cells =
-        FORMAT.formatted(
-            moment.time().toSeconds(),
-            number(moment.outlook().observed()),
-            moment.running(),
-            bar(moment));
-    boolean told = moment.isScaled() || moment.source().equals("fallback");
-    String decision =
-        told
-            ? "-> %d: %s".formatted(moment.action().count(), shortened(moment.action().reason()))
-            : "";
+  /** Prints a step if it is worth a line: now and then, at events, and when our count jumps. */
+  void row(int step, double[] replicas) {
+    boolean early =
+        step > 0 && replicas[step] > replicas[step - 1] + 2 && replicas[step] > 3 * needed(step);
+    Optional<String> event =
+        early ? Optional.of("replicas run before the load") : Day.eventOf(step);
+    boolean due = step % (STEPS_AN_HOUR * (terminal.isRich() ? 1 : 4)) == 0;
+    if (event.isEmpty() && !due) {
+      return;
+    }
+    event.ifPresent(text -> terminal.line(terminal.styled(Style.NOTE, "       " + text + ":")));
     terminal.line(
-        terminal.styled(
-            style(moment),
-            (cells + cut(decision, terminal.roomAfter(cells.length()))).stripTrailing()));
-  }
-
-  /** Draws a sign for each replica that is busy, waits, or is missing. */
-  static String bar(Moment moment) {
-    Outlook outlook = moment.outlook();
-    int needed =
-        (int) Math.min(BAR, Math.ceil(outlook.observed() / outlook.requestsPerSecondPerReplica()));
-    int running = (int) Math.min(BAR, moment.running());
-    return "#".repeat(Math.min(needed, running))
-        + (needed > running ? "!" : ".").repeat(Math.abs(running - needed));
-  }
-
-  void summary(List<Moment> moments) {
-    terminal.line(
-        "evaluations     %d: %d fresh, %d cached, %d fallback"
+        "%s  %10d  %s  %s"
             .formatted(
-                moments.size(),
-                bySource(moments, "fresh"),
-                bySource(moments, "cached"),
-                bySource(moments, "fallback")));
-    long up = scaled(moments, Direction.UP);
-    long down = scaled(moments, Direction.DOWN);
-    terminal.line("scale events    %d: %d up, %d down".formatted(up + down, up, down));
-    terminal.line(
-        String.format(
-            Locale.ROOT,
-            "replicas        %.1f on average, %d at most",
-            moments.stream().mapToLong(Moment::running).average().orElse(0),
-            moments.stream().mapToLong(Moment::running).max().orElse(0)));
-    double load = moments.stream().mapToDouble(moment -> moment.outlook().observed()).sum();
-    double served =
-        moments.stream()
-            .mapToDouble(moment -> Math.min(moment.outlook().observed(), moment.capacity()))
-            .sum();
-    terminal.line(
-        String.format(
-            Locale.ROOT,
-            "load served     %.2f %%, promised %s %%",
-            load > 0 ? 100 * served / load : 100,
-            Replay.SERVICE_LEVEL));
+                Day.timeOf(step),
+                Math.round(day.load()[step]),
+                cell((int) replicas[step], needed(step)),
+                cell((int) rule.replicas()[step], needed(step)))
+            .stripTrailing());
   }
 
-  private static long bySource(List<Moment> moments, String source) {
-    return moments.stream().filter(moment -> moment.source().equals(source)).count();
+  private int needed(int step) {
+    return (int) Math.ceil(day.load()[step] / Day.PER_REPLICA);
   }
 
-  private static long scaled(List<Moment> moments, Direction direction) {
-    return moments.stream()
-        .filter(Moment::isScaled)
-        .filter(moment -> moment.action().direction() == direction)
-        .count();
-  }
-
-  private static Style style(Moment moment) {
-    if (moment.isShort()) {
-      return Style.BAD;
+  private String cell(int running, int needed) {
+    if (!terminal.isRich()) {
+      return "%2d %-7s".formatted(running, needed > running ? "too few" : "");
     }
-    if (moment.source().equals("fallback")) {
-      return Style.NOTE;
-    }
-    return moment.isScaled() ? Style.GOOD : Style.PLAIN;
+    int busy = Math.min(running, needed);
+    return "%2d ".formatted(running)
+        + terminal.styled(Style.GOOD, "#".repeat(busy))
+        + terminal.styled(Style.DIM, ".".repeat(running - busy))
+        + terminal.styled(Style.BAD, "!".repeat(needed - busy))
+        + " ".repeat(BAR - Math.max(running, needed));
   }
 
-  private static String number(double value) {
-    return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%.0f", value);
+  /** Prints the three closing lines. */
+  void summary(double[] replicas) {
+    Comparison.Result ours = day.compared().of("Productify", replicas);
+    terminal.line("");
+    terminal.line(terminal.styled(Style.BOLD, result(ours.name(), ours)));
+    terminal.line(result("reactive rule", rule) + against(rule, ours));
+    Comparison.Result fixed = day.compared().fixedCount();
+    terminal.line(result("fixed count", fixed) + against(fixed, ours));
   }
 
-  /** Returns the part of a reason about the promise; all of it if there is none. */
-  static String shortened(String reason) {
-    return NEED.matcher(reason).results().map(MatchResult::group).findFirst().orElse(reason);
+  private static String result(String name, Comparison.Result result) {
+    return String.format(
+        Locale.ROOT,
+        "%-13s %6.2f %% served, %3.0f replica-hours",
+        name,
+        Math.floor(100 * result.served()) / 100,
+        result.replicaHours());
   }
 
-  private static String cut(String text, int room) {
-    return text.length() <= room ? text : text.substring(0, room - 3) + "...";
+  private static String against(Comparison.Result other, Comparison.Result ours) {
+    return " (%+d %%)"
+        .formatted(Math.round(100 * (other.replicaHours() / ours.replicaHours() - 1)));
   }
 }

@@ -1,10 +1,12 @@
 package io.productify.e2e.demo;
 
 import io.productify.e2e.demo.Terminal.Style;
+import io.productify.e2e.goplugin.Action;
 import io.productify.e2e.goplugin.PluginException;
 import io.productify.e2e.goplugin.PluginProcess;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.PlayedClock;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.NotInTimeException;
 import java.io.IOException;
@@ -12,99 +14,112 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 
-/** Replays recorded days with the packaged optimizer and plugin. */
+/**
+ * Plays a recorded day through the packaged optimizer and plugin. It asks the plugin as an agent
+ * does.
+ */
 public final class Demo {
-  private static final int USAGE_ERROR = 2;
 
-  private final Terminal terminal;
-  private final DemoOptions options;
+  private static final String USAGE =
+      """
+      usage: demo [--stay] [--help]
 
-  private Demo(Terminal terminal, DemoOptions options) {
-    this.terminal = terminal;
-    this.options = options;
-  }
+      Plays one day of a shop in half a minute: the real optimizer plans, the real strategy plugin
+      answers, and the count follows. Beside it stands the best reactive rule for the same day.
 
-  public static void main(String[] arguments) {
-    Terminal terminal = Terminal.ofSystem();
+        --stay   keep the console running after the day, until Ctrl-C
+      """;
+
+  /** Real time of a step, so that a fast machine does not outrun the reader. */
+  private static final Duration PACE = Duration.ofMillis(35);
+
+  private Demo() {}
+
+  public static void main(String[] arguments) throws InterruptedException {
+    String options = String.join(" ", arguments);
     try {
-      DemoOptions options = DemoOptions.parse(List.of(arguments));
-      if (options.help()) {
-        System.out.print(DemoOptions.USAGE);
-        return;
+      switch (options) {
+        case "", "--stay" -> run(Parts.fromSystemProperties(), !options.isEmpty());
+        case "--help", "-h" -> System.out.print(USAGE);
+        default -> exit(2, "unknown option " + options + " (see --help)");
       }
-      new Demo(terminal, options).run(Parts.fromSystemProperties());
-    } catch (IllegalArgumentException e) {
-      exit(USAGE_ERROR, e);
     } catch (NotInTimeException | PluginException | IOException | UncheckedIOException e) {
-      exit(1, e);
+      exit(1, String.valueOf(e.getMessage()));
     }
   }
 
-  private static void exit(int code, Exception cause) {
-    String message = String.valueOf(cause.getMessage());
+  private static void exit(int code, String message) {
     System.err.println("demo: " + message.lines().findFirst().orElse(message));
     System.exit(code);
   }
 
-  private void run(Parts parts) throws IOException {
+  private static void run(Parts parts, boolean stay) throws IOException, InterruptedException {
     requireBuilt(parts.optimizerJar());
     requireBuilt(parts.plugin());
-    String token = randomToken();
+    Terminal terminal = Terminal.ofSystem();
+    // The token is valid for this optimizer only.
+    String token = HexFormat.of().toHexDigits(new SecureRandom().nextLong());
     try (Scene scene = new Scene(parts, "demo")) {
-      terminal.line("starting the optimizer on recorded load ...");
-      OptimizerService optimizer =
-          OptimizerService.start(
-              scene,
-              token,
-              Map.of(
-                  "OPTIMIZER_ONLY_TEST_DATA",
-                  "true",
-                  "OPTIMIZER_TEST_DATA_SPEED",
-                  Integer.toString(Replay.SPEED),
-                  "OPTIMIZER_DAY_SECONDS",
-                  Integer.toString(Replay.DAY_SECONDS),
-                  "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
-                  "6",
-                  // The eight days before the demo, from which the optimizer learns.
-                  "OPTIMIZER_TRAINING_WINDOW_MINUTES",
-                  "4"));
-      PluginProcess plugin = scene.startPlugin(token, Map.of("optimizer_url", optimizer.address()));
-      terminal.line("optimizer  " + terminal.styled(Style.BOLD, optimizer.address()));
-      // The token is valid for this optimizer only.
+      // In whole steps, and in the user's time zone, so that the console shows the same times.
+      LocalDateTime start = LocalDate.of(2026, 1, 14).atTime(Day.START);
+      int local = ZoneId.systemDefault().getRules().getOffset(start).getTotalSeconds();
+      ZoneOffset zone = ZoneOffset.ofTotalSeconds(local - local % (int) Day.STEP.toSeconds());
+      PlayedClock clock = new PlayedClock(scene, start.toInstant(zone));
+      Map<String, String> settings = new HashMap<>(clock.settings(Day.STEP));
+      settings.put("OPTIMIZER_TIMEZONE", zone.getId());
+      settings.put("OPTIMIZER_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms256m");
+      OptimizerService optimizer = OptimizerService.start(scene, token, settings);
       terminal.line(
-          "console    %s/#/%s/%s  token: %s"
-              .formatted(optimizer.address(), Replay.GROUP, options.app(), token));
-      terminal.line("plugin     " + parts.plugin() + " (pid " + plugin.process().pid() + ")");
-      terminal.line("logs       " + scene.directory());
-      terminal.line("");
-      show(new Replay(plugin, optimizer.address(), token, options.app()));
+          "console: "
+              + terminal.styled(
+                  Style.BOLD,
+                  "%s/#/web/%s?token=%s".formatted(optimizer.address(), Day.APP, token)));
+      if (!stay) {
+        terminal.line("It ends with the demo; make demo DEMO_ARGS=--stay keeps it.");
+      }
+      play(scene.startPlugin(token, Map.of("optimizer_url", optimizer.address())), clock, terminal);
+      if (stay) {
+        Thread.currentThread().join();
+      }
     }
   }
 
-  private void show(Replay replay) throws IOException {
-    DayTable table = new DayTable(terminal);
+  private static void play(PluginProcess plugin, PlayedClock clock, Terminal terminal)
+      throws IOException {
+    Day day = Day.read();
+    DayTable table = new DayTable(terminal, day);
     table.head();
-    List<Moment> moments = replay.play(options.evaluations(), table::row);
-
-    terminal.line("");
-    new DayChart(terminal).draw(moments);
-    terminal.line("");
-    table.summary(moments);
+    double[] replicas = new double[Day.STEPS];
+    long running = (long) Math.ceil(day.load()[0] / Day.PER_REPLICA);
+    for (int step = 0; step < Day.STEPS; step++) {
+      long due = System.nanoTime() + PACE.toNanos();
+      Action action = plugin.run(day.evaluation(step), running);
+      long asked = action.direction() == Action.Direction.NONE ? running : action.count();
+      // Removed replicas stop at once, and added ones serve from the next step on.
+      replicas[step] = (double) Math.min(running, asked);
+      running = asked;
+      table.row(step, replicas);
+      LockSupport.parkNanos(due - System.nanoTime());
+      clock.advance(Day.STEP);
+    }
+    // This shows the last step in the console.
+    plugin.run(day.evaluation(Day.STEPS), running);
+    table.summary(replicas);
   }
 
   private static void requireBuilt(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new IOException(file + " is not there: build the project first");
     }
-  }
-
-  private static String randomToken() {
-    byte[] bytes = new byte[16];
-    new SecureRandom().nextBytes(bytes);
-    return HexFormat.of().formatHex(bytes);
   }
 }

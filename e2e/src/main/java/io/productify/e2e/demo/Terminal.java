@@ -10,25 +10,25 @@ import java.util.regex.Pattern;
 
 /** The output of the demo: in colours on a terminal, unless {@code NO_COLOR} is set. */
 final class Terminal {
-  private static final int USUAL_WIDTH = 150;
+  private static final int RICH_WIDTH = 70;
   private static final Pattern SIZE = Pattern.compile("\\d+ (\\d+)\\s*");
 
   private final PrintStream out;
   private final boolean colours;
   private final int width;
 
-  Terminal(PrintStream out, Map<String, String> environment, boolean interactive) {
+  Terminal(PrintStream out, Map<String, String> environment, int width) {
     this.out = out;
     this.colours =
-        interactive
+        width > 0
             && environment.getOrDefault("NO_COLOR", "").isEmpty()
             && !environment.getOrDefault("TERM", "dumb").equals("dumb");
-    this.width = interactive ? columns().orElse(USUAL_WIDTH) : USUAL_WIDTH;
+    this.width = width;
   }
 
   /** Returns the terminal of this process. */
   static Terminal ofSystem() {
-    return new Terminal(System.out, System.getenv(), outputIsTerminal());
+    return new Terminal(System.out, System.getenv(), outputIsTerminal() ? columns().orElse(0) : 0);
   }
 
   /** The colour of a text. */
@@ -56,9 +56,9 @@ final class Terminal {
     out.flush();
   }
 
-  /** Returns the number of characters that are left on a line. */
-  int roomAfter(int used) {
-    return Math.max(20, width - used);
+  /** Tells whether it has the colours and the width for bars. */
+  boolean isRich() {
+    return colours && width >= RICH_WIDTH;
   }
 
   /** Java 17 cannot tell: {@code test} and {@code stty} can. */

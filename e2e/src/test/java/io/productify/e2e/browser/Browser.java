@@ -106,6 +106,8 @@ final class Browser implements AutoCloseable {
 
   /** Opens an address in a new tab, in light colours, and forgets what was logged before. */
   void open(String address, int width, int height) {
+    // The old tab would go on refreshing.
+    driver.get("about:blank");
     driver.switchTo().newWindow(WindowType.TAB);
     driver.executeCdpCommand(
         "Page.addScriptToEvaluateOnNewDocument", Map.of("source", WATCH_SHIFTS));

@@ -8,35 +8,31 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.PlayedClock;
 import io.productify.e2e.parts.Scene;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
-import java.util.Map;
+import java.time.Duration;
+import java.time.Instant;
 import org.openqa.selenium.Keys;
 
 /** An optimizer with recorded load, and a browser with its console. */
 final class ConsoleStage implements AutoCloseable {
   static final String TOKEN = "a-token-for-the-console";
+  static final Duration STEP = Duration.ofMinutes(2);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   final OptimizerService optimizer;
   final Browser browser;
+  final PlayedClock clock;
   private final Scene scene;
 
   ConsoleStage(String name) {
     scene = new Scene(Parts.fromSystemProperties(), name);
     try {
-      optimizer =
-          OptimizerService.start(
-              scene,
-              TOKEN,
-              Map.of(
-                  "OPTIMIZER_ONLY_TEST_DATA", "true",
-                  // Steps and horizon as an operator has them.
-                  "OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "15",
-                  "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600",
-                  "OPTIMIZER_REQUEST_TIMEOUT_MS", "60000"));
+      clock = new PlayedClock(scene, Instant.parse("2026-01-14T07:30:00Z"));
+      optimizer = OptimizerService.start(scene, TOKEN, clock.settings(STEP));
       browser = scene.own(Browser.start(scene.path("pictures")));
     } catch (RuntimeException e) {
       scene.close();
@@ -46,30 +42,17 @@ final class ConsoleStage implements AutoCloseable {
 
   /** Opens the console at a place such as "#/web/diurnal" and gives it the token. */
   void open(String place, int width, int height) {
-    browser.open(optimizer.address() + "/" + place, width, height);
-    giveToken(TOKEN);
-    browser.awaitText("#status", "As of");
-  }
-
-  /** Opens the console at one application and waits until all of it is drawn. */
-  void openApplication(String app, int width, int height) {
-    open("#/web/" + app, width, height);
-    browser.awaitText("#application-title", app);
-    browser.await("charts and decisions", () -> browser.all("#decision-rows tr").size() > 0);
+    browser.open(
+        optimizer.address() + "/" + (place.isEmpty() ? "#/" : place) + "?token=" + TOKEN,
+        width,
+        height);
+    browser.awaitText("#status", "Live");
   }
 
   void giveToken(String token) {
     browser.await(
         "the dialog is open", () -> browser.holds("document.querySelector('dialog').open"));
     browser.press(token, Keys.ENTER);
-  }
-
-  /** Requests plans as the plugin does: each answered count runs at the next request. */
-  void ask(String group, String app, int times) {
-    int running = 2;
-    for (int i = 0; i < times; i++) {
-      running = ask(request(group, app, running)).at("/desired/0").asInt();
-    }
   }
 
   /** Returns a request with a count of 1 to 20. */

@@ -3,93 +3,111 @@ package io.productify.e2e.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.productify.e2e.process.FreePorts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/**
- * The console in a real browser, with a wrong token, markup in names, and hundreds of applications.
- */
+/** The console in a real browser, from the first visit to an outage. */
 @Tag("real-chromium")
 class ConsoleTroubleTest {
+
   private static final String MARKUP =
       "<img src=x onerror=\"document.title='hurt'\"><script>1</script>";
 
-  private static final int HUNDREDS = 400;
+  private final ConsoleStage stage = new ConsoleStage("console-trouble");
+  private final Browser browser = stage.browser;
 
-  private static ConsoleStage stage;
-  private static Browser browser;
-
-  @BeforeAll
-  static void start() {
-    stage = new ConsoleStage("console-trouble");
-    browser = stage.browser;
-    stage.ask("web", "diurnal", 2);
-  }
-
-  @AfterAll
-  static void end() {
+  @AfterEach
+  void end() {
     stage.close();
   }
 
+  /** One test, because each state follows from the one before. */
   @Test
-  void aWrongTokenIsSaidAndCanBeMended() {
+  void everyStateSaysWhatHappensToTheReplicasAndWhatToDo() {
+    aWrongTokenCanBeMended();
+    browser.awaitText("#notice", "No application has asked");
+    browser.picture("nothing-yet");
+    manyApplicationsComeInPages();
+    namesAreNeverMarkup();
+    aStoppedAgentIsNoticed();
+    theOptimizerGoesAndComesBackWithoutItsPrometheus();
+  }
+
+  private void aWrongTokenCanBeMended() {
     browser.open(stage.optimizer.address() + "/", 1280, 900);
     stage.giveToken("wrong");
     browser.awaitText("#token-problem", "does not accept this token");
-    assertThat(browser.text("dialog")).contains("OPTIMIZER_TOKEN");
-    browser.picture("wrong-token");
-
-    // After the dialog is closed, the page says how to open it again.
     browser.press(Keys.ESCAPE);
-    browser.awaitText("#status", "button Token");
+    browser.awaitText("#notice", "button Token");
     browser.tabTo("document.activeElement.id === 'token-button'");
     browser.press(Keys.ENTER);
     stage.giveToken(ConsoleStage.TOKEN);
-
-    browser.awaitText("#status", "As of");
-    browser.awaitText("#application-rows", "web / diurnal");
-    assertThat(browser.value("location.href")).asString().doesNotContain(ConsoleStage.TOKEN);
   }
 
-  @Test
-  void namesAreNeverMarkup() {
-    String encoded = URLEncoder.encode(MARKUP, StandardCharsets.UTF_8).replace("+", "%20");
-    // One that was never asked for is named by the address alone.
-    stage.open("#/web/" + encoded, 1280, 900);
-    browser.awaitText("#application-title", MARKUP);
+  private void manyApplicationsComeInPages() {
+    IntStream.range(0, 120)
+        .parallel()
+        .forEach(
+            i ->
+                stage.ask(
+                    ConsoleStage.request("group-%03d".formatted(i), "idle", 1)
+                        .put("engine", "hold")));
+    stage.open("", 390, 800);
+    assertThat(browser.value("location.href")).asString().doesNotContain(ConsoleStage.TOKEN);
+    browser.find("#next").click();
+    browser.awaitText("#pages", "51 to 100 of 120");
+    browser.press("/", "group-119");
+    browser.awaitText("#list", "group-119");
+  }
+
+  private void namesAreNeverMarkup() {
+    stage.open(
+        "#/web/" + URLEncoder.encode(MARKUP, StandardCharsets.UTF_8).replace("+", "%20"),
+        1280,
+        900);
+    browser.awaitText("#notice", MARKUP);
     ObjectNode named = ConsoleStage.request("web", "diurnal", 2);
     named.withObject("/check").put("name", MARKUP);
     stage.ask(named);
-    stage.openApplication("diurnal", 1280, 900);
-    browser.awaitText("#application-note", MARKUP);
-
-    assertThat(browser.all("img, main script")).isEmpty();
-    assertThat(browser.value("document.title")).asString().contains("Productify");
+    stage.open("#/web/diurnal", 1280, 900);
+    browser.awaitText("#decisions", "1 decision");
+    browser.find("#decisions summary").click();
+    browser.awaitText("#decisions", MARKUP);
+    assertThat(browser.all("main img, main script")).isEmpty();
   }
 
-  @Test
-  void hundredsOfApplicationsAreListedAndFound() {
-    IntStream.range(0, HUNDREDS)
-        .parallel()
-        .mapToObj(i -> ConsoleStage.request("group-%03d".formatted(i), "idle", 1))
-        .forEach(request -> stage.ask(request.put("engine", "proportional")));
-    stage.open("", 400, 800);
-    browser.await("all are listed", () -> browser.all("#application-rows tr").size() >= HUNDREDS);
+  private void aStoppedAgentIsNoticed() {
+    stage.clock.advance(Duration.ofMinutes(20));
+    browser.reload();
+    browser.awaitText("#headline", "Holding 2 replicas");
+    assertThat(browser.text("#answers")).contains("Check the agent");
+    browser.picture("held");
+  }
 
-    assertThat(browser.sideways()).isZero();
-    assertThat(browser.number("document.documentElement.scrollHeight"))
-        .as("height of the page in pixels, in which the list scrolls by itself")
-        .isLessThan(1600);
-    browser.picture("hundreds-narrow");
-    browser.size(1280, 900);
-    browser.picture("hundreds");
-    browser.press("/", "group-399", Keys.TAB, Keys.ENTER);
-    browser.awaitText("#application-title", "idle in group-399");
+  private void theOptimizerGoesAndComesBackWithoutItsPrometheus() {
+    stage.optimizer.kill();
+    browser.awaitText("#alarm", "the optimizer does not answer");
+    assertThat(browser.text("#headline")).as("the last state stays").contains("2 replicas");
+    browser.picture("gone");
+
+    stage.optimizer.restartWith(
+        Map.of(
+            "OPTIMIZER_ONLY_TEST_DATA",
+            "false",
+            "OPTIMIZER_PROMETHEUS_URL",
+            "http://127.0.0.1:" + FreePorts.next()));
+    stage.refused("web", "diurnal");
+    browser.awaitText("#answers", "Bring the metrics back");
+    assertThat(browser.text("#why")).contains("Prometheus cannot be reached");
+    assertThat(browser.find("#alarm").isDisplayed()).isFalse();
+    browser.picture("metrics-missing");
   }
 }

@@ -17,7 +17,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.openqa.selenium.Keys;
 
 /**
  * Takes the README's picture of the console while the demo runs: {@code make picture}. It is no
@@ -26,7 +25,7 @@ import org.openqa.selenium.Keys;
 @Tag("real-chromium")
 class DemoPicture {
   private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Pattern CONSOLE = Pattern.compile("console +(\\S+) +token: (\\w+)");
+  private static final Pattern CONSOLE = Pattern.compile("console: (\\S+)");
   private static final int MOST_BYTES = 150_000;
 
   @Test
@@ -43,16 +42,16 @@ class DemoPicture {
                   "-Dproductify.work=" + scene.path("work"),
                   "-cp",
                   System.getProperty("java.class.path"),
-                  Demo.class.getName()),
+                  Demo.class.getName(),
+                  "--stay"),
               Map.of());
       Matcher console = CONSOLE.matcher(demo.awaitLine(0, CONSOLE.pattern(), LIMIT));
       assertThat(console.find()).isTrue();
-      // The second night ends: the load is still low, and the plan goes ahead of it.
-      demo.awaitLine(0, "^ +30 ", LIMIT);
-      browser.open(console.group(1), 1120, 860);
-      browser.press(console.group(2), Keys.ENTER);
-      browser.awaitText("#headline", "planned");
-      browser.await("the decisions", () -> browser.all("#decision-rows tr").size() > 0);
+      // The night ends: the load is still low, and the plan goes ahead of it.
+      demo.awaitLine(0, "^fixed count", LIMIT);
+      browser.open(console.group(1), 1280, 915);
+      browser.awaitText("#headline", "expected");
+      browser.find("#range-24").click();
 
       Path picture = parts.home().resolve("docs/images/console.png");
       Files.createDirectories(picture.getParent());

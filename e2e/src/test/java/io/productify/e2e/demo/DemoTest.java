@@ -2,9 +2,14 @@ package io.productify.e2e.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,12 +18,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The demo as {@code make demo} runs it, for a few evaluations. */
+/** The demo as {@code make demo} runs it. */
 class DemoTest {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration TO_NOTICE = Duration.ofSeconds(20);
-  private static final String ROW = "^ +\\d+ +\\d+ +\\d+  #.*";
-  private static final int EVALUATIONS = 4;
 
   private final Parts parts = Parts.fromSystemProperties();
   private final Scene scene = new Scene(parts, "demo-test");
@@ -29,31 +32,33 @@ class DemoTest {
   }
 
   @Test
-  void replaysTheDayAndDrawsIt() {
-    ChildProcess demo = demo("--evaluations", Integer.toString(EVALUATIONS));
+  void playsTheDayAsTheQuickStartShowsItAndEndsEverythingWhenInterrupted() throws IOException {
+    ChildProcess demo = demo("--stay");
+    demo.awaitLine(0, "^fixed count", LIMIT);
 
-    assertThat(demo.awaitExit(LIMIT)).as(demo.log().tail(20)).hasValue(0);
     List<String> lines = demo.log().lines();
-    assertThat(lines).anyMatch(line -> line.matches("optimizer +http://127\\.0\\.0\\.1:\\d+"));
-    assertThat(lines)
-        .anyMatch(
-            line ->
-                line.matches(
-                    "console +http://127\\.0\\.0\\.1:\\d+/#/web/opening-hours  token: \\w+"));
-    assertThat(lines).filteredOn(line -> line.matches(ROW)).hasSize(EVALUATIONS);
-    assertThat(lines).anyMatch(line -> line.contains("promised 99.9 %"));
-    assertThat(lines).anyMatch(line -> line.contains("load served"));
-    assertThat(lines)
-        .anyMatch(line -> line.matches("evaluations +" + EVALUATIONS + ": .* 0 fallback"));
-    assertThat(lines)
-        .as("no colours where nobody looks")
-        .noneMatch(line -> line.contains("\u001b"));
-  }
+    assertThat(lines.get(0))
+        .matches("console: http://127\\.0\\.0\\.1:\\d+/#/web/bookshop\\?token=\\w+");
+    assertThat(String.join("\n", lines))
+        .containsSubsequence("before the load", "has opened")
+        .doesNotContain("\u001b");
+    List<String> closing = lines.subList(lines.size() - 3, lines.size());
+    assertThat(Files.readString(parts.home().resolve("docs/quick-start.md"))).contains(closing);
 
-  @Test
-  void endsEverythingItStartedWhenItIsInterrupted() {
-    ChildProcess demo = demo();
-    demo.awaitLine(0, ROW, LIMIT);
+    // The optimizer has measured the same day by itself.
+    String[] address = lines.get(0).split(" |/#|=", -1);
+    JsonNode measured =
+        new ObjectMapper()
+            .readTree(Http.get(address[1] + "/applications/web/bookshop", address[3]))
+            .path("compared");
+    assertThat(measured.at("/actual/served").asDouble()).isGreaterThan(Day.SERVICE_LEVEL);
+    assertThat(lines).contains(measured.at("/reactive/name").asText());
+    assertThat(closing)
+        .zipSatisfy(
+            measured.findValues("replica_hours"),
+            (line, hours) ->
+                assertThat(line).contains(Math.round(hours.asDouble()) + " replica-hours"));
+
     List<ProcessHandle> started = ProcessHandle.of(demo.pid()).orElseThrow().descendants().toList();
     assertThat(started).hasSizeGreaterThanOrEqualTo(2);
 
@@ -87,9 +92,7 @@ class DemoTest {
   }
 
   private ChildProcess demo(String... arguments) {
-    // On a busy machine a first answer may be late, and a late answer holds the count.
-    Map<String, String> unhurried = Map.of("OPTIMIZER_REQUEST_TIMEOUT_MS", "60000");
-    return scene.start("demo", command(parts.home(), List.of(arguments)), unhurried);
+    return scene.start("demo", command(parts.home(), List.of(arguments)), Map.of("TZ", "UTC"));
   }
 
   private List<String> command(Path home, List<String> arguments) {
@@ -97,6 +100,7 @@ class DemoTest {
         new ArrayList<>(
             List.of(
                 parts.java(),
+                "-XX:TieredStopAtLevel=1",
                 "-Dproductify.home=" + home,
                 "-Dproductify.work=" + scene.path("work"),
                 "-cp",

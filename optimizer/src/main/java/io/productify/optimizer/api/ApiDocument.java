@@ -47,6 +47,8 @@ public final class ApiDocument implements OASFilter {
           ModelsResponse.class,
           ServingsResponse.class,
           ServingBody.class,
+          ApplicationsResponse.class,
+          ApplicationBody.class,
           DecisionsResponse.class,
           HostsResource.Response.class);
 

@@ -13,11 +13,16 @@ public final class Excerpt {
 
   /** Returns the first {@value #LENGTH} characters on one line. */
   static String of(String text) {
-    if (text.length() <= LENGTH) {
+    return of(text, LENGTH);
+  }
+
+  /** Returns the first characters on one line. */
+  static String of(String text, int length) {
+    if (text.length() <= length) {
       return line(text);
     }
-    boolean splitsPair = Character.isHighSurrogate(text.charAt(LENGTH - 1));
-    return line(text.substring(0, splitsPair ? LENGTH - 1 : LENGTH)) + "...";
+    boolean splitsPair = Character.isHighSurrogate(text.charAt(length - 1));
+    return line(text.substring(0, splitsPair ? length - 1 : length)) + "...";
   }
 
   /** Returns the whole text on one line. */

@@ -86,6 +86,7 @@ public record OptimizeRequest(
         @Nullable String token) {
 
   private static final int DEFAULT_CACHE_SECONDS = 10;
+  private static final int LONGEST_OVERRIDE = 256;
   private static final String REQUIRED = "is required";
   private static final String COUNT = "must be 0 to 100000, was ${validatedValue}";
   private static final String CACHE = "must be 1 to 3600 seconds, was ${validatedValue}";
@@ -244,7 +245,7 @@ public record OptimizeRequest(
       return value.numberValue();
     }
     String text = value.isContainerNode() ? value.toString() : value.asText();
-    return value.isBoolean() ? (Object) value.booleanValue() : Excerpt.of(text);
+    return value.isBoolean() ? (Object) value.booleanValue() : Excerpt.of(text, LONGEST_OVERRIDE);
   }
 
   private List<PluginSamples.Sample> samples(List<Violation> violations) {

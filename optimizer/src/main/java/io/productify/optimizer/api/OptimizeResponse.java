@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
 import io.productify.optimizer.planning.Forecasting.Standing;
+import io.productify.optimizer.serving.Ahead;
 import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ public record OptimizeResponse(
     @Schema(description = "Reason of the count in one sentence.") String reason,
     @Schema(description = "Key of the decision in the log. Null for a dry run.")
         @Nullable String decisionId,
+    @Schema(description = "Forecast and whole plan. Only in the answer to a dry run.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable AheadBody ahead,
     @Schema(description = "Every number behind the answer. Missing unless it was asked for.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ExplanationBody explanation) {
@@ -72,6 +76,7 @@ public record OptimizeResponse(
         standing.regime(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
+        dryRun ? AheadBody.of(Ahead.of(decision)) : null,
         explanation);
   }
 

@@ -225,6 +225,9 @@ public interface OptimizerConfig {
   @WithDefault("1")
   double testDataSpeed();
 
+  /** File with the current time, for the demo. It counts only with recorded load. */
+  Optional<String> testClockFile();
+
   /** Response time in seconds for an application without a measured one. */
   @WithDefault("0.1")
   double defaultResponseTimeSeconds();

@@ -39,7 +39,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -66,7 +68,11 @@ class Wiring {
   @Produces
   @Singleton
   Clock clock() {
-    return Clock.systemUTC();
+    return config
+        .testClockFile()
+        .filter(file -> config.onlyTestData())
+        .map(file -> new FileClock(Path.of(file)).withZone(ZoneOffset.UTC))
+        .orElseGet(Clock::systemUTC);
   }
 
   @Produces

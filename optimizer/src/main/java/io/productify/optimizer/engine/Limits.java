@@ -11,6 +11,9 @@ public record Limits(int min, int max) {
   /** The highest count that a request can name. */
   public static final int MOST_REPLICAS = 100_000;
 
+  /** Allows every count. */
+  public static final Limits NONE = new Limits(0, 0);
+
   public Limits {
     if (min < 0 || max < 0 || (max > 0 && min > max)) {
       throw new IllegalArgumentException(

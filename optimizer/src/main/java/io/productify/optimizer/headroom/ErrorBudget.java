@@ -114,4 +114,24 @@ final class ErrorBudget {
         allRequests,
         allMissed);
   }
+
+  /**
+   * Returns the unserved share of each day (UTC) up to a moment; {@code NaN} for a day without
+   * load.
+   */
+  double[] unservedByDay(int days, long epochSecond) {
+    double[] shares = new double[days];
+    long today = Math.floorDiv(epochSecond, SLOT_SECONDS * SLOTS_PER_DAY);
+    for (int day = 0; day < days; day++) {
+      long first = (today + 1 - days + day) * SLOTS_PER_DAY;
+      double requests = 0;
+      double missed = 0;
+      for (long slot = first; slot < first + SLOTS_PER_DAY && slot <= newest; slot++) {
+        requests += load[index(slot)];
+        missed += unserved[index(slot)];
+      }
+      shares[day] = missed / requests;
+    }
+    return shares;
+  }
 }

@@ -11,9 +11,15 @@ import java.util.List;
  * @param promise the promise, and how much of it was kept
  * @param grounds the rule behind the value of each step, for people
  * @param budgetRemark why so little of the error budget is left, for people; may be empty
+ * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
+ *     to today; {@code NaN} for a day without load
  */
 public record Headroom(
-    double[] requestsPerSecond, Promise promise, List<String> grounds, String budgetRemark) {
+    double[] requestsPerSecond,
+    Promise promise,
+    List<String> grounds,
+    String budgetRemark,
+    double[] unservedByDay) {
 
   /** Returns this load as a forecast without any doubt. */
   public Forecast forecast() {

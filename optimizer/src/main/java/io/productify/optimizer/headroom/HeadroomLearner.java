@@ -319,7 +319,10 @@ final class HeadroomLearner {
     }
     needs.forEvents();
     needs.noneWhileIdle(peaks.highest());
-    return needs.headroom(promise.withBudgetAtMost(teamLeft), remark(promise, teamLeft));
+    return needs.headroom(
+        promise.withBudgetAtMost(teamLeft),
+        remark(promise, teamLeft),
+        budget.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()));
   }
 
   private String remark(Promise promise, double teamLeft) {

@@ -83,7 +83,7 @@ final class Needs {
     }
   }
 
-  Headroom headroom(Promise promise, String budgetRemark) {
-    return new Headroom(needed, promise, List.of(grounds), budgetRemark);
+  Headroom headroom(Promise promise, String budgetRemark, double[] unservedByDay) {
+    return new Headroom(needed, promise, List.of(grounds), budgetRemark, unservedByDay);
   }
 }

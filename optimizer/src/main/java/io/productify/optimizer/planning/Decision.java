@@ -1,6 +1,7 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
+import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
@@ -58,7 +59,9 @@ public record Decision(
     PlanningParameters asked = evaluation.parameters();
     boolean pricesRaised = !promised && !problem.terms().prices().equals(asked.prices());
     SafePlan noted =
-        evaluation.calendarFloor() == 0 ? guarded : CalendarFloor.noted(guarded, evaluation);
+        evaluation.calendarLimits().equals(Limits.NONE)
+            ? guarded
+            : CalendarLimits.noted(guarded, evaluation);
     SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
     SafePlan plan =
         load.flatMap(expected -> expected.observed().answers().note())

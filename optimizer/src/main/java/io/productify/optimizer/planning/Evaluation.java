@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
  * @param timer measures the stages
  * @param mayFall whether replicas may be removed: only if the last decisions of the other instances
  *     are known
- * @param calendarFloor lowest count that the calendar asks for; 0 for none
+ * @param calendarLimits lowest and highest count that calendar and schedule ask for; 0 for none
  */
 public record Evaluation(
     PlanRequest request,
@@ -41,19 +41,19 @@ public record Evaluation(
     Horizon horizon,
     StageTimer timer,
     boolean mayFall,
-    int calendarFloor) {
+    Limits calendarLimits) {
 
   /** Time to answer after the solver, which exceeds its limit by up to 80 ms. */
   private static final long ROOM_TO_ANSWER_MILLIS = 150;
 
   Evaluation knowingOthers(boolean known) {
     return new Evaluation(
-        request, stamp, engine, route, parameters, horizon, timer, known, calendarFloor);
+        request, stamp, engine, route, parameters, horizon, timer, known, calendarLimits);
   }
 
-  Evaluation withCalendarFloor(int replicas) {
+  Evaluation withCalendarLimits(Limits limits) {
     return new Evaluation(
-        request, stamp, engine, route, parameters, horizon, timer, mayFall, replicas);
+        request, stamp, engine, route, parameters, horizon, timer, mayFall, limits);
   }
 
   /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
@@ -96,10 +96,12 @@ public record Evaluation(
     return limit.compareTo(bound) < 0 ? limit : bound;
   }
 
-  /** Returns the current replicas and their limits, with the lowest count of the calendar. */
+  /** Returns the current replicas and their limits, narrowed by calendar and schedule. */
   Fleet fleet() {
     PlanRequest.Counts counts = request.counts();
-    Limits limits = new Limits(counts.limits().clamp(calendarFloor), counts.limits().max());
+    Limits policy = counts.limits();
+    int max = calendarLimits.max() == 0 ? policy.max() : policy.clamp(calendarLimits.max());
+    Limits limits = new Limits(policy.clamp(calendarLimits.min()), max);
     return new Fleet(counts.current(), counts.pending(), limits, parameters.ramp());
   }
 
@@ -166,7 +168,7 @@ public record Evaluation(
           horizon,
           timer,
           true,
-          0);
+          Limits.NONE);
     }
   }
 

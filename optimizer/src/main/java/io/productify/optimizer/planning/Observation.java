@@ -115,9 +115,9 @@ public record Observation(
   CompletionStage<Reading> read(Evaluation asked) {
     LocalCalendar calendar = sources.calendars().apply(asked.request().target().app());
     Evaluation evaluation =
-        calendar.events().isEmpty()
+        calendar.events().isEmpty() && asked.parameters().schedule().isEmpty()
             ? asked
-            : asked.withCalendarFloor(CalendarFloor.of(calendar, asked));
+            : asked.withCalendarLimits(CalendarLimits.of(calendar, asked));
     Set<Need> needs = evaluation.engine().needs();
     Instant now = evaluation.stamp().now();
     CompletionStage<Senses> senses =

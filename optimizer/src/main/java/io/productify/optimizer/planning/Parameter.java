@@ -43,6 +43,8 @@ public enum Parameter {
   MAX_SCALE_DOWN(whole(0, 10_000), 2),
   /** Startup delay: steps until a replica ordered now serves load. */
   STARTUP_DELAY(whole(0, 120), 1),
+  /** Lowest and highest counts by time of day. */
+  SCHEDULE(Schedule.TYPE, null),
   /** Minimum length of the plan, seconds. */
   PLAN_LOOKAHEAD_SECONDS(whole(0, 7200), 600),
   /** Whether the budget limits the spending rate, or the total cost of the horizon. */

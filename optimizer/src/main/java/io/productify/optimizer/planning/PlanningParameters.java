@@ -222,4 +222,9 @@ public final class PlanningParameters {
   public Duration solverTimeLimit() {
     return Duration.ofMillis(whole(Parameter.MILP_TIME_LIMIT_MS));
   }
+
+  /** Returns the lowest and highest counts by time of day, as they are written. */
+  Optional<String> schedule() {
+    return value(Parameter.SCHEDULE).map(String.class::cast);
+  }
 }

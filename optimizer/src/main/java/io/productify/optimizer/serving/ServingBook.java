@@ -46,6 +46,7 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
     private @Nullable DecisionSummary answer;
     private @Nullable DecisionSummary load;
     private @Nullable DecisionSummary failure;
+    private @Nullable Story story;
 
     Application(ScalingTarget target) {
       this.target = target;
@@ -74,10 +75,14 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
     }
 
     /** Keeps an answer, unless a newer one came first. */
-    synchronized void decided(DecisionSummary newest) {
+    synchronized void decided(Decision decision, DecisionSummary newest) {
       if (answer == null || !newest.stamp().now().isBefore(answer.stamp().now())) {
         target = newest.target();
         answer = newest;
+        story =
+            story == null
+                ? Story.of(decision, new Timeline(decision.stepSeconds()))
+                : story.then(decision);
         load = newest.load().isPresent() ? newest : load;
       }
     }
@@ -98,7 +103,8 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
           Optional.ofNullable(answer),
           Optional.ofNullable(load),
           Optional.ofNullable(failure),
-          List.copyOf(shadows.values()));
+          List.copyOf(shadows.values()),
+          Optional.ofNullable(story));
     }
   }
 
@@ -164,7 +170,7 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
 
   @Override
   public void decided(Decision decision) {
-    application(decision.request().target()).decided(DecisionSummary.of(decision));
+    application(decision.request().target()).decided(decision, DecisionSummary.of(decision));
   }
 
   @Override

@@ -1,8 +1,11 @@
 package io.productify.optimizer.serving;
 
+import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
+import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +19,7 @@ import java.util.Optional;
  * @param load the newest answer of an engine that reads the load
  * @param failure the newest failed request
  * @param shadows the newest plan of each shadow engine, by engine name
+ * @param story the last day and the plan; empty if every request failed
  */
 public record ServingState(
     ScalingTarget target,
@@ -24,7 +28,8 @@ public record ServingState(
     Optional<DecisionSummary> answer,
     Optional<DecisionSummary> load,
     Optional<DecisionSummary> failure,
-    List<ShadowPlan> shadows) {
+    List<ShadowPlan> shadows,
+    Optional<Story> story) {
 
   public ServingState {
     shadows = List.copyOf(shadows);
@@ -34,5 +39,62 @@ public record ServingState(
   public Optional<DecisionSummary> openFailure() {
     return failure.filter(
         open -> answer.stream().allMatch(last -> open.stamp().now().isAfter(last.stamp().now())));
+  }
+
+  /** Tells whether there was a request other than a dry run. The methods below need one. */
+  public boolean wasAsked() {
+    return answer.isPresent() || failure.isPresent();
+  }
+
+  /** Returns the newest request, answered or not. */
+  public DecisionSummary newest() {
+    return openFailure().or(() -> answer).orElseThrow();
+  }
+
+  /** Returns the promised service level and its error budget; empty if prices decide. */
+  public Optional<Promise> promise() {
+    return load.flatMap(DecisionSummary::promise);
+  }
+
+  public boolean breaksItsPromise() {
+    return promise().filter(promise -> promise.budgetLeft() < 0).isPresent();
+  }
+
+  private boolean isForgotten(Instant now) {
+    return now.isAfter(newest().validUntil().plusSeconds(Trouble.NOT_ASKED_SECONDS));
+  }
+
+  /** Returns why the application needs an operator; empty if it does not. */
+  public Optional<Trouble> trouble(Instant now) {
+    if (isForgotten(now)) {
+      return Optional.of(Trouble.NOT_ASKED);
+    }
+    return newest()
+        .error()
+        .map(
+            error ->
+                error == ErrorCode.METRICS_UNAVAILABLE ? Trouble.METRICS_MISSING : Trouble.NO_PLAN)
+        .or(() -> story.flatMap(Story::trouble));
+  }
+
+  /** Returns forecast and plan; empty if the newest request failed or is old. */
+  public Optional<Ahead> ahead(Instant now) {
+    return isForgotten(now) || openFailure().isPresent()
+        ? Optional.empty()
+        : story.map(Story::ahead);
+  }
+
+  /** Returns the count that the plan leads to; the current one without a plan. */
+  public int nextCount(Instant now) {
+    int running = newest().counts().current();
+    return ahead(now).map(plan -> plan.replicas()[plan.decisiveStep(running)]).orElse(running);
+  }
+
+  public Status status(Instant now) {
+    int running = newest().counts().current();
+    int next = nextCount(now);
+    Status moving = next > running ? Status.GROWING : Status.SHRINKING;
+    Status resting = running == 0 ? Status.OFF : Status.STEADY;
+    return trouble(now).map(Trouble::status).orElse(next == running ? resting : moving);
   }
 }

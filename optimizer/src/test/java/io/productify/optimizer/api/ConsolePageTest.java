@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
-import io.productify.optimizer.planning.Parameter;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import java.io.IOException;
@@ -27,7 +26,7 @@ class ConsolePageTest {
   private static final Path FILES = Path.of("src/main/resources/META-INF/resources");
   private static final Pattern LOADED = Pattern.compile("(?:src|href)=\"(/[^\"]+)\"");
   private static final Pattern IMPORTED = Pattern.compile("from '\\./([a-z-]+\\.js)'");
-  private static final Pattern EXPLAINED = Pattern.compile("(?m)^  ([a-z_]+): '");
+
   private static final Pattern ADDRESS = Pattern.compile("(?:https?:)?//[a-z][a-z0-9.-]+\\.[a-z]+");
 
   @Test
@@ -47,7 +46,7 @@ class ConsolePageTest {
   @Test
   void everythingThePageLoadsIsServed() throws IOException {
     List<String> loaded = matches(LOADED, FILES.resolve("index.html"));
-    assertThat(loaded).anyMatch(path -> path.startsWith("/webjars/uplot/"));
+    assertThat(loaded).anyMatch(path -> path.startsWith("/console/"));
     for (String path : loaded) {
       given().get(path).then().statusCode(200);
     }
@@ -69,16 +68,16 @@ class ConsolePageTest {
     assertThat(Files.readString(FILES.resolve("index.html"))).doesNotContainPattern(ADDRESS);
   }
 
-  @Test
-  void theWhatIfSaysWhatEachPlanningParameterMeans() throws IOException {
-    List<String> explained = matches(EXPLAINED, FILES.resolve("console/what-if.js"));
-    assertThat(explained)
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.of(Parameter.values()).map(Parameter::key).toList());
-  }
-
   @ParameterizedTest
-  @ValueSource(strings = {"/serving", "/serving/web/shop", "/decisions", "/models"})
+  @ValueSource(
+      strings = {
+        "/applications",
+        "/applications/web/shop",
+        "/serving",
+        "/serving/web/shop",
+        "/decisions",
+        "/models"
+      })
   void itsDataNeedsTheToken(String path) {
     given().get(path).then().statusCode(401);
   }

@@ -75,4 +75,14 @@ class ErrorBudgetTest {
     }
     assertThat(budget.used(99, 7)).isCloseTo(6.0 / 7, within(1e-6));
   }
+
+  @Test
+  void eachDayHasItsOwnUnservedShareAndADayWithoutLoadHasNone() {
+    ErrorBudget days = new ErrorBudget();
+    days.add(86_399, 100, 10, 10);
+    days.add(86_400, 100, 0, 0);
+    days.add(2 * 86_400 - 1, 300, 100, 0);
+
+    assertThat(days.unservedByDay(3, 2 * 86_400)).containsExactly(0.1, 0.25, Double.NaN);
+  }
 }

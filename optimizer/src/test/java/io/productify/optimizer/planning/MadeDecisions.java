@@ -9,6 +9,9 @@ import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.Evaluation.PlanningSettings;
@@ -16,6 +19,7 @@ import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.ServedSteps;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,7 +90,8 @@ public final class MadeDecisions {
                     terms.startupDelaySteps(),
                     terms.budgetReplicaSteps(),
                     terms.timeLimit(),
-                    Optional.of(new Headroom(new double[0], promise, List.of(), ""))))),
+                    Optional.of(
+                        new Headroom(new double[0], promise, List.of(), "", new double[0]))))),
         decision.plan(),
         decision.reason(),
         decision.stageMillis());
@@ -97,5 +102,21 @@ public final class MadeDecisions {
     StageTimer timer = new StageTimer(() -> 0, 0, 1000);
     Evaluation evaluation = SETTINGS.evaluation(request, new DecisionStamp("id", at), timer);
     return DecisionSummary.ofFailure(evaluation, Mode.SERVE, cause);
+  }
+
+  /**
+   * Returns the decision of the engine {@code proportional} after five minutes of a constant load.
+   */
+  public static Decision ofLoad(PlanRequest request, Instant at, double requestsPerSecond) {
+    double[] rates = new double[20];
+    Arrays.fill(rates, requestsPerSecond);
+    MetricsWindow window =
+        new MetricsWindow(
+            TimeGrid.endingAt(at, Pipelines.STEP_SECONDS, rates.length),
+            Map.of(Series.REQUEST_RATE, rates));
+    return Pipelines.plan(
+        Pipelines.pipeline(Pipelines.source(window), List.of(new Proportional()), Runnable::run),
+        request,
+        at);
   }
 }

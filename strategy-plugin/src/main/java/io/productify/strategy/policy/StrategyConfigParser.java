@@ -29,7 +29,8 @@ public final class StrategyConfigParser {
           "service_level",
           "service_level_window_days",
           "requests_per_second_per_replica",
-          "latency_ms");
+          "latency_ms",
+          "schedule");
 
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);
   private static final Duration LONGEST_GRACE = Duration.ofHours(1);

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Type and legal range of a setting: of a planning parameter or of a policy field. */
@@ -93,6 +94,16 @@ public final class SettingType {
         Map.of("type", "string", "enum", all),
         value -> Optional.of(value).filter(all::contains),
         String::strip);
+  }
+
+  /** Returns the type of a text with a syntax of its own. */
+  public static SettingType text(String legal, Predicate<String> isLegal) {
+    return new SettingType(
+        legal,
+        Map.of("type", "string"),
+        value ->
+            Optional.of(value).filter(given -> given instanceof String text && isLegal.test(text)),
+        text -> text);
   }
 
   /** Returns the type of true or false, as {@code Boolean}. */

@@ -29,7 +29,7 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
 
   /** Recordings on the class path; the first is the one for an application without its own. */
   public static final List<String> RECORDINGS =
-      List.of("diurnal", "bursty", "idle", "queue-heavy", "cold-start", "opening-hours");
+      List.of("diurnal", "bursty", "idle", "queue-heavy", "cold-start", "bookshop");
 
   private static final double LAST_ROW_SECONDS = 60;
 

@@ -1,5 +1,11 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.baseline.Autoscaler;
+import io.productify.optimizer.baseline.Comparison;
+import io.productify.optimizer.baseline.NamedSettings;
+import io.productify.optimizer.baseline.PodAutoscaler;
+import io.productify.optimizer.baseline.TargetValue;
+import io.productify.optimizer.baseline.Threshold;
 import io.productify.optimizer.engine.policy.SettingType;
 import io.productify.optimizer.planning.PlanRequest;
 import java.util.List;
@@ -7,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * An autoscaler that takes part in replays. It is evaluated during a cooldown too, but its counts
@@ -31,10 +36,6 @@ public record Contender(
   public static final String BASELINES = "target-value, threshold, hpa, last-week";
 
   private static final int NOMAD_COOLDOWN_SECONDS = 300;
-
-  /** Target utilizations of the reactive rules. */
-  private static final List<String> TARGETS =
-      List.of("0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.75", "0.8", "0.85", "0.9", "0.95", "1");
 
   /**
    * Returns an engine of the optimizer behind the strategy plugin. Its settings {@code cooldown}
@@ -81,15 +82,9 @@ public record Contender(
     };
   }
 
-  /**
-   * Returns the reactive rules that plans are compared with at equal service: {@code target-value}
-   * with a short and a long cooldown, and {@code hpa}, each at twelve targets.
-   */
+  /** Returns the reactive rules that plans are compared with at equal service. */
   static List<Contender> reactiveRules() {
-    return Stream.of("target-value:cooldown=60", "target-value:cooldown=300", "hpa")
-        .flatMap(rule -> TARGETS.stream().map(target -> rule + ":target=" + target))
-        .map(rule -> baseline(NamedSettings.parse(rule)))
-        .toList();
+    return Comparison.RULES.stream().map(Contender::baseline).toList();
   }
 
   private static Contender nomad(

@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.recorded.Trace;
 import java.util.OptionalInt;

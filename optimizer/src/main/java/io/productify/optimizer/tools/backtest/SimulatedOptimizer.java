@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.ReplicaProfile.CostModel;
 import io.productify.optimizer.engine.policy.PolicyBook;

@@ -1,5 +1,7 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.baseline.Autoscaler;
+import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;

@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;

@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.command;
 
 import static io.productify.optimizer.tools.Tool.require;
 
+import io.productify.optimizer.baseline.NamedSettings;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.EngineRegistry;
@@ -9,7 +10,6 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanningParameters;
 import io.productify.optimizer.tools.backtest.Contender;
-import io.productify.optimizer.tools.backtest.NamedSettings;
 import io.productify.optimizer.tools.backtest.Replay;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.productify.optimizer.tools.command;
 
+import io.productify.optimizer.baseline.NamedSettings;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.tools.backtest.NamedSettings;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.baseline.Snapshot;
 import org.junit.jupiter.api.Test;
 
 /** Loads of one replica with single peaks, a step a quarter of an hour. */

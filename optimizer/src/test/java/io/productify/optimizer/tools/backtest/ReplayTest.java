@@ -4,14 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.baseline.Autoscaler;
+import io.productify.optimizer.baseline.Comparison;
+import io.productify.optimizer.baseline.NamedSettings;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.recorded.Trace;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -315,5 +322,27 @@ class ReplayTest {
                     List.of(Replays.engine("exact", 10))))
         .hasMessage(
             "the evaluation interval must be a part or a multiple of the step of 300 s, was 70 s");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 3})
+  void consoleAndDemoPlayTheReactiveRulesAsTheBacktestDoes(int startupSteps) {
+    double[] load = new Random(1).doubles(200, 1, 12).toArray();
+    PlayedTrace played =
+        new PlayedTrace("random", new Trace(new TimeGrid(0, 60, load.length), load), 1, 1);
+    Comparison comparison = new Comparison(load, 60, Replays.LIMITS, startupSteps);
+
+    ReplayReport report = Replays.run(played, Replays.setup(60, 60 * startupSteps), List.of());
+
+    assertThat(report.rules())
+        .hasSize(36)
+        .allSatisfy(
+            rule ->
+                assertThat(rule.ledger().replicas())
+                    .containsExactly(
+                        Arrays.stream(comparison.play(NamedSettings.parse(rule.name())).replicas())
+                            .skip(1)
+                            .mapToInt(count -> (int) count)
+                            .toArray()));
   }
 }

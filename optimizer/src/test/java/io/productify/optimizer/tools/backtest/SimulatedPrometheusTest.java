@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;

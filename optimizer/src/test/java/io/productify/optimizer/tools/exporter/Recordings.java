@@ -32,7 +32,7 @@ public final class Recordings {
     return switch (name) {
       case "diurnal" -> csv(2 * DAY_MINUTES, wave(new LoadShape(60, 900, 250, 2), 20260101));
       case "bursty" -> csv(DAY_MINUTES, wave(new LoadShape(80, 80, 500, 12), 20260102));
-      case "opening-hours" -> csv(DAY_MINUTES, Recordings::openingHours);
+      case "bookshop" -> csv(5 * DAY_MINUTES, Recordings::bookshop);
       case "idle" -> csv(240, minute -> resting());
       case "queue-heavy" -> queueHeavy();
       case "cold-start" -> csv(240, Recordings::coldStart);
@@ -45,16 +45,25 @@ public final class Recordings {
     return minute -> load.at(minute * 60.0);
   }
 
-  /** 150 requests/s, and 900 from 11:00 to 20:00, with noise. */
-  private static Map<Series, Double> openingHours(int minute) {
-    double rate = minute >= 11 * 60 && minute < 20 * 60 ? 900 : 150;
+  /**
+   * Five days from 07:30 on, with noise: 150 requests/s, and 700 to 900 from 08:00 to 20:00. On the
+   * first day a burst adds 250 from 13:00 to 13:50, and from 16:00 to 16:40 the database is down,
+   * so that requests fail at once.
+   */
+  private static Map<Series, Double> bookshop(int minute) {
+    double hours = 7.5 + minute / 60.0;
+    double hour = hours % 24;
+    double open = Math.max(0, Math.min(1, Math.min(12 * (hour - 8), 2 * (20.5 - hour))));
+    double burst = Math.max(0, Math.min(1, 4 * Math.min(hours - 13, 13 + 5 / 6.0 - hours)));
+    double rate =
+        150 + open * (550 + 200 * StrictMath.sin(Math.PI * (hour - 8) / 12)) + 250 * burst;
     Map<Series, Double> load = resting();
     load.put(
         Series.REQUEST_RATE,
         Math.rint(
             new SyntheticLoad(new LoadShape(rate, rate, 0, 0), 20260104)
                 .requestsPerSecond(minute * 60.0)));
-    load.put(Series.RESPONSE_TIME, 0.1);
+    load.put(Series.RESPONSE_TIME, hours >= 16 && hours < 16 + 2 / 3.0 ? 0.005 : 0.1);
     return load;
   }
 

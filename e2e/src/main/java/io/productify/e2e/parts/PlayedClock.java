@@ -1,0 +1,51 @@
+package io.productify.e2e.parts;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/** The clock of an optimizer on recorded load. It stands still until it is moved. */
+public final class PlayedClock {
+
+  private final Scene scene;
+  private Instant now;
+
+  public PlayedClock(Scene scene, Instant start) {
+    this.scene = scene;
+    this.now = start;
+    advance(Duration.ZERO);
+  }
+
+  /** Returns the settings of an optimizer that follows this clock, and plans 40 minutes ahead. */
+  public Map<String, String> settings(Duration step) {
+    return Map.of(
+        "OPTIMIZER_ONLY_TEST_DATA",
+        "true",
+        "OPTIMIZER_TEST_CLOCK_FILE",
+        scene.path("clock").toString(),
+        "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
+        Long.toString(step.toSeconds()),
+        "OPTIMIZER_STALENESS_SECONDS",
+        Long.toString(3 * step.toSeconds()),
+        "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
+        "2400",
+        "OPTIMIZER_REQUEST_TIMEOUT_MS",
+        "60000");
+  }
+
+  public void advance(Duration time) {
+    now = now.plus(time);
+    try {
+      Files.move(
+          scene.write("clock.next", now.toString()),
+          scene.path("clock"),
+          StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot set the clock in " + scene.directory(), e);
+    }
+  }
+}

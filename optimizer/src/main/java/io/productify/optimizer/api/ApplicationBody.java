@@ -1,0 +1,151 @@
+package io.productify.optimizer.api;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.baseline.Comparison;
+import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.planning.DecisionSummary;
+import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.serving.ServingState;
+import io.productify.optimizer.serving.Story;
+import io.productify.optimizer.serving.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET /applications/{group}/{app}}.
+ *
+ * @param summary the application with its last 24 hours
+ * @param plannedAt time of the newest answer; null if every request failed
+ * @param measuredAt time of the newest sample of the load; null if there was none
+ * @param reason the reason of the newest answer, or of the failure after it
+ * @param observing whether plans are only recorded
+ * @param startupSeconds time from starting a replica until it serves; null if every request failed
+ * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
+ *     to the day of the newest answer
+ * @param compared the last 24 hours with other ways to scale; null in the first hour
+ * @param request the newest answered request, to repeat it with {@code dry_run=true}
+ */
+@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+public record ApplicationBody(
+    String asOf,
+    ApplicationSummary summary,
+    @Nullable String plannedAt,
+    @Nullable String measuredAt,
+    String reason,
+    boolean observing,
+    @Nullable Integer startupSeconds,
+    List<EventBody> events,
+    List<@Nullable Double> unservedByDay,
+    @Nullable ComparedBody compared,
+    QualityBody accuracy,
+    @Nullable Map<String, Object> request) {
+
+  private static final Duration DAY = Duration.ofDays(1);
+
+  /** Something that explains a change of load or replicas. */
+  public record EventBody(
+      String at,
+      @Schema(enumeration = {"surprise", "deploy", "calendar"}) String kind,
+      String text) {
+
+    static EventBody of(Timeline.Event event) {
+      return new EventBody(AheadBody.time(event.epochSecond()), event.kind(), event.text());
+    }
+  }
+
+  /**
+   * The same load with three ways to scale.
+   *
+   * @param hours length of the load
+   * @param actual the replicas that ran
+   * @param reactive the cheapest reactive rule that keeps the promise; if the replicas that ran did
+   *     not keep it, the cheapest that serves as much as they did
+   * @param fixed the allowed count that is nearest to the peak
+   */
+  public record ComparedBody(
+      double hours, ResultBody actual, ResultBody reactive, ResultBody fixed) {
+
+    static @Nullable ComparedBody of(Story story, Instant now, double promised) {
+      double hours = story.totals(now).hours();
+      if (hours < 1) {
+        return null;
+      }
+      Timeline.Past past = story.timeline().before(now, DAY);
+      Comparison day =
+          past.replayed(
+              story.perReplica().orElseThrow(), story.ahead().limits(), story.startupSeconds());
+      Comparison.Result actual = day.of("actual", past.replicas());
+      return new ComparedBody(
+          hours,
+          ResultBody.of(actual),
+          ResultBody.of(day.bestRule(Math.min(promised, actual.served()))),
+          ResultBody.of(day.fixedCount()));
+    }
+  }
+
+  /**
+   * The result of one way to scale.
+   *
+   * @param served share of the load that its replicas had the capacity for, percent
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record ResultBody(String name, double replicaHours, double served) {
+
+    static ResultBody of(Comparison.Result result) {
+      return new ResultBody(result.name(), result.replicaHours(), result.served());
+    }
+  }
+
+  static ApplicationBody of(ServingState state, Instant now) {
+    Optional<Story> story = state.story();
+    double promised = state.promise().map(Promise::serviceLevel).orElse(100.0);
+    return new ApplicationBody(
+        now.toString(),
+        ApplicationSummary.of(state, now, DAY),
+        state.answer().map(last -> last.stamp().now().toString()).orElse(null),
+        story.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
+        state.newest().reason(),
+        state.newest().method().mode() == Mode.OBSERVE,
+        story.map(Story::startupSeconds).orElse(null),
+        story.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
+        ApplicationSummary.known(story.map(Story::unservedByDay).orElse(new double[0])),
+        story.map(told -> ComparedBody.of(told, now, promised)).orElse(null),
+        QualityBody.of(state.quality()),
+        story.map(told -> request(state.answer().orElseThrow(), told.options())).orElse(null));
+  }
+
+  private static Map<String, Object> request(DecisionSummary answer, PlanRequest.Options options) {
+    Map<String, Object> overrides = new TreeMap<>(options.policy());
+    options.overrides().forEach((parameter, value) -> overrides.put(parameter.key(), value));
+    return Map.of(
+        "check",
+        Map.of(
+            "name", answer.check().name(),
+            "source", answer.check().source(),
+            "group", answer.target().group(),
+            "metric_app_name", answer.target().app(),
+            "task", answer.target().task()),
+        "current_replicas",
+        answer.counts().current(),
+        "pending_replicas",
+        answer.counts().pending(),
+        "min_replicas",
+        answer.counts().limits().min(),
+        "max_replicas",
+        answer.counts().limits().max(),
+        "cache_size",
+        options.cacheSeconds(),
+        "engine",
+        answer.method().route().engine(),
+        "overrides",
+        overrides);
+  }
+}

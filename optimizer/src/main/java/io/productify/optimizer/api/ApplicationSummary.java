@@ -1,0 +1,129 @@
+package io.productify.optimizer.api;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.serving.Ahead;
+import io.productify.optimizer.serving.ServingState;
+import io.productify.optimizer.serving.Story;
+import io.productify.optimizer.serving.Timeline;
+import io.productify.optimizer.serving.Trouble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application at a glance.
+ *
+ * @param trouble why it needs an operator; null if it does not
+ * @param requestsPerSecondPerReplica capacity of one replica; null if the engine reads no load
+ * @param serviceLevel the promise and its error budget; null if prices decide
+ * @param saved share of the replica-hours of a fixed count that was saved in the last 24 hours;
+ *     null in the first hour
+ * @param past load and replicas so far; null if no request was answered
+ * @param ahead forecast and plan; null while there is no current answer
+ */
+@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+public record ApplicationSummary(
+    String group,
+    String app,
+    @Schema(enumeration = {"short", "holding", "growing", "shrinking", "steady", "off"})
+        String status,
+    @Schema(
+            enumeration = {
+              "at_max",
+              "no_room",
+              "overloaded",
+              "crash_loop",
+              "metrics_missing",
+              "in_doubt",
+              "no_plan",
+              "not_asked"
+            })
+        @Nullable String trouble,
+    ReplicasBody replicas,
+    @Nullable Double requestsPerSecondPerReplica,
+    @Nullable ServiceLevelBody serviceLevel,
+    @Nullable Double saved,
+    @Nullable PastBody past,
+    @Nullable AheadBody ahead) {
+
+  /**
+   * The count now and next.
+   *
+   * @param next highest count of the plan; the lowest if it only removes replicas
+   * @param nextAt when that count serves; null without a plan
+   * @param max highest allowed count; 0 means no limit
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record ReplicasBody(int now, int next, @Nullable String nextAt, int min, int max) {
+
+    static ReplicasBody of(ServingState state, Instant now) {
+      PlanRequest.Counts counts = state.newest().counts();
+      Optional<Ahead> ahead = state.ahead(now);
+      Limits limits = ahead.map(Ahead::limits).orElse(counts.limits());
+      return new ReplicasBody(
+          counts.current(),
+          state.nextCount(now),
+          ahead
+              .map(
+                  plan ->
+                      AheadBody.time(
+                          plan.grid().epochSecondAt(plan.decisiveStep(counts.current()))))
+              .orElse(null),
+          limits.min(),
+          limits.max());
+    }
+  }
+
+  /**
+   * Means of each step; null where they are unknown.
+   *
+   * @param from beginning of the first step
+   * @param load requests per second
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record PastBody(
+      String from, int stepSeconds, List<@Nullable Double> load, List<@Nullable Double> replicas) {
+
+    static PastBody of(Timeline.Past past) {
+      return new PastBody(
+          AheadBody.time(past.grid().startEpochSecond()),
+          past.grid().stepSeconds(),
+          known(AheadBody.rounded(past.load())),
+          known(AheadBody.rounded(past.replicas())));
+    }
+  }
+
+  static ApplicationSummary of(ServingState state, Instant now, Duration past) {
+    Optional<Story> story = state.story();
+    return new ApplicationSummary(
+        state.target().group(),
+        state.target().app(),
+        state.status(now).label(),
+        state.trouble(now).map(Trouble::label).orElse(null),
+        ReplicasBody.of(state, now),
+        story.map(told -> OptimizeResponse.orNull(told.perReplica())).orElse(null),
+        state.promise().map(ServiceLevelBody::of).orElse(null),
+        story.map(told -> known(told.totals(now).saved())).orElse(null),
+        story.map(told -> PastBody.of(told.timeline().before(now, past))).orElse(null),
+        state.ahead(now).map(AheadBody::of).orElse(null));
+  }
+
+  static @Nullable Double known(double value) {
+    return Double.isFinite(value) ? value : null;
+  }
+
+  static List<@Nullable Double> known(double[] values) {
+    List<@Nullable Double> known = new ArrayList<>();
+    for (double value : values) {
+      known.add(known(value));
+    }
+    return known;
+  }
+}

@@ -1,0 +1,72 @@
+package io.productify.optimizer.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.serving.ServingState;
+import io.productify.optimizer.serving.Status;
+import io.productify.optimizer.serving.Timeline;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET /applications}.
+ *
+ * @param totals sums over all applications, also those that the query leaves out
+ * @param matching number of applications that match the query, on all pages
+ * @param applications this page, worst first
+ * @param next value of {@code after} for the next page; missing on the last page
+ */
+@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+public record ApplicationsResponse(
+    String asOf,
+    TotalsBody totals,
+    int matching,
+    List<ApplicationSummary> applications,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String next) {
+
+  /**
+   * Sums over all applications.
+   *
+   * @param byStatus number of applications with each status
+   * @param brokenPromises number of applications whose error budget is overspent
+   * @param hours time that {@code served} and {@code saved} cover, at most 24
+   * @param served share of all load that replicas had the capacity for, percent; null without load
+   * @param saved share of the replica-hours of fixed counts that was saved; null in the first hour
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record TotalsBody(
+      int applications,
+      Map<String, Integer> byStatus,
+      long brokenPromises,
+      long replicasNow,
+      long replicasNext,
+      double hours,
+      @Nullable Double served,
+      @Nullable Double saved) {
+
+    static TotalsBody of(List<ServingState> all, Instant now) {
+      Map<String, Integer> byStatus = new LinkedHashMap<>();
+      Arrays.stream(Status.values()).forEach(status -> byStatus.put(status.label(), 0));
+      all.forEach(state -> byStatus.merge(state.status(now).label(), 1, Integer::sum));
+      Timeline.Totals day =
+          all.stream()
+              .flatMap(state -> state.story().stream())
+              .map(story -> story.totals(now))
+              .reduce(Timeline.Totals.NONE, Timeline.Totals::plus);
+      return new TotalsBody(
+          all.size(),
+          byStatus,
+          all.stream().filter(ServingState::breaksItsPromise).count(),
+          all.stream().mapToLong(state -> state.newest().counts().current()).sum(),
+          all.stream().mapToLong(state -> state.nextCount(now)).sum(),
+          day.hours(),
+          ApplicationSummary.known(100 * (1 - day.missed() / day.requests())),
+          ApplicationSummary.known(day.saved()));
+    }
+  }
+}

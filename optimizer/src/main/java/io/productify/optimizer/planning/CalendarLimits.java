@@ -1,0 +1,89 @@
+package io.productify.optimizer.planning;
+
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.planning.Evaluation.Horizon;
+import io.productify.optimizer.safety.SafePlan;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The limits that events of the calendar and windows of the schedule ask for. They narrow {@code
+ * min} and {@code max} of the scaling policy, and never widen them. A lowest count wins over a
+ * highest one.
+ *
+ * <p>All replicas of an event run when it begins: they are ordered before, and no faster than the
+ * ramp allows.
+ *
+ * <pre>
+ *   ordered = start - (startup delay + answered steps + 1) * step
+ *   floor   = least replicas - ramp * (whole steps from now until ordered)
+ * </pre>
+ */
+final class CalendarLimits {
+
+  private CalendarLimits() {}
+
+  /** Returns the limits for the answer to a request. */
+  static Limits of(LocalCalendar calendar, Evaluation evaluation) {
+    int min = floor(calendar.events(), calendar.zone(), evaluation);
+    int max = 0;
+    Optional<Schedule> schedule = evaluation.parameters().schedule().flatMap(Schedule::parse);
+    ZoneId zone = schedule.flatMap(Schedule::zone).orElse(calendar.zone());
+    LocalDateTime now = LocalDateTime.ofInstant(evaluation.stamp().now(), zone);
+    for (Schedule.Window window : schedule.map(Schedule::windows).orElse(List.of())) {
+      List<LocalCalendar.Event> times = window.around(now.toLocalDate(), calendar).toList();
+      min = Math.max(min, floor(times, zone, evaluation));
+      if (times.stream()
+          .anyMatch(time -> !now.isBefore(time.start()) && now.isBefore(time.end()))) {
+        max = Math.max(max, window.limits().max());
+      }
+    }
+    return new Limits(min, max == 0 ? 0 : Math.max(min, max));
+  }
+
+  private static int floor(List<LocalCalendar.Event> events, ZoneId zone, Evaluation evaluation) {
+    return events.stream()
+        .filter(event -> event.leastReplicas() > 0)
+        .mapToInt(event -> floor(event, zone, evaluation))
+        .max()
+        .orElse(0);
+  }
+
+  private static int floor(LocalCalendar.Event event, ZoneId zone, Evaluation evaluation) {
+    long now = evaluation.stamp().now().getEpochSecond();
+    if (now >= event.end().atZone(zone).withLaterOffsetAtOverlap().toEpochSecond()) {
+      return 0;
+    }
+    Horizon horizon = evaluation.horizon();
+    int stepsAhead = evaluation.parameters().startupDelaySteps() + horizon.answerSteps() + 1;
+    long start = event.start().atZone(zone).toEpochSecond();
+    long ordered = start - (long) stepsAhead * horizon.stepSeconds();
+    long stepsLeft = Math.max(0, Math.floorDiv(ordered - now, horizon.stepSeconds()));
+    int ramp = Math.max(1, evaluation.parameters().ramp().maxUp());
+    return (int) Math.max(0, event.leastReplicas() - stepsLeft * ramp);
+  }
+
+  /** Returns a plan with a note if its count for now is the one that the calendar asks for. */
+  static SafePlan noted(SafePlan plan, Evaluation evaluation) {
+    Limits limits = evaluation.request().counts().limits();
+    int lowest = evaluation.fleet().limits().min();
+    int highest = evaluation.fleet().limits().max();
+    String source = evaluation.parameters().schedule().isPresent() ? "schedule" : "calendar";
+    if (highest != limits.max() && highest != lowest && plan.desired()[0] == highest) {
+      return plan.with(Plan.Note.grounds("at most %d by the schedule".formatted(highest)));
+    }
+    if (lowest == limits.min() || plan.desired()[0] != lowest) {
+      return plan;
+    }
+    int floor = evaluation.calendarLimits().min();
+    return plan.with(
+        Plan.Note.grounds(
+            floor > lowest
+                ? "the %s asks for at least %d, max is %d".formatted(source, floor, lowest)
+                : "at least %d by the %s".formatted(floor, source)));
+  }
+}

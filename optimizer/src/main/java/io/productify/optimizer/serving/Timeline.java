@@ -1,0 +1,287 @@
+package io.productify.optimizer.serving;
+
+import io.productify.optimizer.baseline.Autoscaler;
+import io.productify.optimizer.baseline.Comparison;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.Signal;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.PlanRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last 24 hours of one application: mean load and replicas of each minute, and unusual events.
+ * With steps above a minute it keeps each step. Thread-safe.
+ */
+public final class Timeline {
+
+  private static final int MOST_EVENTS = 20;
+
+  /** A load of this many times the upper band is an event. */
+  private static final double SURPRISE = 1.15;
+
+  /** An event within this time of the last one of its kind is the same event. */
+  private static final int SAME_EVENT_SECONDS = 1800;
+
+  private final int slotSeconds;
+  private final float[] load;
+  private final float[] replicas;
+  private final ArrayDeque<Event> events = new ArrayDeque<>();
+  private long newestSlot;
+  private long measuredUntil;
+  private int counted;
+  private int running;
+  private @Nullable Ahead plan;
+  private @Nullable Allocation size;
+
+  /**
+   * Something that explains a change of load or replicas.
+   *
+   * @param epochSecond when it happened, or will happen
+   * @param kind surprise, deploy or calendar
+   * @param text a few words for an operator
+   */
+  public record Event(long epochSecond, String kind, String text) {}
+
+  /**
+   * A part of the timeline. Unknown values are {@code NaN}.
+   *
+   * @param grid beginning of each step
+   * @param load requests per second
+   * @param replicas running replicas
+   */
+  public record Past(TimeGrid grid, double[] load, double[] replicas) {
+
+    /** Returns the steps with known load and replicas, for a replay. */
+    public Comparison replayed(double perReplica, Limits limits, int startupSeconds) {
+      double[] demand = new double[load.length];
+      Arrays.setAll(demand, i -> Double.isNaN(replicas[i]) ? Double.NaN : load[i] / perReplica);
+      // Rounded down, in favour of the rules.
+      return new Comparison(
+          demand, grid.stepSeconds(), limits, startupSeconds / grid.stepSeconds());
+    }
+  }
+
+  /**
+   * Sums over the minutes with known load and replicas.
+   *
+   * @param hours length of these minutes
+   * @param replicaHours replica-hours that ran
+   * @param fixedHours replica-hours of the allowed count that is nearest to the peak
+   * @param requests requests that came
+   * @param missed requests for which no replica had capacity
+   */
+  public record Totals(
+      double hours, double replicaHours, double fixedHours, double requests, double missed) {
+
+    /** The sums of no minute. */
+    public static final Totals NONE = new Totals(0, 0, 0, 0, 0);
+
+    /** Adds the sums of another application. */
+    public Totals plus(Totals other) {
+      return new Totals(
+          Math.max(hours, other.hours),
+          replicaHours + other.replicaHours,
+          fixedHours + other.fixedHours,
+          requests + other.requests,
+          missed + other.missed);
+    }
+
+    /**
+     * Returns the share of a fixed count's replica-hours that was saved; {@code NaN} in the first
+     * hour.
+     */
+    public double saved() {
+      return hours < 1 ? Double.NaN : 1 - replicaHours / fixedHours;
+    }
+  }
+
+  Timeline(int stepSeconds) {
+    slotSeconds = stepSeconds * ((60 + stepSeconds - 1) / stepSeconds);
+    load = new float[LocalCalendar.DAY_SECONDS / slotSeconds];
+    replicas = new float[load.length];
+    Arrays.fill(load, Float.NaN);
+    Arrays.fill(replicas, Float.NaN);
+  }
+
+  /** Adds the time since the last decision. */
+  synchronized void add(Decision decision, Ahead ahead) {
+    long now = ahead.grid().startEpochSecond();
+    int current = decision.request().counts().current();
+    if (plan != null && now - plan.grid().endEpochSecond() <= Trouble.NOT_ASKED_SECONDS) {
+      addReplicas(plan, now, current);
+      noteChanges(decision, plan, now);
+    }
+    advance(now - 1);
+    decision
+        .load()
+        .ifPresentOrElse(
+            expected -> addLoad(expected.observed().load()),
+            () ->
+                decision
+                    .situation()
+                    .ifPresent(
+                        seen ->
+                            seen.signals()
+                                .of(Signal.REQUEST_RATE)
+                                .ifPresent(rate -> load[index(newestSlot)] = (float) rate)));
+    size =
+        current == 0
+            ? size
+            : decision.load().map(seen -> seen.observed().allocation()).orElse(null);
+    running = current;
+    plan = ahead;
+  }
+
+  /** Only requests tell the count. Between two of them it follows the plan, within both counts. */
+  private void addReplicas(Ahead followed, long now, int current) {
+    for (long at = followed.grid().startEpochSecond();
+        at < now;
+        at += followed.grid().stepSeconds()) {
+      advance(at);
+      int planned = followed.replicas()[followed.stepAt(at)];
+      int count =
+          Math.max(Math.min(running, current), Math.min(Math.max(running, current), planned));
+      int slot = index(newestSlot);
+      replicas[slot] = counted == 0 ? count : (replicas[slot] * counted + count) / (counted + 1);
+      counted++;
+    }
+  }
+
+  private void addLoad(Observed.Load window) {
+    TimeGrid grid = window.grid();
+    int perSlot = slotSeconds / grid.stepSeconds();
+    // A sample that seemed odd at first may have been confirmed since.
+    long first = Math.max(measuredUntil - 4L * slotSeconds, grid.startEpochSecond()) / slotSeconds;
+    for (long slot = Math.max(first, newestSlot + 1 - load.length); slot <= newestSlot; slot++) {
+      // A sample is the rate of the step before it.
+      int from = grid.nearestIndex(slot * slotSeconds) + 1;
+      double sum = 0;
+      int samples = 0;
+      for (int i = Math.max(0, from); i < Math.min(grid.length(), from + perSlot); i++) {
+        if (Double.isFinite(window.samples()[i])) {
+          sum += window.samples()[i];
+          samples++;
+          measuredUntil = grid.epochSecondAt(i);
+        }
+      }
+      load[index(slot)] = (float) Math.min(Float.MAX_VALUE, sum / samples);
+    }
+  }
+
+  private void noteChanges(Decision decision, Ahead before, long now) {
+    PlanRequest.Counts counts = decision.request().counts();
+    int asked = counts.current() + counts.pending();
+    int fewest = Math.min(running, Arrays.stream(before.replicas()).min().orElse(0));
+    if (asked < fewest && decision.mode() == Mode.SERVE) {
+      note(now, "deploy", "Count fell to %d without a plan".formatted(asked));
+    }
+    if (decision.load().isEmpty() || before.load().length == 0) {
+      return;
+    }
+    Observed observed = decision.load().get().observed();
+    if (size != null && counts.current() > 0 && !size.equals(observed.allocation())) {
+      note(now, "deploy", "Deploy: new size of a replica");
+    }
+    int step = before.stepAt(now - 1);
+    double expected = before.load()[step];
+    double rate = observed.load().latest();
+    if (now > before.grid().startEpochSecond()
+        && expected >= 1
+        && rate > SURPRISE * before.high()[step]) {
+      note(
+          now,
+          "surprise",
+          "Load %d %% above forecast".formatted(Math.round(100 * (rate / expected - 1))));
+    }
+  }
+
+  private void note(long now, String kind, String text) {
+    if (events.stream()
+        .noneMatch(
+            last -> last.kind().equals(kind) && now - last.epochSecond() < SAME_EVENT_SECONDS)) {
+      events.addLast(new Event(now, kind, text));
+    }
+    if (events.size() > MOST_EVENTS) {
+      events.removeFirst();
+    }
+  }
+
+  /** Makes the slot of a moment the newest one, and forgets the slots of a day before. */
+  private void advance(long epochSecond) {
+    long slot = epochSecond / slotSeconds;
+    for (long next = Math.max(newestSlot, slot - load.length) + 1; next <= slot; next++) {
+      load[index(next)] = Float.NaN;
+      replicas[index(next)] = Float.NaN;
+      counted = 0;
+    }
+    newestSlot = Math.max(newestSlot, slot);
+  }
+
+  private int index(long slot) {
+    return Math.floorMod(slot, load.length);
+  }
+
+  /** Returns the time before a moment, at most 24 hours. */
+  public synchronized Past before(Instant now, Duration length) {
+    int slots = (int) Math.max(1, length.toSeconds() / slotSeconds);
+    long first = (now.getEpochSecond() - 1) / slotSeconds + 1 - slots;
+    Past past =
+        new Past(
+            new TimeGrid(first * slotSeconds, slotSeconds, slots),
+            new double[slots],
+            new double[slots]);
+    for (int i = 0; i < slots; i++) {
+      boolean kept = first + i <= newestSlot && first + i > newestSlot - load.length;
+      past.load()[i] = kept ? load[index(first + i)] : Double.NaN;
+      past.replicas()[i] = kept ? replicas[index(first + i)] : Double.NaN;
+    }
+    return past;
+  }
+
+  /**
+   * Returns the sums of the 24 hours before a moment. Copies nothing, because it runs for every
+   * application.
+   */
+  synchronized Totals totals(Instant now, double perReplica, Limits limits) {
+    int slots = 0;
+    double ran = 0;
+    double peak = 0;
+    double came = 0;
+    double missed = 0;
+    long last = Math.max(newestSlot, (now.getEpochSecond() - 1) / slotSeconds);
+    for (long slot = last + 1 - load.length; slot <= newestSlot; slot++) {
+      int i = index(slot);
+      if (!Float.isNaN(load[i] + replicas[i])) {
+        slots++;
+        ran += replicas[i];
+        peak = Math.max(peak, load[i]);
+        came += load[i];
+        missed += Math.max(0, load[i] - replicas[i] * perReplica);
+      }
+    }
+    double hours = (double) slots * slotSeconds / 3600;
+    int fixed = limits.clamp(Autoscaler.wholeReplicas(peak / perReplica));
+    return new Totals(
+        hours, ran * slotSeconds / 3600, fixed * hours, came * slotSeconds, missed * slotSeconds);
+  }
+
+  synchronized List<Event> events() {
+    return List.copyOf(events);
+  }
+
+  /** Returns the time of the newest sample of the load; empty if there was none. */
+  public synchronized Optional<Instant> measuredAt() {
+    return Optional.of(measuredUntil).filter(at -> at > 0).map(Instant::ofEpochSecond);
+  }
+}

@@ -1,0 +1,95 @@
+// The list of all applications, worst first. The optimizer searches, filters and pages it.
+
+import * as api from './api.js';
+import * as chart from './chart.js';
+import { bar, clock, counted, duration, element, figure, html, level, onButton, percent, render, seconds, whole } from './format.js';
+import { badge, STATUS, TROUBLE } from './words.js';
+
+const PAGE = 50;
+const BACK_SECONDS = 7200;
+const TYPING_MILLIS = 150;
+
+let status = '';
+/** The value of `after` for each page up to the shown one. */
+let pages = [];
+
+export const read = () => api.get('/applications', { limit: PAGE, q: element('search').value, status: status || null, after: pages.at(-1) });
+
+export function listen(refresh) {
+  let typing;
+  const fromTheStart = () => {
+    pages = [];
+    refresh();
+  };
+  element('search').addEventListener('input', () => {
+    clearTimeout(typing);
+    typing = setTimeout(fromTheStart, TYPING_MILLIS);
+  });
+  onButton('filters', (chosen) => {
+    status = chosen;
+    fromTheStart();
+  });
+  onButton('pages', (after) => {
+    pages = after ? [...pages, after] : pages.slice(0, -1);
+    refresh().then(() => element('search').scrollIntoView());
+  });
+}
+
+const inTrouble = ({ by_status: count }) => count.short + count.holding;
+
+function headline(totals) {
+  const all = counted(totals.applications, 'application');
+  if (inTrouble(totals) > 0) {
+    return `${whole(inTrouble(totals))} of ${all} need${inTrouble(totals) === 1 ? 's' : ''} you.`;
+  }
+  return totals.broken_promises > 0 ? `${all}, ${whole(totals.broken_promises)} with a broken promise.` : `${all}, and nothing to do.`;
+}
+
+const change = (now, next) => (now === next ? whole(now) : `${whole(now)} → ${whole(next)}`);
+
+const figures = (totals) => [
+  totals.served === null
+    ? ['Load served', '–', 'not known yet']
+    : ['Load served', level(totals.served), `in ${duration(3600 * totals.hours)}; ${counted(totals.broken_promises, 'promise')} broken`],
+  ['Replicas', change(totals.replicas_now, totals.replicas_next), 'now, and planned'],
+  totals.saved === null ? ['Saved', '–', 'known after an hour'] : ['Saved', percent(totals.saved), 'of replica-hours, against fixed counts'],
+];
+
+function filters(totals) {
+  const calm = ['growing', 'shrinking', 'steady', 'off'].map((key) => [key, STATUS[key][0], totals.by_status[key]]);
+  return [['', 'All', totals.applications], ['trouble', 'Need you', inTrouble(totals)], ...calm].map(([key, word, count]) => html`
+    <button id="filter-${key}" type="button" value="${key}" aria-pressed="${key === status}">${word} <span class="calm">${whole(count)}</span></button>`);
+}
+
+function budget(promise) {
+  if (!promise) {
+    return html`<small>no promise</small>`;
+  }
+  const left = promise.error_budget_left;
+  return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}`;
+}
+
+function row(summary, now) {
+  const { replicas } = summary;
+  return html`<tr>
+    <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${summary.app}</a><small>${summary.group}</small></th>
+    <td>${badge(summary.status)}<small>${TROUBLE[summary.trouble]?.[0]}</small></td>
+    <td class="count">${change(replicas.now, replicas.next)}<small>${replicas.now === replicas.next ? '' : `at ${clock(seconds(replicas.next_at))}`}</small></td>
+    <td class="spark">${chart.small(chart.sceneOf(summary, now, BACK_SECONDS))}</td>
+    <td class="wide">${budget(summary.service_level)}</td>
+    <td class="wide">${summary.saved === null ? '–' : percent(summary.saved)}</td></tr>`;
+}
+
+export function show({ as_of: now, totals, matching, applications, next }) {
+  render('totals', html`<h1>${headline(totals)}</h1><dl>${figures(totals).map(figure)}</dl>`);
+  render('filters', filters(totals));
+  render('list', applications.length === 0 ? html`<p>No application matches.</p>` : html`<table>
+    <thead><tr><th>Application</th><th>Status</th><th>Replicas</th><th class="spark">Load and capacity: last 2 h, and the plan</th>
+      <th class="wide">Error budget left</th><th class="wide">Saved</th></tr></thead>
+    <tbody>${applications.map((summary) => row(summary, seconds(now)))}</tbody></table>`);
+  const first = pages.length * PAGE;
+  render('pages', next || first > 0 ? html`
+    <button id="previous" type="button" value="" ${first > 0 ? '' : 'disabled'}>Previous</button>
+    <button id="next" type="button" value="${next}" ${next ? '' : 'disabled'}>Next</button>
+    <span class="quiet">${whole(first + 1)} to ${whole(first + applications.length)} of ${whole(matching)}</span>` : '');
+}

@@ -1,0 +1,193 @@
+// The sentences that explain an application. A page is the answer of GET /applications/{group}/{app}.
+
+import { clock, counted, duration, html, level, number, percent, rate, seconds } from './format.js';
+
+/** Word, tone and sign of each status. */
+export const STATUS = {
+  short: ['Short', 'bad', '!'],
+  holding: ['Holding', 'warn', '‖'],
+  growing: ['Growing', 'accent', '↑'],
+  shrinking: ['Shrinking', 'accent', '↓'],
+  steady: ['Steady', 'calm', '='],
+  off: ['Off', 'calm', '○'],
+};
+
+export function badge(status) {
+  const [word, tone, sign] = STATUS[status];
+  return html`<span class="badge ${tone}"><i aria-hidden="true">${sign}</i>${word}</span>`;
+}
+
+/** Each trouble: its few words in the list, its cause, the action, and how to take it. */
+export const TROUBLE = {
+  at_max: ['at its maximum', 'the load needs more than the maximum', 'Raise the maximum', 'Change it in the policy and in its strategy block.'],
+  no_room: ['cluster is full', 'the cluster has no room for more', 'Add a node', 'The waiting replicas then start by themselves.'],
+  overloaded: ['load above capacity', 'the load is above their capacity', 'Watch', 'If no replicas come, the reason below names the limit.'],
+  crash_loop: ['replicas crash', 'replicas fail when they start', 'Read their log', 'More replicas would fail too, so none are added.'],
+  metrics_missing: ['load not measured', 'the load is not measured', 'Bring the metrics back', 'Check Prometheus and the exporter. If the load rises, add replicas by hand.'],
+  in_doubt: ['metrics incomplete', 'the metrics are incomplete', 'Check the metrics', 'The reason below names the missing part.'],
+  no_plan: ['no plan', 'the newest request got no plan', 'Read the reason below', 'If the load rises, add replicas by hand.'],
+  not_asked: ['nobody asks', 'nobody has asked for a plan for 15 minutes', 'Check the agent', 'Is it running, and is the policy enabled?'],
+};
+
+export const hasForecast = ({ ahead }) => ahead?.load.length > 0;
+
+export const mostNeeded = ({ ahead }) => Math.max(0, ...ahead?.needed ?? []);
+
+const loadNow = ({ past }) => past?.load.findLast((load) => load !== null);
+
+/** The step that the plan prepares for. */
+function decisive({ ahead, replicas }) {
+  const first = (seconds(replicas.next_at) - seconds(ahead.from)) / ahead.step_seconds;
+  const later = ahead.load.slice(first);
+  const step = replicas.next > replicas.now ? first + later.indexOf(Math.max(...later)) : first;
+  const needed = replicas.next < replicas.now ? ahead.needed[step] : mostNeeded({ ahead });
+  return { at: seconds(ahead.from) + step * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed };
+}
+
+function outlook(summary) {
+  const { now, next } = summary.replicas;
+  const { load } = decisive(summary);
+  const before = loadNow(summary) ?? load;
+  if (next > now) {
+    return load > 1.1 * before ? `load is expected to rise to ${rate(load)}` : `a load of ${rate(load)} needs more room`;
+  }
+  if (next < now) {
+    return load < 0.9 * before ? `load is expected to fall to ${rate(load)}` : `that is enough for ${rate(load)}`;
+  }
+  return `up to ${rate(Math.max(...summary.ahead.load))} are expected`;
+}
+
+export function headline({ summary, observing, measured_at: measured }) {
+  const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
+  const running = counted(now, 'replica');
+  if (trouble === 'at_max' && mostNeeded(summary) > max) {
+    return `${running} running, ${mostNeeded(summary)} needed: the maximum is ${max}.`;
+  }
+  if (trouble === 'metrics_missing' && measured) {
+    return `Holding ${running}: the load has not been measured since ${clock(seconds(measured))}.`;
+  }
+  if (status === 'off') {
+    return 'No replica is running, and none is planned.';
+  }
+  const change = `${running} now, ${observing ? 'it would run ' : ''}${next} at ${clock(seconds(at))}`;
+  if (trouble) {
+    const held = status === 'holding' ? `Holding ${running}` : `${running} running`;
+    return `${next === now ? held : change}: ${TROUBLE[trouble][1]}.`;
+  }
+  return `${next === now ? `${running} now, and no change ahead` : change}${hasForecast(summary) ? `: ${outlook(summary)}` : ''}.`;
+}
+
+/** The recent error at each judged horizon; its share is that of the mean load of the last hour. */
+export function errors({ summary, accuracy }) {
+  if (!hasForecast(summary)) {
+    return [];
+  }
+  const hour = summary.past.load.slice(-Math.ceil(3600 / summary.past.step_seconds)).filter((load) => load !== null);
+  const mean = hour.reduce((sum, load) => sum + load, 0) / hour.length;
+  return accuracy.horizons.filter((at) => at.mean_absolute_error !== null).map((at) => ({
+    ahead: duration(at.steps * summary.ahead.step_seconds),
+    error: at.mean_absolute_error,
+    share: at.mean_absolute_error / Math.max(1, mean || 0),
+    coverage: at.coverage,
+  }));
+}
+
+export function trust(page) {
+  const far = errors(page).at(-1);
+  if (!hasForecast(page.summary)) {
+    const detail = page.summary.status === 'holding' ? 'It comes back with the next plan.' : 'The count follows the current signals.';
+    return { answer: 'There is none', grade: 'There are none', detail, tone: 'calm' };
+  }
+  if (!far) {
+    return { answer: 'Not known yet', grade: 'Not known yet', detail: 'It is judged after eight forecasts.', tone: 'calm' };
+  }
+  const detail = `Off by ${percent(far.share)} on average, ${far.ahead} ahead.`;
+  if (far.share < 0.1) {
+    return { answer: 'Yes', grade: 'Good', detail, tone: 'good' };
+  }
+  return far.share < 0.25 ? { answer: 'With care', grade: 'Fair', detail, tone: 'warn' } : { answer: 'No', grade: 'Poor', detail, tone: 'bad' };
+}
+
+function working({ summary: { status, trouble }, observing, as_of: now, planned_at: planned, measured_at: measured }) {
+  if (status === 'holding') {
+    const effect = trouble === 'in_doubt' ? 'It adds replicas, but removes none.' : 'Your replicas stay as they are.';
+    return [trouble === 'not_asked' ? 'No' : 'Partly', effect, 'warn'];
+  }
+  if (observing) {
+    return ['It observes', 'Plans are recorded, and change no count.', 'calm'];
+  }
+  const age = (time) => duration(seconds(now) - seconds(time));
+  return ['Yes', `Planned ${age(planned)} ago${measured ? `; the load is ${age(measured)} old` : ''}.`, 'good'];
+}
+
+function kept(promise) {
+  if (!promise) {
+    return ['There is none', 'Set service_level in the policy.', 'calm'];
+  }
+  const detail = `${level(promise.served)} served, promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}.`;
+  return promise.error_budget_left < 0 ? ['No', detail, 'bad'] : [promise.learning ? 'Yes, still learning' : 'Yes', detail, 'good'];
+}
+
+function action(summary) {
+  const { trouble, status, replicas: { max } } = summary;
+  const needed = mostNeeded(summary);
+  if (trouble === 'at_max' && needed > max) {
+    const offer = html`<button id="see-it" type="button" value="${needed}">See it with ${needed}</button>`;
+    return [TROUBLE.at_max[2], html`With ${max}, ${percent(1 - summary.ahead.served / 100)} of the load is not served. ${offer}`, 'bad'];
+  }
+  if (trouble) {
+    return [...TROUBLE[trouble].slice(2), STATUS[status][1]];
+  }
+  if (summary.service_level?.error_budget_left < 0) {
+    return ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
+  }
+  return ['Nothing', max ? `It may go up to ${counted(max, 'replica')} by itself.` : 'It adds replicas without a maximum.', 'good'];
+}
+
+/** The four questions of an operator, each with answer, detail and tone. */
+export function answers(page) {
+  const { answer, detail, tone } = trust(page);
+  return [
+    ['Is it working?', ...working(page)],
+    ['Is the promise kept?', ...kept(page.summary.service_level)],
+    ['Can I trust the forecast?', answer, detail, tone],
+    ['What do I have to do?', ...action(page.summary)],
+  ];
+}
+
+/** The way from the load to the count. */
+export function why({ summary, accuracy, startup_seconds: startup }) {
+  const { at, load, high, needed } = decisive(summary);
+  const { now, next, next_at: nextAt, min, max } = summary.replicas;
+  const limited = Math.max(min, Math.min(needed, max || needed));
+  const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
+  const timing = next > now ? `ordered ${duration(startup)} before` : 'as long as the load stays so';
+  return [
+    ['Load now', number(loadNow(summary) ?? load), 'requests/s, measured'],
+    [`Expected at ${clock(at)}`, number(load), `requests/s; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
+    ['Needed', needed, `replicas of ${rate(summary.requests_per_second_per_replica)}${headroom}`],
+    ['Your limits', max ? `${min} to ${max}` : `${min} or more`, limited === needed ? 'allow that' : `change that to ${limited}`],
+    [`Replicas at ${clock(seconds(nextAt))}`, next, next === limited ? timing : 'after the ramp, the prices and the safety rules'],
+  ];
+}
+
+/** Describes a rule such as "hpa:target=0.7". */
+export function rule(name) {
+  const busy = percent(Number(name.split('target=')[1]));
+  return `${name.startsWith('hpa') ? 'Kubernetes’ HPA' : 'target-value'}, replicas ${busy} busy`;
+}
+
+/** The short form of the reason of a decision in the log. */
+export function decided({ error, load, direction, reason }) {
+  if (error) {
+    return error === 'metrics_unavailable' ? 'load not measured, so nothing was changed' : 'no plan, so nothing was changed';
+  }
+  const room = reason.match(/needs (room for [^;]*)/);
+  if (direction === 'up' && room) {
+    return room[1];
+  }
+  if (!load || load.observed === null || load.upper === null) {
+    return reason.replace(/^reactive: [^:]*: /, '');
+  }
+  return direction === 'up' ? `up to ${rate(load.upper)} expected` : `load at ${rate(load.observed)}`;
+}

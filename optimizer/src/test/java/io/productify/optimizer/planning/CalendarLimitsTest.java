@@ -1,0 +1,192 @@
+package io.productify.optimizer.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Hold;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.forecast.LocalCalendar.Event;
+import io.productify.optimizer.planning.Decision.DecisionStamp;
+import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Events that ask for at least 15 replicas, while five run and one is enough for the load. */
+class CalendarLimitsTest {
+
+  private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+  private static final Limits UP_TO_20 = new Limits(1, 20);
+
+  private static LocalCalendar event(long fromSeconds, long untilSeconds) {
+    LocalDateTime now = LocalDateTime.ofInstant(Pipelines.NOW, BERLIN);
+    Event event = new Event(now.plusSeconds(fromSeconds), now.plusSeconds(untilSeconds), 1, 15);
+    return new LocalCalendar(BERLIN, Map.of(), List.of(event));
+  }
+
+  /**
+   * An answer is for four steps of 15 s, a replica takes one step to start, and one step is spare:
+   * the replicas are ordered 90 s before the event. In each step before, five fewer are enough.
+   */
+  @ParameterizedTest(name = "from {0} s until {1} s from now: {2}")
+  @CsvSource({
+    "-3600, 1, 15",
+    "-3600, 0, 0",
+    "0, 3600, 15",
+    "90, 3600, 15",
+    "104, 3600, 15",
+    "105, 3600, 10",
+    "120, 3600, 5",
+    "135, 3600, 0",
+    "86400, 90000, 0"
+  })
+  void allReplicasRunFromTheStartToTheEnd(long from, long until, int floor) {
+    Evaluation evaluation =
+        Pipelines.pipeline(Pipelines.source(Pipelines.window(100)))
+            .settings()
+            .evaluation(
+                Pipelines.request(5, UP_TO_20),
+                new DecisionStamp("id", Pipelines.NOW),
+                new StageTimer(() -> 0, 0, 1000));
+    assertThat(CalendarLimits.of(event(from, until), evaluation).min()).isEqualTo(floor);
+  }
+
+  private static Decision during(LocalCalendar calendar, Engine engine, PlanRequest request) {
+    Observation.Sources sources =
+        new Observation.Sources(
+            Pipelines.source(Pipelines.window(100)), Pipelines.NO_HISTORY, app -> calendar);
+    Delivery delivery = new Delivery(Mode.SERVE, new RecordingListener());
+    return Pipelines.plan(
+        Pipelines.pipeline(sources, Pipelines.deciders(List.of(engine), engine, delivery)),
+        request);
+  }
+
+  private static Decision during(LocalCalendar calendar, Limits limits) {
+    MilpEngine milp = MilpEngine.unaided(System::nanoTime);
+    return during(calendar, milp, Pipelines.request(5, limits));
+  }
+
+  @Test
+  void theReasonNamesTheCalendar() {
+    Decision answer = during(event(0, 60), UP_TO_20);
+    assertThat(answer.desired()).containsOnly(15);
+    assertThat(answer.reason()).contains("at least 15 by the calendar");
+  }
+
+  @Test
+  void withoutAnEventTheCalendarIsNotNamed() {
+    Decision answer = during(event(-60, 0), UP_TO_20);
+    assertThat(answer.desired()[0]).isLessThan(5);
+    assertThat(answer.reason()).doesNotContain("calendar");
+  }
+
+  @Test
+  void theHighestCountStaysInForceAndTheReasonSaysSo() {
+    Decision answer = during(event(0, 60), new Limits(1, 10));
+    assertThat(answer.desired()).containsOnly(10);
+    assertThat(answer.reason()).contains("the calendar asks for at least 15, max is 10");
+  }
+
+  @Test
+  void aHigherMinimumIsNotTheCalendars() {
+    Decision answer = during(event(0, 60), new Limits(16, 20));
+    assertThat(answer.desired()).containsOnly(16);
+    assertThat(answer.reason()).doesNotContain("calendar");
+  }
+
+  @Test
+  void anEngineThatReadsNoLoadKeepsTheFloorToo() {
+    Decision answer = during(event(0, 60), new Hold(), Pipelines.request(5, UP_TO_20));
+    assertThat(answer.desired()).containsOnly(15);
+    assertThat(answer.reason()).contains("at least 15 by the calendar");
+  }
+
+  private static PlanRequest scheduled(String schedule, Limits limits) {
+    return Pipelines.request(
+        5,
+        limits,
+        new PlanRequest.Options(
+            60, Optional.empty(), Map.of(Parameter.SCHEDULE, Parameter.SCHEDULE.accept(schedule))));
+  }
+
+  /**
+   * 2 January 2026 is a Friday, and the day before is a holiday. Berlin is one hour ahead of UTC,
+   * in summer two.
+   */
+  @ParameterizedTest(name = "{0} at {1}: {2} to {3}")
+  @CsvSource({
+    "Mon-Fri 08:00-20:00 min 4, 01-02T06:58:15, 0, 0",
+    "Mon-Fri 08:00-20:00 min 4, 01-02T06:58:16, 4, 0",
+    "Mon-Fri 08:00-20:00 min 4, 01-02T18:59:59, 4, 0",
+    "Mon-Fri 08:00-20:00 min 4, 01-02T19:00:00, 0, 0",
+    "Mon-Fri 08:00-20:00 min 4, 01-03T12:00:00, 0, 0",
+    "Mon-Fri 08:00-20:00 min 4, 01-01T12:00:00, 0, 0",
+    "Mon-Fri 08:00-20:00 min 4, 07-01T06:00:00, 4, 0",
+    "Sat-Mon 00:00-24:00 min 2 max 3, 01-02T22:59:00, 2, 0",
+    "Sat-Mon 00:00-24:00 min 2 max 3, 01-05T22:59:00, 2, 3",
+    "Fri 22:00-06:00 max 3, 01-02T20:59:59, 0, 0",
+    "Fri 22:00-06:00 max 3, 01-03T04:59:59, 0, 3",
+    "Fri 22:00-06:00 max 3, 01-03T05:00:00, 0, 0",
+    "08:00-09:00 min 4; Asia/Tokyo, 01-02T23:30:00, 4, 0",
+    "00:00-24:00 max 3; 12:00-14:00 max 8, 01-02T12:00:00, 0, 8",
+    "00:00-24:00 max 3; 12:00-14:00 min 5, 01-02T12:00:00, 5, 5"
+  })
+  void windowsFollowTheClockOfTheUsers(String schedule, String utc, int min, int max) {
+    LocalCalendar calendar =
+        new LocalCalendar(BERLIN, Map.of(LocalDate.of(2026, 1, 1), DayOfWeek.SUNDAY), List.of());
+    Evaluation evaluation =
+        Pipelines.evaluation(
+            Pipelines.pipeline(Pipelines.source(Pipelines.window(100))).settings(),
+            scheduled(schedule, UP_TO_20),
+            Instant.parse("2026-" + utc + "Z"));
+
+    assertThat(CalendarLimits.of(calendar, evaluation)).isEqualTo(new Limits(min, max));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "max 3, 3, at most 3 by the schedule",
+    "min 7, 7, at least 7 by the schedule",
+    "min 30, 10, max is 10",
+    "max 1, 2, on hold"
+  })
+  void aWindowNarrowsTheLimitsOfThePolicyAndNeverWidensThem(
+      String limit, int count, String reason) {
+    Decision answer =
+        during(LocalCalendar.UTC, new Hold(), scheduled("00:00-24:00 " + limit, new Limits(2, 10)));
+
+    assertThat(answer.desired()).containsOnly(count);
+    assertThat(answer.reason()).contains(reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "UTC",
+        "08:00-20:00",
+        "08:00-25:00 min 1",
+        "08:00-20:00 max 0",
+        "08:00-20:00 min 5 max 4",
+        "Mo 08:00-20:00 min 1",
+        "08:00-20:00 min 1; Mars/Olympus",
+        "08:00-20:00 min 1; UTC; CET"
+      })
+  void aMistakenScheduleIsRefusedWithAnExample(String schedule) {
+    assertThatThrownBy(() -> Parameter.SCHEDULE.accept(schedule))
+        .hasMessageContaining("Mon-Fri 08:00-20:00 min 4");
+  }
+}
