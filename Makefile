@@ -9,9 +9,9 @@ help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 10
 
 demo: ## build, then play a day of a shop in half a minute (DEMO_ARGS="--help")
-	@echo "building (two minutes the first time) ..." >&2
+	@echo "building (a minute or two the first time) ..." >&2
 	@mkdir -p target && touch target/unchecked
-	@$(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g -Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn
+	@$(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g -Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn >&2
 	@$(DEMO) $(DEMO_ARGS)
 
 check: ## format, compile everything, and run the unit tests of the changed classes, in about a minute

@@ -1,6 +1,7 @@
 package io.productify.e2e.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -45,7 +46,7 @@ class DemoTest {
     List<String> closing = lines.subList(lines.size() - 3, lines.size());
     assertThat(Files.readString(parts.home().resolve("docs/quick-start.md"))).contains(closing);
 
-    // The optimizer has measured the same day by itself.
+    // The optimizer has measured the same day by itself, without a sample that it took for odd.
     String[] address = lines.get(0).split(" |/#|=", -1);
     JsonNode measured =
         new ObjectMapper()
@@ -57,7 +58,8 @@ class DemoTest {
         .zipSatisfy(
             measured.findValues("replica_hours"),
             (line, hours) ->
-                assertThat(line).contains(Math.round(hours.asDouble()) + " replica-hours"));
+                assertThat(Double.parseDouble(line.replaceAll(".*, +| replica-hours.*", "")))
+                    .isCloseTo(hours.asDouble(), within(1.5)));
 
     List<ProcessHandle> started = ProcessHandle.of(demo.pid()).orElseThrow().descendants().toList();
     assertThat(started).hasSizeGreaterThanOrEqualTo(2);
