@@ -53,6 +53,10 @@ public record Parts(Path home, Path work) {
     return home.resolve("e2e/.parts/nomad-autoscaler");
   }
 
+  public Path workflowLinter() {
+    return home.resolve("e2e/.parts/actionlint");
+  }
+
   public Path hclReader() {
     return home.resolve("e2e/.parts/hcljson");
   }

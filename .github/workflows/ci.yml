@@ -1,0 +1,32 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    # .ci/run needs root on Debian 12, and a newer Go than Debian's.
+    container:
+      image: golang:1.26-bookworm
+      # The tests mount file systems (--privileged), wait for the end of orphans (--init), and run Chromium.
+      options: --privileged --init --shm-size 2g
+    env:
+      LANG: C.UTF-8
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The clone belongs to the runner's user, and go build asks git about it.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run

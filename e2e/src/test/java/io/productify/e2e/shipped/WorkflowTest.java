@@ -1,0 +1,38 @@
+package io.productify.e2e.shipped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** actionlint checks the workflow of the public CI. */
+class WorkflowTest {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private final Parts parts = Parts.fromSystemProperties();
+
+  private String lint(int exitCode, String workflow) {
+    try (Scene scene = new Scene(parts, "workflow")) {
+      String file = scene.write("ci.yml", workflow).toString();
+      ChildProcess linter =
+          scene.start("actionlint", List.of(parts.workflowLinter().toString(), file), Map.of());
+      assertThat(linter.awaitExit(LIMIT)).as(linter.log().tail(30)).hasValue(exitCode);
+      return linter.log().tail(30);
+    }
+  }
+
+  @Test
+  void theWorkflowPassesAndAMisspelledKeyDoesNot() throws IOException {
+    String workflow = Files.readString(parts.home().resolve(".github/workflows/ci.yml"));
+    assertThat(workflow).contains("run: .ci/run\n");
+    lint(0, workflow);
+    assertThat(lint(1, workflow.replace("runs-on:", "run-on:"))).contains("run-on");
+  }
+}
