@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo picture check test bundle sbom docs format bench bench-files bench-applications bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help demo picture check test bundle sbom release docs format bench bench-files bench-applications bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -20,7 +20,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 		-Dtest="$$(.ci/changed-tests)" -Dsurefire.failIfNoSpecifiedTests=false && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle and two minutes of faults
+test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release and two minutes of faults
 	@.ci/test
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java
@@ -31,6 +31,10 @@ sbom: ## list the shipped libraries in the format CycloneDX: optimizer/target/bo
 	@$(MVN) -q -Psbom verify -pl optimizer,strategy-plugin,e2e -Dtest=DependencyListTest \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dspotless.check.skip=true
 	@ls optimizer/target/bom.json strategy-plugin/target/bom.json
+
+release: ## build anew, and write archives, Debian packages and checksums into target/release
+	@$(MVN) -q -Pbundle,sbom clean package -pl '!bench,!e2e' -Dmaven.test.skip=true -Dspotless.check.skip=true
+	@deploy/release
 
 docs: ## write the table in docs/configuration.md and the examples in docs/contract from the code
 	@$(MVN) -q test -pl optimizer -Dtest=ConfigurationReferenceTest,ApplicationsResourceTest -Ddocs.write=true
