@@ -9,7 +9,7 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Productify Autoscaler</name>
-  <description>Predictive autoscaling for HashiCorp Nomad.</description>
+  <description>Predictive autoscaling for HashiCorp Nomad and Docker Swarm.</description>
 
   <licenses>
     <license>
@@ -21,6 +21,7 @@
   <modules>
     <module>optimizer</module>
     <module>strategy-plugin</module>
+    <module>swarm</module>
     <module>bench</module>
     <module>e2e</module>
   </modules>
@@ -39,6 +40,8 @@
     <wiremock.version>3.13.2</wiremock.version>
     <tablesaw.version>0.44.4</tablesaw.version>
     <ortools.version>9.15.6755</ortools.version>
+    <gson.version>2.13.2</gson.version>
+    <picocli.version>4.7.7</picocli.version>
     <commons-math.version>3.6.1</commons-math.version>
     <antrun.version>3.1.0</antrun.version>
 

@@ -20,6 +20,7 @@
     <!-- The lists of dependencies are there with -Psbom alone. -->
     <excludedGroups>sbom</excludedGroups>
     <alone.skip>false</alone.skip>
+    <swarm.skip>true</swarm.skip>
   </properties>
 
   <dependencies>
@@ -40,6 +41,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- To read a swarm. swarmctl itself runs as the process it ships. -->
+      <groupId>io.productify</groupId>
+      <artifactId>swarm</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -140,7 +147,7 @@
             <id>default-test</id>
             <configuration>
               <forkCount>${test.forks}</forkCount>
-              <excludedGroups>${excludedGroups},alone</excludedGroups>
+              <excludedGroups>${excludedGroups},alone,swarm</excludedGroups>
               <environmentVariables>
                 <!-- Beside other tests a first answer may be late, and a late answer holds the count. The plugin waits for 4.5 s. -->
                 <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
@@ -157,6 +164,27 @@
             <configuration>
               <groups>alone</groups>
               <skip>${alone.skip}</skip>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Two real swarms, whose tests mostly wait, and so run side by side. They need root: make test-swarm. -->
+            <id>swarm</id>
+            <phase>test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>swarm</groups>
+              <skip>${swarm.skip}</skip>
+              <forkCount>2</forkCount>
+              <properties>
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.enabled = true
+                  junit.jupiter.execution.parallel.mode.default = concurrent
+                  junit.jupiter.execution.parallel.config.strategy = fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 12
+                </configurationParameters>
+              </properties>
             </configuration>
           </execution>
         </executions>

@@ -14,7 +14,6 @@
   <properties>
     <quarkus.version>3.33.2</quarkus.version>
     <classgraph.version>4.8.200</classgraph.version>
-    <picocli.version>4.7.7</picocli.version>
     <uplot.version>1.6.30</uplot.version>
     <sqlite-jdbc.version>3.53.0.0</sqlite-jdbc.version>
   </properties>

@@ -16,7 +16,6 @@
     <!-- The newest code generator that Maven Central serves; its code runs on the newer runtime. -->
     <grpc.generator.version>1.83.1</grpc.generator.version>
     <protobuf.version>4.34.1</protobuf.version>
-    <gson.version>2.13.2</gson.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <os-maven.version>1.7.1</os-maven.version>
     <protobuf.plugin.version>0.6.1</protobuf.plugin.version>

@@ -22,7 +22,8 @@ const NOTHING_YET = html`<h1>No application has asked for a plan yet.</h1>
   service_level   = 99.9
   min             = 1
   max             = 20
-}</pre>`;
+}</pre>
+  <p>On Docker Swarm, give a service the label <code>swarmctl.enable=true</code>.</p>`;
 
 /** Takes the token from an address such as #/web/shop?token=…, which the demo prints, and removes it there. */
 function takeToken() {

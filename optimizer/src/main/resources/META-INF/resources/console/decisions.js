@@ -5,8 +5,8 @@ import { clock, counted, duration, html, render, seconds } from './format.js';
 import { decided } from './words.js';
 
 const BACK_SECONDS = 3 * 3600;
-/** The log is written in the background, so the newest part is read again. */
-const AGAIN_SECONDS = 60;
+/** An outcome comes up to two minutes after its decision, so the newest part is read again. */
+const AGAIN_SECONDS = 180;
 const MOST_LINES = 30;
 
 /** The known decisions of the shown application, by id. */
@@ -57,10 +57,14 @@ function groups() {
   return all;
 }
 
+const shortfall = (outcome) => (outcome && outcome.result !== 'done'
+  ? html` <b class="warn">${outcome.result}: ${outcome.after} running. ${outcome.error}</b>`
+  : '');
+
 function groupLine({ first, until, size }) {
   const [from, to] = [first.counts.current, countOf(first)];
   const markup = html`<details id="decision-${first.decision_id}"><summary id="line-${first.decision_id}" class="line"><time>${clock(first.at)}</time>
-    <b class="${to > from ? 'accent' : ''}">${from === to ? to : `${from} → ${to}`}</b><span>${decided(first)}</span>
+    <b class="${to > from ? 'accent' : ''}">${from === to ? to : `${from} → ${to}`}</b><span>${decided(first)}${shortfall(first.outcome)}</span>
     <small>for ${duration(until - first.at)}, ${counted(size, 'decision')}</small></summary>
     <p class="quiet">${first.reason} (check ${first.check.name}, decision ${first.decision_id})</p></details>`;
   return { at: first.at, markup };

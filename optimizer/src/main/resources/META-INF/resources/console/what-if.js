@@ -76,13 +76,24 @@ function changedRequest() {
     max_replicas: changed.max ?? request.max_replicas,
     overrides: {
       ...request.overrides,
+      min_replicas: changed.min ?? request.overrides.min_replicas,
+      max_replicas: changed.max ?? request.overrides.max_replicas,
       service_level: changed.service_level ?? request.overrides.service_level,
       startup_delay: changed.override_startup_delay ?? request.overrides.startup_delay,
     },
   };
 }
 
-const lines = () => Object.entries(changed).map(([key, value]) => `${key} = ${value}`).join('\n');
+const LABELS = { min: 'min_replicas', max: 'max_replicas', override_startup_delay: 'startup_delay' };
+
+const onSwarm = () => page.request.check.source === 'swarm';
+
+const lines = () => Object.entries(changed).map(([key, value]) => (onSwarm() ? `swarmctl.${LABELS[key] ?? key}: "${value}"` : `${key} = ${value}`)).join('\n');
+
+function place() {
+  const limits = 'min' in changed || 'max' in changed ? '; the limits also for the policy' : '';
+  return onSwarm() ? 'For deploy.labels of the service' : `For the strategy block${limits}`;
+}
 
 function result(ahead) {
   const current = page.summary.ahead;
@@ -91,7 +102,7 @@ function result(ahead) {
   const hours = ({ replicas }) => number(replicas.slice(0, steps).reduce((sum, count) => sum + count) * ahead.step_seconds / 3600);
   return html`<p><b class="tried">Next ${duration(steps * ahead.step_seconds)}:</b> ${hours(ahead)} replica-hours (now ${hours(current)}),
     ${level(ahead.served)} served (now ${level(current.served)}).</p>
-    <p class="quiet">For the strategy block${'min' in changed || 'max' in changed ? '; the limits also for the policy' : ''}:</p><pre id="lines">${lines()}</pre>
+    <p class="quiet">${place()}:</p><pre id="lines">${lines()}</pre>
     <div><button id="copy" type="button" value="copy">Copy</button> <button id="reset" type="button" value="reset">Reset</button></div>`;
 }
 

@@ -19,14 +19,14 @@ export function badge(status) {
 
 /** Each trouble: its few words in the list, its cause, the action, and how to take it. */
 export const TROUBLE = {
-  at_max: ['at its maximum', 'the load needs more than the maximum', 'Raise the maximum', 'Change it in the policy and in its strategy block.'],
+  at_max: ['at its maximum', 'the load needs more than the maximum', 'Raise the maximum', 'Change it in the policy and its strategy block, or in the labels.'],
   no_room: ['cluster is full', 'the cluster has no room for more', 'Add a node', 'The waiting replicas then start by themselves.'],
   overloaded: ['load above capacity', 'the load is above their capacity', 'Watch', 'If no replicas come, the reason below names the limit.'],
   crash_loop: ['replicas crash', 'replicas fail when they start', 'Read their log', 'More replicas would fail too, so none are added.'],
   metrics_missing: ['load not measured', 'the load is not measured', 'Bring the metrics back', 'Check Prometheus and the exporter. If the load rises, add replicas by hand.'],
   in_doubt: ['metrics incomplete', 'the metrics are incomplete', 'Check the metrics', 'The reason below names the missing part.'],
   no_plan: ['no plan', 'the newest request got no plan', 'Read the reason below', 'If the load rises, add replicas by hand.'],
-  not_asked: ['nobody asks', 'nobody has asked for a plan for 15 minutes', 'Check the agent', 'Is it running, and is the policy enabled?'],
+  not_asked: ['nobody asks', 'nobody has asked for a plan for 15 minutes', 'Check the agent', 'Is the agent or swarmctl running? Is the policy enabled, or does an update hang?'],
 };
 
 export const hasForecast = ({ ahead }) => ahead?.load.length > 0;

@@ -37,7 +37,11 @@ public final class PlayedClock {
         "60000");
   }
 
-  public void advance(Duration time) {
+  public synchronized Instant now() {
+    return now;
+  }
+
+  public synchronized void advance(Duration time) {
     now = now.plus(time);
     try {
       Files.move(

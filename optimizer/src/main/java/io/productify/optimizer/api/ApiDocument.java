@@ -50,6 +50,7 @@ public final class ApiDocument implements OASFilter {
           ApplicationsResponse.class,
           ApplicationBody.class,
           DecisionsResponse.class,
+          DecisionsResource.OutcomeReport.class,
           HostsResource.Response.class);
 
   /** Bodies of requests, in which only the fields with {@code @NotNull} are required. */
@@ -58,6 +59,10 @@ public final class ApiDocument implements OASFilter {
           OptimizeRequest.class,
           OptimizeRequest.Check.class,
           OptimizeRequest.Sample.class,
+          OptimizeRequest.AllocationBody.class,
+          SignalsBody.class,
+          HostsResource.NodeBody.class,
+          DecisionsResource.OutcomeReport.class,
           HostsResource.Request.class);
 
   @Override

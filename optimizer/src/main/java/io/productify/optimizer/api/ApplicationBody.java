@@ -119,33 +119,45 @@ public record ApplicationBody(
         ApplicationSummary.known(story.map(Story::unservedByDay).orElse(new double[0])),
         story.map(told -> ComparedBody.of(told, now, promised)).orElse(null),
         QualityBody.of(state.quality()),
-        story.map(told -> request(state.answer().orElseThrow(), told.options())).orElse(null));
+        story.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
   }
 
-  private static Map<String, Object> request(DecisionSummary answer, PlanRequest.Options options) {
+  private static Map<String, Object> request(DecisionSummary answer, Story story) {
+    PlanRequest.Options options = story.options();
     Map<String, Object> overrides = new TreeMap<>(options.policy());
     options.overrides().forEach((parameter, value) -> overrides.put(parameter.key(), value));
-    return Map.of(
-        "check",
-        Map.of(
-            "name", answer.check().name(),
-            "source", answer.check().source(),
-            "group", answer.target().group(),
-            "metric_app_name", answer.target().app(),
-            "task", answer.target().task()),
-        "current_replicas",
-        answer.counts().current(),
-        "pending_replicas",
-        answer.counts().pending(),
-        "min_replicas",
-        answer.counts().limits().min(),
-        "max_replicas",
-        answer.counts().limits().max(),
-        "cache_size",
-        options.cacheSeconds(),
-        "engine",
-        answer.method().route().engine(),
-        "overrides",
-        overrides);
+    Map<String, Object> request =
+        new TreeMap<>(
+            Map.of(
+                "check",
+                Map.of(
+                    "name", answer.check().name(),
+                    "source", answer.check().source(),
+                    "group", answer.target().group(),
+                    "metric_app_name", answer.target().app(),
+                    "task", answer.target().task()),
+                "current_replicas",
+                answer.counts().current(),
+                "pending_replicas",
+                answer.counts().pending(),
+                "min_replicas",
+                answer.counts().limits().min(),
+                "max_replicas",
+                answer.counts().limits().max(),
+                "cache_size",
+                options.cacheSeconds(),
+                "engine",
+                answer.method().route().engine(),
+                "overrides",
+                overrides));
+    story
+        .reported()
+        .signals()
+        .ifPresent(signals -> request.put("signals", SignalsBody.of(signals)));
+    story
+        .reported()
+        .allocation()
+        .ifPresent(size -> request.put("allocation", OptimizeRequest.AllocationBody.of(size)));
+    return request;
   }
 }

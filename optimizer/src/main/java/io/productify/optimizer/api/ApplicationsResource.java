@@ -38,7 +38,7 @@ import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement
 public final class ApplicationsResource {
 
   private static final String STATUS = "^(trouble|short|holding|growing|shrinking|steady|off)$";
-  private static final String AFTER = "^[0-9]{3}/[A-Za-z0-9_.:-]*/[A-Za-z0-9_.:-]*$";
+  private static final String AFTER = "^[0-9]{3}/[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@-]*$";
   private static final List<Status> WORST_FIRST = List.of(Status.values());
   private static final Duration LISTED_PAST = Duration.ofHours(2);
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param time RFC 3339, UTC
  * @param group Nomad task group; may be empty
  * @param answer the plan; null for a request that ended with an error
+ * @param outcome what came of it; null unless the caller has reported it
  * @param direction up, down or none
  * @param error error code of a failed request
  * @param blockedBy rule that kept an engine with triggers from scaling
@@ -41,6 +42,7 @@ public record DecisionBody(
     CountsBody counts,
     DecidedByBody engine,
     @Nullable AnswerBody answer,
+    @Nullable OutcomeBody outcome,
     @Schema(enumeration = {"up", "down", "none"}) String direction,
     String reason,
     @Nullable String error,
@@ -51,6 +53,24 @@ public record DecisionBody(
     @Nullable String hostSignal,
     Map<String, Double> stageMillis,
     List<ShadowAnswerBody> shadows) {
+
+  /** The counts before and after a decision was applied. */
+  public record OutcomeBody(
+      @Schema(enumeration = {"done", "partial", "failed"}) String result,
+      int before,
+      int asked,
+      int after,
+      @Nullable String error) {
+
+    static OutcomeBody of(DecisionSummary.Outcome outcome) {
+      return new OutcomeBody(
+          outcome.label(),
+          outcome.before(),
+          outcome.asked(),
+          outcome.after(),
+          outcome.error().isEmpty() ? null : outcome.error());
+    }
+  }
 
   /** The scaling check that sent the request. */
   public record CheckBody(String name, String source) {}
@@ -192,6 +212,11 @@ public record DecisionBody(
         CountsBody.of(decision),
         DecidedByBody.of(decision.method()),
         decision.answer().map(answer -> AnswerBody.of(decision, answer)).orElse(null),
+        decision
+            .answer()
+            .flatMap(DecisionSummary.Answer::outcome)
+            .map(OutcomeBody::of)
+            .orElse(null),
         decision.direction().label(),
         decision.reason(),
         decision.error().map(ErrorCode::label).orElse(null),

@@ -1,7 +1,10 @@
 package io.productify.optimizer.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.node.ScaleInCheck;
+import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
 import io.productify.optimizer.planning.NodeScaleIn;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.Consumes;
@@ -10,6 +13,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -36,9 +42,36 @@ public final class HostsResource {
    *
    * @param pool pool of nodes; {@code default} if it is missing
    * @param node name of the node to remove
+   * @param nodes the active nodes of the pool by name; they are read from Prometheus if this is
+   *     missing
    */
   @Schema(name = "ScaleInRequest")
-  public record Request(@Nullable String pool, @Nullable String node) {}
+  public record Request(
+      @Nullable String pool,
+      @Nullable String node,
+      @Nullable Map<String, @Nullable NodeBody> nodes) {}
+
+  /** The memory of a node; unknown if a value is missing. */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record NodeBody(@Nullable Double usedBytes, @Nullable Double totalBytes) {}
+
+  private static Map<String, NodeMemory> memory(Map<String, @Nullable NodeBody> nodes) {
+    Map<String, NodeMemory> memory = new HashMap<>();
+    nodes.forEach(
+        (name, node) ->
+            memory.put(
+                name,
+                new NodeMemory(
+                    bytes(node == null ? null : node.usedBytes()),
+                    bytes(node == null ? null : node.totalBytes()))));
+    return memory;
+  }
+
+  private static OptionalDouble bytes(@Nullable Double value) {
+    return value != null && value >= 0 && Double.isFinite(value)
+        ? OptionalDouble.of(value)
+        : OptionalDouble.empty();
+  }
 
   /** The answer. */
   @Schema(name = "ScaleInAnswer")
@@ -68,14 +101,15 @@ public final class HostsResource {
       content = @Content(schema = @Schema(implementation = Response.class)))
   public Uni<Response> mayRemove(byte[] body) {
     Request request =
-        body.length == 0 ? new Request(null, null) : RequestReader.parse(body, Request.class);
+        body.length == 0 ? new Request(null, null, null) : RequestReader.parse(body, Request.class);
     String pool = request.pool() == null ? "default" : request.pool();
     String node = request.node();
     if (node == null || node.isBlank()) {
       return Uni.createFrom().item(new Response(false, "node is missing"));
     }
+    NodeScaleIn check = request.nodes() == null ? scaleIn : scaleIn.among(memory(request.nodes()));
     return Uni.createFrom()
-        .completionStage(() -> scaleIn.answer(pool, node, clock.instant()))
+        .completionStage(() -> check.answer(pool, node, clock.instant()))
         .map(Response::of);
   }
 }

@@ -6,11 +6,15 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.policy.PolicyBook;
 import io.productify.optimizer.engine.policy.PolicyField;
+import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
 import jakarta.validation.Valid;
+import jakarta.validation.constraints.DecimalMax;
+import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
@@ -80,6 +84,13 @@ public record OptimizeRequest(
               "reactive"
             })
         @Nullable String engine,
+    @Schema(description = "Signals that the caller has measured.") @Nullable SignalsBody signals,
+    @Schema(description = "Size of one replica, if Prometheus does not know it.") @Valid
+        @Nullable AllocationBody allocation,
+    @Schema(
+            description =
+                "True if a deploy has lowered the count. The last answer is then restored at once.")
+        @Nullable Boolean countReset,
     @Schema(
             description = "The bearer token, for callers that cannot send a header.",
             deprecated = true)
@@ -89,9 +100,11 @@ public record OptimizeRequest(
   private static final int LONGEST_OVERRIDE = 256;
   private static final String REQUIRED = "is required";
   private static final String COUNT = "must be 0 to 100000, was ${validatedValue}";
+  private static final String CPUS = "must be 0.001 to 10000";
+  private static final String BYTES = "must be 0 to 2^50";
   private static final String CACHE = "must be 1 to 3600 seconds, was ${validatedValue}";
-  static final String NAME = "^[A-Za-z0-9_.:-]*$";
-  static final String NAME_RULE = "may hold letters, digits and _ . : - only";
+  static final String NAME = "^[A-Za-z0-9_.:@-]*$";
+  static final String NAME_RULE = "may hold letters, digits and _ . : @ - only";
   private static final String LENGTH_256 = "must be at most 256 characters";
 
   // The patterns are also in the OpenAPI document, so they must be valid in JavaScript.
@@ -135,6 +148,26 @@ public record OptimizeRequest(
    */
   public record Sample(@Nullable String timestamp, @Nullable Double value) {}
 
+  /** The size of one replica. One CPU counts as 1000 MHz. */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record AllocationBody(
+      @NotNull(message = REQUIRED)
+          @DecimalMin(value = "0.001", message = CPUS)
+          @DecimalMax(value = "10000", message = CPUS)
+          @Nullable Double cpus,
+      @Min(value = 0, message = BYTES) @Max(value = 1L << 50, message = BYTES)
+          @Nullable Long memoryBytes) {
+
+    static AllocationBody of(Allocation size) {
+      return new AllocationBody(size.cpuMhz() / 1000, (long) size.memoryBytes());
+    }
+
+    Allocation size() {
+      return new Allocation(
+          1000 * Objects.requireNonNull(cpus), memoryBytes == null ? 0 : memoryBytes.doubleValue());
+    }
+  }
+
   /**
    * Returns the planning request.
    *
@@ -143,6 +176,8 @@ public record OptimizeRequest(
    */
   PlanRequest toPlanRequest(List<Violation> violations) {
     addLimitViolation(violations);
+    Optional<SignalReading> measured =
+        Optional.ofNullable(signals).map(sent -> sent.reading(violations));
     Map<Parameter, Object> parameters = Map.of();
     List<PluginSamples.Sample> samples = List.of();
     // A body with too many entries is refused for their number alone.
@@ -169,7 +204,11 @@ public record OptimizeRequest(
             Optional.ofNullable(engine),
             parameters,
             policyFields(),
-            false));
+            false),
+        new PlanRequest.Reported(
+            measured,
+            Optional.ofNullable(allocation).map(AllocationBody::size),
+            Boolean.TRUE.equals(countReset)));
   }
 
   private static boolean isTooMany(Violation violation) {

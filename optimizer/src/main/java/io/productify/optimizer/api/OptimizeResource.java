@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.planning.NodeDemand;
 import io.productify.optimizer.planning.OverloadedException;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanningDispatcher;
@@ -44,8 +45,11 @@ public final class OptimizeResource {
   private final RequestReader reader;
   private final PlanningDispatcher dispatcher;
   private final Outcomes outcomes;
+  private final NodeDemand nodes;
 
-  OptimizeResource(RequestReader reader, PlanningDispatcher dispatcher, Outcomes outcomes) {
+  OptimizeResource(
+      RequestReader reader, PlanningDispatcher dispatcher, Outcomes outcomes, NodeDemand nodes) {
+    this.nodes = nodes;
     this.reader = reader;
     this.dispatcher = dispatcher;
     this.outcomes = outcomes;
@@ -119,7 +123,7 @@ public final class OptimizeResource {
         .map(
             decision ->
                 OptimizeResponse.of(
-                    decision, dryRun, explain ? ExplanationBody.of(decision, tailPoints) : null))
+                    decision, nodes, explain ? ExplanationBody.of(decision, tailPoints) : null))
         .map(response -> respond(response, tokenInHeader));
   }
 

@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
 import io.productify.optimizer.planning.Forecasting.Standing;
+import io.productify.optimizer.planning.NodeDemand;
 import io.productify.optimizer.serving.Ahead;
 import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -31,12 +32,22 @@ public record OptimizeResponse(
     @Schema(description = "Reason of the count in one sentence.") String reason,
     @Schema(description = "Key of the decision in the log. Null for a dry run.")
         @Nullable String decisionId,
+    @Schema(description = "The nodes that the application needs. Missing if it needs none.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable HostsBody hosts,
     @Schema(description = "Forecast and whole plan. Only in the answer to a dry run.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable AheadBody ahead,
     @Schema(description = "Every number behind the answer. Missing unless it was asked for.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ExplanationBody explanation) {
+
+  /**
+   * A need for nodes.
+   *
+   * @param replicas replicas for which the pool has no room
+   */
+  public record HostsBody(String pool, int replicas, String reason) {}
 
   /**
    * The cost of the plan over its horizon.
@@ -63,7 +74,8 @@ public record OptimizeResponse(
    * @param explanation every number behind the answer, if the caller asked for it
    */
   static OptimizeResponse of(
-      Decision decision, boolean dryRun, @Nullable ExplanationBody explanation) {
+      Decision decision, NodeDemand nodes, @Nullable ExplanationBody explanation) {
+    boolean dryRun = decision.request().options().dryRun();
     Standing standing = decision.load().map(ExpectedLoad::standing).orElse(Standing.UNKNOWN);
     return new OptimizeResponse(
         decision.desired(),
@@ -76,6 +88,15 @@ public record OptimizeResponse(
         standing.regime(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
+        decision
+            .situation()
+            .map(situation -> situation.policy().pool())
+            .flatMap(
+                pool ->
+                    nodes
+                        .of(decision.request().target(), pool)
+                        .map(need -> new HostsBody(pool, need.replicas(), need.text())))
+            .orElse(null),
         dryRun ? AheadBody.of(Ahead.of(decision)) : null,
         explanation);
   }

@@ -163,15 +163,15 @@ final class RequestReader {
     }
   }
 
-  /** Returns the violations of the annotations of {@link OptimizeRequest}, ordered by field. */
-  private List<Violation> violations(OptimizeRequest request) {
+  /** Returns the violations of the annotations of a body, ordered by field. */
+  List<Violation> violations(Object request) {
     return validator.validate(request).stream()
         .map(RequestReader::violation)
         .sorted(Comparator.comparing(Violation::field))
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  private static Violation violation(ConstraintViolation<OptimizeRequest> violation) {
+  private static Violation violation(ConstraintViolation<?> violation) {
     String path = violation.getPropertyPath().toString();
     String field = path.replaceAll("([a-z])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
     return new Violation(field, violation.getMessage());

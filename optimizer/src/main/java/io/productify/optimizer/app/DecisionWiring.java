@@ -131,6 +131,12 @@ class DecisionWiring {
 
   @Produces
   @Singleton
+  DecisionLog.OutcomeSink outcomes(Store store) {
+    return (id, outcome) -> store.writer().ifPresent(writer -> writer.add(id, outcome));
+  }
+
+  @Produces
+  @Singleton
   DecisionListener recorder(Store store) {
     return store
         .recorder()

@@ -38,4 +38,10 @@ public interface DecisionLog {
    * @throws LogUnavailableException if the log cannot be read
    */
   Optional<DecisionSummary> decision(String id);
+
+  /** Port: adds outcomes to the log without waiting. One for an unknown decision is ignored. */
+  @FunctionalInterface
+  interface OutcomeSink {
+    void add(String decisionId, DecisionSummary.Outcome outcome);
+  }
 }

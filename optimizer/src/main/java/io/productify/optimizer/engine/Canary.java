@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 public record Canary(String engine, double percent, Set<String> always, Set<String> never) {
 
-  private static final Pattern ENTRY = Pattern.compile("([A-Za-z0-9_.:-]+/)?[A-Za-z0-9_.:-]+");
+  private static final Pattern ENTRY = Pattern.compile("([A-Za-z0-9_.:@-]+/)?[A-Za-z0-9_.:@-]+");
 
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;

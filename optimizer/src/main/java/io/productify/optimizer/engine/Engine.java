@@ -1,5 +1,6 @@
 package io.productify.optimizer.engine;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -23,6 +24,14 @@ public interface Engine {
 
   /** Returns the input that the engine needs. */
   Set<Need> needs();
+
+  /**
+   * Returns the engine that plans if the caller reports signals and the load cannot be read; empty
+   * for none.
+   */
+  default Optional<Engine> standIn() {
+    return Optional.empty();
+  }
 
   /**
    * Returns a plan.

@@ -38,7 +38,9 @@ public enum Signal {
    */
   QUEUED,
   /** Seconds that the oldest of them has been waiting. */
-  QUEUED_SECONDS;
+  QUEUED_SECONDS,
+  /** Further replicas for which the nodes of the pool have room. */
+  ROOM;
 
   /** Returns the name for messages. */
   public String label() {

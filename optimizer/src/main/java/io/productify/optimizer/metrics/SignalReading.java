@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics;
 
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -86,5 +87,15 @@ public record SignalReading(Map<Signal, Sample> newest, Set<Signal> partial) {
     Map<Signal, Double> values = new EnumMap<>(Signal.class);
     newest.forEach((signal, sample) -> values.put(signal, sample.value()));
     return values;
+  }
+
+  /** Returns the samples since a moment. One from the future counts as measured now. */
+  public SignalReading between(long sinceEpochSecond, long nowEpochSecond) {
+    Map<Signal, Sample> fresh = new HashMap<>(newest);
+    fresh.values().removeIf(sample -> sample.epochSecond() < sinceEpochSecond);
+    fresh.replaceAll(
+        (signal, sample) ->
+            new Sample(sample.value(), Math.min(nowEpochSecond, sample.epochSecond())));
+    return new SignalReading(fresh, partial);
   }
 }

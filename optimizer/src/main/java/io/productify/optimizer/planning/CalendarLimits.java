@@ -79,6 +79,9 @@ final class CalendarLimits {
     if (lowest == limits.min() || plan.desired()[0] != lowest) {
       return plan;
     }
+    if (evaluation.request().reported().countReset()) {
+      return plan.with(Plan.Note.grounds("a deploy reset the count: back to " + lowest));
+    }
     int floor = evaluation.calendarLimits().min();
     return plan.with(
         Plan.Note.grounds(

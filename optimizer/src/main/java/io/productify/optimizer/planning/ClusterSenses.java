@@ -1,6 +1,7 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.Engine.Need;
+import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem.Senses;
 import io.productify.optimizer.engine.node.NodeRule;
 import io.productify.optimizer.engine.node.NodeSettings;
@@ -41,6 +42,9 @@ public record ClusterSenses(
     Consumer<String> warnings)
     implements Sensing {
 
+  /** Reported signals that are older count as missing. */
+  private static final int FRESH_SECONDS = 300;
+
   /**
    * The sources of signals and nodes.
    *
@@ -60,11 +64,7 @@ public record ClusterSenses(
 
   @Override
   public CompletionStage<Senses> read(PlanRequest request, Set<Need> needs, Instant now) {
-    Map<PolicyField, Object> policy =
-        policies
-            .get()
-            .resolve(
-                request.target(), request.options().policy(), request.counts().limits(), warnings);
+    Map<PolicyField, Object> policy = policy(request);
     CompletionStage<Optional<Situation>> situation =
         needs.contains(Need.SIGNALS)
             ? situation(request, new ReactivePolicy(policy), now).thenApply(Optional::of)
@@ -76,24 +76,51 @@ public record ClusterSenses(
     return situation.thenCombine(view, Senses::new);
   }
 
+  private Map<PolicyField, Object> policy(PlanRequest request) {
+    return policies
+        .get()
+        .resolve(request.target(), request.options().policy(), request.counts().limits(), warnings);
+  }
+
   @Override
-  public CompletionStage<OptionalDouble> processorPercent(ScalingTarget target, Instant now) {
-    return sources
-        .signals()
-        .read(target, Signal.AVERAGE_CPU, now)
+  public Limits limits(PlanRequest request) {
+    ReactivePolicy policy = new ReactivePolicy(policy(request));
+    return policy.min() < 1 || policy.min() > policy.max()
+        ? request.counts().limits()
+        : new Limits(policy.min(), policy.max() == Limits.MOST_REPLICAS ? 0 : policy.max());
+  }
+
+  @Override
+  public int lastCount(ScalingTarget target) {
+    return memory.lastCount(target);
+  }
+
+  @Override
+  public CompletionStage<OptionalDouble> processorPercent(PlanRequest request, Instant now) {
+    return reported(request, now)
+        .map(signals -> CompletableFuture.completedStage(signals.whole(Signal.AVERAGE_CPU)))
+        .orElseGet(() -> sources.signals().read(request.target(), Signal.AVERAGE_CPU, now))
         .exceptionally(failure -> OptionalDouble.empty());
+  }
+
+  private static Optional<SignalReading> reported(PlanRequest request, Instant now) {
+    return request
+        .reported()
+        .signals()
+        .map(
+            signals -> signals.between(now.getEpochSecond() - FRESH_SECONDS, now.getEpochSecond()));
   }
 
   private CompletionStage<Situation> situation(
       PlanRequest request, ReactivePolicy policy, Instant now) {
-    return sources
-        .signals()
-        .read(request.target(), now)
+    return reported(request, now)
+        .map(CompletableFuture::completedStage)
+        .orElseGet(() -> sources.signals().read(request.target(), now))
         .exceptionally(failure -> SignalReading.NONE)
         .thenApply(
             reading ->
                 memory.situation(
-                    request.target(),
+                    request,
                     new ReactiveState.Seen(
                         request.counts().current(), request.counts().pending(), reading, now),
                     policy));

@@ -87,6 +87,7 @@ public record DecisionSummary(
    * @param fallback whether the rescue engine or the fallback policy made the plan
    * @param limits names of the limits that bind the plan
    * @param corrections changes by safety rules; not in the decision log
+   * @param outcome what came of it; only in the decision log, and only if the caller reports it
    */
   public record Answer(
       int stepSeconds,
@@ -94,7 +95,8 @@ public record DecisionSummary(
       List<Integer> wholePlan,
       boolean fallback,
       List<String> limits,
-      List<String> corrections) {
+      List<String> corrections,
+      Optional<Outcome> outcome) {
 
     public Answer {
       planned = List.copyOf(planned);
@@ -113,11 +115,34 @@ public record DecisionSummary(
           listed(decision.plan().wholePlan()),
           decision.plan().fallback(),
           decision.bindingLimits().orElse(List.of()),
-          decision.plan().corrections().stream().map(Correction::reason).toList());
+          decision.plan().corrections().stream().map(Correction::reason).toList(),
+          Optional.empty());
     }
 
     private static List<Integer> listed(int[] counts) {
       return Arrays.stream(counts).boxed().toList();
+    }
+  }
+
+  /**
+   * The result of applying a decision.
+   *
+   * @param before the count before
+   * @param asked the count that the orchestrator was asked for
+   * @param after the replicas that ran afterwards
+   * @param error why they are not those asked for; may be empty
+   */
+  public record Outcome(int before, int asked, int after, String error) {
+
+    /**
+     * Returns done, partial if replicas are missing or left over, or failed if the count was not
+     * changed.
+     */
+    public String label() {
+      if (asked == before) {
+        return "failed";
+      }
+      return after == asked ? "done" : "partial";
     }
   }
 

@@ -30,7 +30,8 @@ import java.util.function.LongSupplier;
  * @param timer measures the stages
  * @param mayFall whether replicas may be removed: only if the last decisions of the other instances
  *     are known
- * @param calendarLimits lowest and highest count that calendar and schedule ask for; 0 for none
+ * @param calendarLimits lowest and highest count that calendar, schedule and a reset count ask for;
+ *     0 for none
  */
 public record Evaluation(
     PlanRequest request,
@@ -54,6 +55,31 @@ public record Evaluation(
   Evaluation withCalendarLimits(Limits limits) {
     return new Evaluation(
         request, stamp, engine, route, parameters, horizon, timer, mayFall, limits);
+  }
+
+  /** Returns the evaluation with the engine that stands in if the load was not read. */
+  Evaluation withoutLoad() {
+    return new Evaluation(
+        request,
+        stamp,
+        engine.standIn().orElse(engine),
+        route,
+        parameters,
+        horizon,
+        timer,
+        mayFall,
+        calendarLimits);
+  }
+
+  /** Returns the evaluation with other limits of the policy. */
+  Evaluation within(Limits limits) {
+    PlanRequest.Counts counts =
+        new PlanRequest.Counts(request.counts().current(), request.counts().pending(), limits);
+    PlanRequest limited =
+        new PlanRequest(
+            request.target(), request.check(), counts, request.options(), request.reported());
+    return new Evaluation(
+        limited, stamp, engine, route, parameters, horizon, timer, mayFall, calendarLimits);
   }
 
   /** Starts a stage. Ends the request if its time is up, because it has been answered already. */

@@ -2,15 +2,20 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.node.PoolDemand;
 import io.productify.optimizer.engine.node.PoolRules;
+import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.engine.reactive.NodeNeed;
+import io.productify.optimizer.engine.reactive.ReactiveRules;
 import io.productify.optimizer.engine.reactive.Situation;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.planning.Delivery.DecisionListener;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -25,9 +30,12 @@ public final class NodeDemand implements DecisionListener {
   /** Without a limit, requests could name any number of pools. */
   private static final int MOST_POOLS = 256;
 
+  private static final double ROUNDING = 1e-9;
+
   private final PoolRules rules;
   private final BiConsumer<NodeDemand, String> onNewPool;
   private final Map<String, PoolDemand> demands = new HashMap<>();
+  private final Map<ScalingTarget, Growth> growths = new HashMap<>();
   private final Map<String, Instant> letGo = new HashMap<>();
 
   /**
@@ -46,10 +54,64 @@ public final class NodeDemand implements DecisionListener {
     ScalingTarget target = decision.request().target();
     Instant now = decision.stamp().now();
     String pool = situation.policy().pool();
-    Optional<NodeNeed> need = situation.verdict().nodeNeed();
-    if (remember(pool, demand -> demand.after(target, need, now, rules))) {
+    Optional<NodeNeed> need = current(decision, situation);
+    Optional<NodeNeed> planned = planned(decision, situation);
+    if (remember(pool, demand -> demand.after(target, need.or(() -> planned), now, rules))) {
       onNewPool.accept(this, pool);
     }
+  }
+
+  /**
+   * A caller that reports its signals knows the room, so a count at its maximum is no sign of a
+   * full pool.
+   */
+  private static Optional<NodeNeed> current(Decision decision, Situation situation) {
+    return decision.request().reported().signals().isPresent()
+        ? ReactiveRules.stuck(situation)
+        : situation.verdict().nodeNeed();
+  }
+
+  /** The share of a pool's free room that the plan of one application will take. */
+  private record Growth(String pool, double share, Instant at) {}
+
+  /**
+   * Returns a need if the plans of the pool together take more than its room before a new node
+   * could start.
+   */
+  private synchronized Optional<NodeNeed> planned(Decision decision, Situation situation) {
+    ScalingTarget target = decision.request().target();
+    OptionalDouble room = situation.signals().of(Signal.ROOM);
+    long startup = situation.policy().duration(PolicyField.NODE_STARTUP_SECONDS).toSeconds();
+    long steps =
+        Math.floorDiv(startup - 1, decision.stepSeconds())
+            + 1
+            + decision.served().first()
+            + rules.pendingCycles();
+    int more =
+        Arrays.stream(decision.plan().wholePlan()).limit(steps).max().orElse(0)
+            - situation.signals().total();
+    growths.remove(target);
+    if (room.isEmpty() || more <= 0 || decision.load().isEmpty()) {
+      return Optional.empty();
+    }
+    Instant now = decision.stamp().now();
+    String pool = situation.policy().pool();
+    growths.values().removeIf(growth -> growth.at().plus(rules.forget()).isBefore(now));
+    double taken =
+        growths.values().stream()
+            .filter(growth -> growth.pool().equals(pool))
+            .mapToDouble(Growth::share)
+            .sum();
+    growths.put(target, new Growth(pool, Math.min(1, more / room.getAsDouble()), now));
+    int missing = more - (int) Math.max(0, room.getAsDouble() * (1 - taken) + ROUNDING);
+    return missing > 0
+        ? Optional.of(new NodeNeed(NodeNeed.Kind.FORECAST, missing))
+        : Optional.empty();
+  }
+
+  /** Returns the need of one application for nodes, once it has lasted long enough. */
+  public synchronized Optional<NodeNeed> of(ScalingTarget target, String pool) {
+    return demand(pool).due(target, rules);
   }
 
   /** Returns whether the pool is a new one. */

@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.NodeMemorySource;
 import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
 import java.time.Instant;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -23,6 +24,11 @@ public record NodeScaleIn(NodeDemand demand, NodeMemorySource memory, ScaleInChe
         .thenApply(nodes -> decided(pool, node, new Known(nodes, now)))
         .exceptionally(
             failure -> new ScaleInCheck.Answer(false, "the memory of the nodes cannot be read"));
+  }
+
+  /** Returns the same check for nodes that the caller reports. */
+  public NodeScaleIn among(Map<String, NodeMemory> nodes) {
+    return new NodeScaleIn(demand, (pool, now) -> CompletableFuture.completedStage(nodes), rules);
   }
 
   private record Known(Map<String, NodeMemory> nodes, Instant now) {}

@@ -3,6 +3,7 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.DemandModel.Levels;
 import io.productify.optimizer.engine.Engine.Need;
+import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem.Senses;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.HistoryMemory;
@@ -14,6 +15,7 @@ import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
@@ -113,11 +115,7 @@ public record Observation(
 
   /** Reads the load, signals and nodes that the engine needs, and the calendar. */
   CompletionStage<Reading> read(Evaluation asked) {
-    LocalCalendar calendar = sources.calendars().apply(asked.request().target().app());
-    Evaluation evaluation =
-        calendar.events().isEmpty() && asked.parameters().schedule().isEmpty()
-            ? asked
-            : asked.withCalendarLimits(CalendarLimits.of(calendar, asked));
+    Evaluation evaluation = limited(asked);
     Set<Need> needs = evaluation.engine().needs();
     Instant now = evaluation.stamp().now();
     CompletionStage<Senses> senses =
@@ -126,12 +124,50 @@ public record Observation(
             : sources.senses().read(evaluation.request(), needs, now);
     CompletionStage<Optional<Observed>> load =
         needs.contains(Need.LOAD)
-            ? load(evaluation).thenApply(Optional::of)
+            ? load(evaluation)
+                .thenApply(Optional::of)
+                .exceptionallyCompose(failure -> withoutLoad(evaluation, failure))
             : CompletableFuture.completedStage(Optional.empty());
     // If the load cannot be read, the request fails at once, without waiting for the signals.
     return load.thenCompose(
-            observed -> senses.thenApply(sensed -> new Reading(evaluation, observed, sensed)))
+            observed ->
+                senses.thenApply(
+                    sensed ->
+                        new Reading(
+                            observed.isPresent() ? evaluation : evaluation.withoutLoad(),
+                            observed,
+                            sensed)))
         .whenComplete((reading, failure) -> evaluation.timer().enter(Stage.QUEUE));
+  }
+
+  /** Applies the limits of calendar and schedule, and restores a count that a deploy has reset. */
+  private Evaluation limited(Evaluation asked) {
+    PlanRequest request = asked.request();
+    LocalCalendar calendar = sources.calendars().apply(request.target().app());
+    Limits limits =
+        calendar.events().isEmpty() && asked.parameters().schedule().isEmpty()
+            ? Limits.NONE
+            : CalendarLimits.of(calendar, asked);
+    int restored =
+        request.reported().countReset() ? sources.senses().lastCount(request.target()) : 0;
+    // A caller with signals leaves the limits that it does not name to the policy file.
+    Evaluation bounded =
+        request.reported().signals().isPresent()
+            ? asked.within(sources.senses().limits(request))
+            : asked;
+    return bounded.withCalendarLimits(new Limits(limits.clamp(restored), limits.max()));
+  }
+
+  /** Goes on without the load if the engine can plan from the caller's signals alone. */
+  private static CompletionStage<Optional<Observed>> withoutLoad(
+      Evaluation evaluation, Throwable failure) {
+    boolean bySignals =
+        failure.getCause() instanceof MetricsUnavailableException
+            && evaluation.request().reported().signals().isPresent()
+            && evaluation.engine().standIn().isPresent();
+    return bySignals
+        ? CompletableFuture.completedStage(Optional.empty())
+        : CompletableFuture.failedStage(failure);
   }
 
   CompletionStage<Observed> load(Evaluation evaluation) {
@@ -169,7 +205,10 @@ public record Observation(
     PlanRequest request = evaluation.request();
     MetricsWindow joined =
         request.check().samples().joinedTo(reading.window(), defaults.requestRateMetric());
-    MetricsReading admitted = rules.admit(query, new MetricsReading(joined, reading.allocation()));
+    MetricsReading admitted =
+        rules.admit(
+            query,
+            new MetricsReading(joined, request.reported().allocation().or(reading::allocation)));
     if (joined.doubt().isEmpty()) {
       lastKnown.remember(request.target(), admitted);
     }
@@ -191,7 +230,7 @@ public record Observation(
     return answers.mayWait(evaluation, lastKnown)
         ? sources
             .senses()
-            .processorPercent(evaluation.request().target(), evaluation.stamp().now())
+            .processorPercent(evaluation.request(), evaluation.stamp().now())
             .thenApply(percent -> answers.waiting(evaluation, percent, lastKnown))
         : CompletableFuture.completedStage(answers.withoutWaiting(evaluation, lastKnown));
   }
@@ -310,8 +349,18 @@ public record Observation(
      * Reads the mean processor use of the replicas, percent of their allocation. Never fails: a
      * value that cannot be read is empty.
      */
-    default CompletionStage<OptionalDouble> processorPercent(ScalingTarget target, Instant now) {
+    default CompletionStage<OptionalDouble> processorPercent(PlanRequest request, Instant now) {
       return CompletableFuture.completedStage(OptionalDouble.empty());
+    }
+
+    /** Returns the count of the last answer; 0 if it is not known. */
+    default int lastCount(ScalingTarget target) {
+      return 0;
+    }
+
+    /** Returns the limits of a request, narrowed by the policy file. */
+    default Limits limits(PlanRequest request) {
+      return request.counts().limits();
     }
   }
 }

@@ -1,8 +1,10 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.SignalReading;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +16,25 @@ import java.util.Optional;
  * @param check the scaling check that sent the request
  * @param counts current and allowed replicas
  * @param options settings for this request only
+ * @param reported facts that only the caller knows
  */
-public record PlanRequest(ScalingTarget target, Check check, Counts counts, Options options) {
+public record PlanRequest(
+    ScalingTarget target, Check check, Counts counts, Options options, Reported reported) {
+
+  /** Creates a request that reports nothing. */
+  public PlanRequest(ScalingTarget target, Check check, Counts counts, Options options) {
+    this(target, check, counts, options, new Reported(Optional.empty(), Optional.empty(), false));
+  }
+
+  /**
+   * Facts from the orchestrator. They replace those in Prometheus.
+   *
+   * @param signals the signals of the replicas
+   * @param allocation the size of a replica
+   * @param countReset whether a deploy has lowered the count since the last answer
+   */
+  public record Reported(
+      Optional<SignalReading> signals, Optional<Allocation> allocation, boolean countReset) {}
 
   /**
    * Replica counts.
@@ -58,7 +77,7 @@ public record PlanRequest(ScalingTarget target, Check check, Counts counts, Opti
     Options dry =
         new Options(
             options.cacheSeconds(), options.engine(), options.overrides(), options.policy(), true);
-    return new PlanRequest(target, check, counts, dry);
+    return new PlanRequest(target, check, counts, dry, reported);
   }
 
   /**
@@ -67,7 +86,7 @@ public record PlanRequest(ScalingTarget target, Check check, Counts counts, Opti
    */
   PlanRequest withoutSamples() {
     PluginSamples query = new PluginSamples(check.samples().checkQuery(), List.of());
-    return new PlanRequest(target, new Check("", "", query), counts, options);
+    return new PlanRequest(target, new Check("", "", query), counts, options, reported);
   }
 
   /**

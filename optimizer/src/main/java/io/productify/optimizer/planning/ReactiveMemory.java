@@ -56,11 +56,24 @@ public final class ReactiveMemory implements DecisionListener {
 
   /** Records the signals of an evaluation, and returns them with the earlier ones. */
   synchronized Situation situation(
-      ScalingTarget target, ReactiveState.Seen seen, ReactivePolicy policy) {
+      PlanRequest request, ReactiveState.Seen seen, ReactivePolicy policy) {
+    ScalingTarget target = request.target();
     ReactiveState before = states.getOrDefault(target, ReactiveState.NEW);
     ReactiveState after = before.after(seen, policy);
-    states.put(target, after);
-    return after.situation(seen, policy);
+    // A dry run with other values must not restart the timers of an application that is served.
+    if (!request.options().dryRun() || before.target().isEmpty()) {
+      states.put(target, after);
+    }
+    Situation situation = after.situation(seen, policy);
+    // A reset by a deploy is no change by hand.
+    return request.reported().countReset()
+        ? new Situation(situation.signals(), policy, situation.timers())
+        : situation;
+  }
+
+  /** Returns the count of the last answer; 0 if it is not known. */
+  synchronized int lastCount(ScalingTarget target) {
+    return states.getOrDefault(target, ReactiveState.NEW).target().orElse(0);
   }
 
   /** Starts the cooldowns from the answer. With no running replica nothing was scaled. */

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param ahead forecast and plan
  * @param trouble the trouble that the answer shows
  * @param options the options of the request, to repeat it with other values
+ * @param reported the facts that came with it
  * @param startupSeconds time from starting a replica until it serves
  * @param perReplica requests per second that one replica serves; empty if unknown
  * @param unservedByDay see {@link Headroom#unservedByDay}; empty without a service level
@@ -28,6 +29,7 @@ public record Story(
     Ahead ahead,
     Optional<Trouble> trouble,
     PlanRequest.Options options,
+    PlanRequest.Reported reported,
     int startupSeconds,
     OptionalDouble perReplica,
     double[] unservedByDay,
@@ -42,6 +44,7 @@ public record Story(
         ahead,
         Trouble.of(decision, ahead),
         decision.request().options(),
+        decision.request().reported(),
         decision.parameters().startupDelaySteps() * decision.stepSeconds(),
         decision.loadProblem().stream()
             .mapToDouble(posed -> posed.replica().requestsPerSecond())
@@ -68,6 +71,7 @@ public record Story(
             next.ahead,
             next.trouble,
             next.options,
+            next.reported,
             startupSeconds,
             perReplica,
             unservedByDay,

@@ -183,7 +183,9 @@ public final class Timeline {
     PlanRequest.Counts counts = decision.request().counts();
     int asked = counts.current() + counts.pending();
     int fewest = Math.min(running, Arrays.stream(before.replicas()).min().orElse(0));
-    if (asked < fewest && decision.mode() == Mode.SERVE) {
+    if (decision.request().reported().countReset()) {
+      note(now, "deploy", "Deploy reset the count to " + asked);
+    } else if (asked < fewest && decision.mode() == Mode.SERVE) {
       note(now, "deploy", "Count fell to %d without a plan".formatted(asked));
     }
     if (decision.load().isEmpty() || before.load().length == 0) {

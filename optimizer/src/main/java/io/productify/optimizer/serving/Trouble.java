@@ -1,6 +1,7 @@
 package io.productify.optimizer.serving;
 
 import io.productify.optimizer.engine.reactive.Block;
+import io.productify.optimizer.engine.reactive.ReactiveRules;
 import io.productify.optimizer.engine.reactive.Situation;
 import io.productify.optimizer.engine.reactive.Verdict;
 import io.productify.optimizer.planning.Decision;
@@ -55,7 +56,8 @@ public enum Trouble {
       return Optional.of(CRASH_LOOP);
     } else if (block == Block.AT_MAX || ahead.exceedsMax(each)) {
       return Optional.of(AT_MAX);
-    } else if (block == Block.CLUSTER_FULL || verdict.flatMap(Verdict::nodeNeed).isPresent()) {
+    } else if (block == Block.CLUSTER_FULL
+        || decision.situation().flatMap(ReactiveRules::stuck).isPresent()) {
       return Optional.of(NO_ROOM);
     } else if (rate > TOLERATED * each * decision.request().counts().current()) {
       return Optional.of(OVERLOADED);

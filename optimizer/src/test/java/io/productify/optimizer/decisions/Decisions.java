@@ -77,7 +77,8 @@ public final class Decisions {
                 Collections.nCopies(41, planned),
                 false,
                 List.of("max", "ramp_up"),
-                List.of())),
+                List.of(),
+                Optional.empty())),
         Optional.of(
             new DecisionSummary.Load(
                 250.25,

@@ -9,7 +9,6 @@ import io.productify.optimizer.engine.PlanProblem.Senses;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.MetricsWindow;
-import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.Mode;
@@ -59,7 +58,7 @@ class AnswersTest {
 
           @Override
           public CompletionStage<OptionalDouble> processorPercent(
-              ScalingTarget target, Instant now) {
+              PlanRequest request, Instant now) {
             processorReads++;
             return CompletableFuture.completedStage(processorPercent);
           }

@@ -19,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -35,19 +36,29 @@ final class DecisionTable {
   /**
    * A row of one of the two tables, before it is written.
    *
-   * @param decision empty for the plan of a shadow engine
-   * @param shadow empty for a decision
+   * @param decision a decision, or empty
+   * @param shadow the plan of a shadow engine, or empty
+   * @param outcome the outcome of the decision with an id, or empty
    * @param atMillis when it was made, epoch milliseconds
    */
-  record Row(Optional<DecisionSummary> decision, Optional<ShadowPlan> shadow, long atMillis) {
+  record Row(
+      Optional<DecisionSummary> decision,
+      Optional<ShadowPlan> shadow,
+      Optional<Map.Entry<String, DecisionSummary.Outcome>> outcome,
+      long atMillis) {
 
     static Row of(DecisionSummary decision) {
       long atMillis = decision.stamp().now().toEpochMilli();
-      return new Row(Optional.of(decision), Optional.empty(), atMillis);
+      return new Row(Optional.of(decision), Optional.empty(), Optional.empty(), atMillis);
     }
 
     static Row of(ShadowPlan shadow, long atMillis) {
-      return new Row(Optional.empty(), Optional.of(shadow), atMillis);
+      return new Row(Optional.empty(), Optional.of(shadow), Optional.empty(), atMillis);
+    }
+
+    static Row of(String id, DecisionSummary.Outcome outcome, long atMillis) {
+      return new Row(
+          Optional.empty(), Optional.empty(), Optional.of(Map.entry(id, outcome)), atMillis);
     }
   }
 
@@ -147,6 +158,38 @@ final class DecisionTable {
       decisions.executeBatch();
       shadows.executeBatch();
     }
+    for (Row row : rows) {
+      if (row.outcome().isPresent()) {
+        write(connection, row.outcome().get().getKey(), row.outcome().get().getValue());
+      }
+    }
+  }
+
+  private static void write(Connection connection, String id, DecisionSummary.Outcome outcome)
+      throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "update decisions set outcome_before = ?, outcome_asked = ?, outcome_after = ?,"
+                + " outcome_error = ? where id = ?")) {
+      statement.setInt(1, outcome.before());
+      statement.setInt(2, outcome.asked());
+      statement.setInt(3, outcome.after());
+      statement.setString(4, outcome.error());
+      statement.setString(5, id);
+      statement.executeUpdate();
+    }
+  }
+
+  private static Optional<DecisionSummary.Outcome> outcome(ResultSet row) throws SQLException {
+    String error = row.getString("outcome_error");
+    return error == null
+        ? Optional.empty()
+        : Optional.of(
+            new DecisionSummary.Outcome(
+                row.getInt("outcome_before"),
+                row.getInt("outcome_asked"),
+                row.getInt("outcome_after"),
+                error));
   }
 
   private static void bind(PreparedStatement statement, DecisionSummary decision)
@@ -234,7 +277,8 @@ final class DecisionTable {
             Cells.counts(row.getString("whole_plan")),
             row.getBoolean("fallback"),
             Cells.words(row.getString("limits")),
-            List.of()));
+            List.of(),
+            outcome(row)));
   }
 
   private static Optional<DecisionSummary.Load> load(ResultSet row) throws SQLException {

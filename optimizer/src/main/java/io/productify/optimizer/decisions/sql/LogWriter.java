@@ -135,6 +135,11 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     add(Row.of(answer, clock.millis()));
   }
 
+  /** Takes the outcome of a decision. It is written after the decision. */
+  public void add(String decisionId, DecisionSummary.Outcome outcome) {
+    add(Row.of(decisionId, outcome, clock.millis()));
+  }
+
   private void add(Row row) {
     if (!rows.offer(row)) {
       status.drop(WriterStatus.Drop.QUEUE_FULL, 1);

@@ -78,9 +78,19 @@ public record PoolDemand(
     return new PoolDemand(next, risen, stillUp(now, rules) ? lastWanted : Optional.empty());
   }
 
-  /** A waiting allocation may find a node soon, so it counts only after several evaluations. */
+  /** Returns the need of one application, if it counts. */
+  public Optional<NodeNeed> due(ScalingTarget target, PoolRules rules) {
+    return Optional.ofNullable(wants.get(target)).filter(want -> due(want, rules)).map(Want::need);
+  }
+
+  /**
+   * A waiting allocation may find a node soon, and a plan may change: both count only after several
+   * evaluations.
+   */
   private static boolean due(Want want, PoolRules rules) {
-    return want.need().kind() != NodeNeed.Kind.PENDING_STUCK
+    NodeNeed.Kind kind = want.need().kind();
+    return kind == NodeNeed.Kind.REJECTED
+        || kind == NodeNeed.Kind.AT_MAX
         || want.cycles() >= rules.pendingCycles();
   }
 

@@ -40,6 +40,13 @@ public enum PolicyField {
   SCALE_UP_RESPONSE_MS(amount(), 500.0),
   /** Scale up when an allocation has waited for a node longer than this, seconds. */
   PENDING_STUCK_SECONDS(amount(), 60.0),
+  /**
+   * Give up replicas that have waited for a node this long while the others idle, seconds; unused
+   * by default.
+   */
+  PENDING_IDLE_SECONDS(amount(), null),
+  /** Time from ordering a node until it runs replicas, seconds. */
+  NODE_STARTUP_SECONDS(whole(0, 7200), 300),
   /** Scale down only below this mean CPU use, percent of the allocated CPU. */
   SCALE_DOWN_CPU(percent(), 30.0),
   /** Scale down only below this mean memory use, percent. */

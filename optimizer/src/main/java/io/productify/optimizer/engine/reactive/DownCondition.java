@@ -109,6 +109,14 @@ enum DownCondition {
                     .isPresent());
   }
 
+  /**
+   * Tells whether the running replicas are idle, regardless of their number and of those that wait.
+   */
+  static boolean runningOnesIdle(Signals signals, ReactivePolicy policy) {
+    return EnumSet.complementOf(EnumSet.of(ABOVE_THE_LOWEST, NOTHING_PENDING)).stream()
+        .allMatch(condition -> condition.check.apply(signals, policy).isEmpty());
+  }
+
   /** Returns the answer for the first condition that does not hold; empty if all hold. */
   static Optional<Verdict> firstUnmet(Signals signals, ReactivePolicy policy) {
     return Arrays.stream(values())

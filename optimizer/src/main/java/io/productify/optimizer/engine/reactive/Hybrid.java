@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -38,6 +39,11 @@ public final class Hybrid implements Engine {
     Set<Need> needs = EnumSet.of(Need.SIGNALS);
     needs.addAll(planner.needs());
     return Set.copyOf(needs);
+  }
+
+  @Override
+  public Optional<Engine> standIn() {
+    return Optional.of(rules);
   }
 
   @Override

@@ -16,6 +16,8 @@ public record NodeNeed(Kind kind, int replicas) {
     REJECTED,
     /** Allocations have waited for a node too long. */
     PENDING_STUCK,
+    /** The plans need more room before a new node could start. */
+    FORECAST,
     /** The count has reached the highest count, or is about to. */
     AT_MAX
   }

@@ -118,7 +118,7 @@ public record ReactivePolicy(Map<PolicyField, Object> values) {
       case AVERAGE_LIMIT_MEMORY, MAX_LIMIT_MEMORY -> ofLimit();
       // It is missing whenever there are no requests; a condition of its own checks it.
       case RESPONSE_MS -> false;
-      case ERROR_RATE -> false;
+      case ERROR_RATE, ROOM -> false;
       default -> true;
     };
   }
@@ -144,7 +144,7 @@ public record ReactivePolicy(Map<PolicyField, Object> values) {
   }
 
   /** Returns a length of time. */
-  Duration duration(PolicyField field) {
+  public Duration duration(PolicyField field) {
     return Duration.ofSeconds(whole(field));
   }
 

@@ -18,6 +18,7 @@ public final class ReactiveRules {
           Guards::crashLoop,
           Emergency::clusterFull,
           Emergency::overCeiling,
+          ScaleDown::waitingInVain,
           Cooldown::afterUp,
           Cooldown::afterDown,
           ScaleUp::triggered,
@@ -52,5 +53,10 @@ public final class ReactiveRules {
    */
   public static int lowestSafeCount(Situation situation) {
     return ScaleDownFloor.of(situation);
+  }
+
+  /** Returns the need of replicas that have waited for a node too long, also during a cooldown. */
+  public static Optional<NodeNeed> stuck(Situation situation) {
+    return ScaleUp.stuck(situation);
   }
 }

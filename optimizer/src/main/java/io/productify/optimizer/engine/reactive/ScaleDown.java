@@ -32,6 +32,27 @@ final class ScaleDown {
         .or(() -> Optional.of(removal(situation)));
   }
 
+  /**
+   * Replicas that wait for a node while the others idle are no reason for more, and go after a
+   * while.
+   */
+  static Optional<Verdict> waitingInVain(Situation situation) {
+    Signals signals = situation.signals();
+    OptionalDouble patience = situation.policy().optional(PolicyField.PENDING_IDLE_SECONDS);
+    if (patience.isEmpty()
+        || !signals.exceeds(Signal.QUEUED, 0)
+        || !DownCondition.runningOnesIdle(signals, situation.policy())) {
+      return Optional.empty();
+    }
+    int spare = signals.total() - Math.max(signals.running(), situation.policy().min());
+    String text =
+        "%d replicas wait for a node, and the others are idle".formatted(signals.pending());
+    return Optional.of(
+        spare > 0 && signals.exceeds(Signal.QUEUED_SECONDS, patience.getAsDouble())
+            ? Verdict.change(-spare, ScaleUpScore.NONE, text)
+            : Verdict.change(0, ScaleUpScore.NONE, text).needing(ScaleUp.stuck(situation)));
+  }
+
   private static Optional<Verdict> notSustained(Situation situation) {
     Duration needed = situation.policy().duration(PolicyField.SCALE_DOWN_DURATION);
     Duration held = situation.timers().lowFor();

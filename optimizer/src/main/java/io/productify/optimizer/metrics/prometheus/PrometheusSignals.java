@@ -54,8 +54,7 @@ public final class PrometheusSignals
   private static final double SECONDS_PER_MILLI = 1e-3;
   private static final double SHARE_PER_PERCENT = 1e-2;
 
-  private static final String ACTIVE =
-      "node_status=\"ready\",node_scheduling_eligibility=\"eligible\"";
+  static final String ACTIVE = "node_status=\"ready\",node_scheduling_eligibility=\"eligible\"";
 
   private final SignalSettings settings;
   private final SignalQueries queries;

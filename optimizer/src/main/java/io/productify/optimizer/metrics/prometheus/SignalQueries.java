@@ -54,6 +54,7 @@ final class SignalQueries {
     cpu(queries, target);
     memory(queries, target);
     group(queries, target);
+    room(target).ifPresent(query -> queries.put(Signal.ROOM, query));
     application(queries, target);
     return queries;
   }
@@ -163,6 +164,30 @@ final class SignalQueries {
       Map<Signal, String> queries, String percent, Signal average, Signal max) {
     queries.put(average, "avg(%s)".formatted(percent));
     queries.put(max, "max(%s)".formatted(percent));
+  }
+
+  /** Counts the replicas that fit on the active nodes of the pools in which the group runs. */
+  private Optional<String> room(ScalingTarget target) {
+    String group = "{%s=%s}".formatted(MetricNames.TASK_GROUP_LABEL, PromQl.quoted(target.group()));
+    String cpu = MetricNames.ALLOCS_CPU_ALLOCATED + group;
+    String fitting = "(%s{" + PrometheusSignals.ACTIVE + "} / scalar(max(sum by (alloc_id) (%s))))";
+    return settings
+        .nameOf(SignalSeries.FREE_CPU)
+        .filter(name -> !target.group().isEmpty())
+        .flatMap(
+            freeCpu ->
+                settings
+                    .nameOf(SignalSeries.FREE_MEMORY)
+                    .map(
+                        freeMemory ->
+                            "sum(floor(%1$s <= %2$s or %2$s) and on (node_pool) (%3$s and on (instance) %4$s))"
+                                .formatted(
+                                    fitting.formatted(freeCpu, cpu),
+                                    fitting.formatted(
+                                        "2^20 * " + freeMemory,
+                                        MetricNames.ALLOCS_MEMORY_ALLOCATED + group),
+                                    freeCpu,
+                                    cpu)));
   }
 
   private void group(Map<Signal, String> queries, ScalingTarget target) {

@@ -14,6 +14,8 @@ public enum SignalSeries {
   MEMORY_USAGE("nomad_client_allocs_memory_usage", "Gauge, bytes used by an allocation"),
   HOST_MEMORY_TOTAL("nomad_client_host_memory_total", "Gauge, bytes of a node"),
   HOST_MEMORY_USED("nomad_client_host_memory_used", "Gauge, bytes used of a node"),
+  FREE_CPU("nomad_client_unallocated_cpu", "Gauge, MHz of a node that no allocation has"),
+  FREE_MEMORY("nomad_client_unallocated_memory", "Gauge, MiB of a node that no allocation has"),
   QUEUED("nomad_nomad_job_summary_queued", "Gauge of allocations that wait for a node"),
   STARTING("nomad_nomad_job_summary_starting", "Gauge of allocations that start"),
   RUNNING("nomad_nomad_job_summary_running", "Gauge of allocations that run"),

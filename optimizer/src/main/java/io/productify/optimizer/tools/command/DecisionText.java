@@ -72,6 +72,11 @@ final class DecisionText {
     lines.line("error", decision.error());
     lines.engine(decision.engine());
     lines.answer(decision.answer(), decision.direction());
+    DecisionBody.@Nullable OutcomeBody outcome = decision.outcome();
+    if (outcome != null) {
+      lines.line("outcome", "%s, %d running".formatted(outcome.result(), outcome.after()));
+      lines.line("because", outcome.error());
+    }
     lines.line("blocked by", decision.blockedBy());
     lines.line("score", decision.score());
     lines.load(decision.load());

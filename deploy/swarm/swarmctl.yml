@@ -1,0 +1,89 @@
+# The autoscaler for a Docker Swarm. docs/swarm.md explains it.
+#
+#   openssl rand -hex 16 | docker secret create swarmctl_token -
+#   docker stack deploy -c swarmctl.yml autoscaler
+version: "3.8"
+
+x-on-a-manager: &on-a-manager
+  # Clients use the address of the replica, so nothing depends on the kernel's load balancer.
+  endpoint_mode: dnsrr
+  placement:
+    constraints: [node.role == manager]
+
+services:
+  swarmctl:
+    image: ${IMAGES:-productify}/swarmctl:0.1.0
+    environment:
+      OPTIMIZER_URL: http://optimizer:8080
+      OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
+      SWARMCTL_CADVISOR: http://tasks.cadvisor:8080/metrics
+      SWARMCTL_TRAEFIK: http://tasks.${TRAEFIK:-traefik}:${TRAEFIK_PORT:-8080}/metrics
+    secrets: [swarmctl_token]
+    # The socket gives full control of the swarm: see docs/security.md.
+    volumes: [/var/run/docker.sock:/var/run/docker.sock]
+    read_only: true
+    cap_drop: [ALL]
+    deploy: *on-a-manager
+
+  optimizer:
+    image: ${IMAGES:-productify}/optimizer:0.1.0
+    entrypoint: [sh, -c, 'echo "$$POLICY" >/tmp/policy.yml && exec /opt/optimizer/optimizer']
+    environment:
+      # The defaults of all services, and the templates for the label swarmctl.policy: see docs/guards.md.
+      POLICY: |
+        defaults:
+          max_replicas: 10
+          scale_up_duration: 10
+          pending_idle_seconds: 900
+        templates:
+          eager: {scale_up_cpu_avg: 50, scale_down_cpu: 20, cooldown_after_up: 30}
+      OPTIMIZER_POLICY_FILE: /tmp/policy.yml
+      OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
+      OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090
+      OPTIMIZER_APP_LABEL: service
+      OPTIMIZER_SERIES_TOTAL_REQUESTS: traefik_service_requests_total
+      OPTIMIZER_SERIES_RESPONSE_TIME_SUM: traefik_service_request_duration_seconds_sum
+      OPTIMIZER_SERIES_RESPONSE_TIME_COUNT: traefik_service_request_duration_seconds_count
+    secrets: [swarmctl_token]
+    volumes: [decisions:/data]
+    # The console.
+    ports: [{target: 8080, published: 8888, mode: host}]
+    cap_drop: [ALL]
+    deploy:
+      <<: *on-a-manager
+      resources: {limits: {memory: 768M}}
+
+  prometheus:
+    image: prom/prometheus:v2.53.3
+    entrypoint: [sh, -c, 'echo "$$CONFIG" >/tmp/prometheus.yml && exec prometheus --config.file=/tmp/prometheus.yml --storage.tsdb.path=/prometheus']
+    environment:
+      CONFIG: |
+        global: {scrape_interval: 15s}
+        scrape_configs:
+          - job_name: traefik
+            dns_sd_configs: [{names: [tasks.${TRAEFIK:-traefik}], type: A, port: ${TRAEFIK_PORT:-8080}}]
+          - job_name: optimizer
+            static_configs: [{targets: ['optimizer:8080']}]
+          - job_name: swarmctl
+            static_configs: [{targets: ['swarmctl:8889']}]
+    volumes: [load:/prometheus]
+    cap_drop: [ALL]
+    deploy: *on-a-manager
+
+  cadvisor:
+    image: ${CADVISOR_IMAGE:?name the image of cAdvisor, see docs/swarm.md}
+    command: [-docker_only, -housekeeping_interval=5s, -allow_dynamic_housekeeping=false]
+    volumes:
+      - /:/rootfs:ro
+      - /var/run:/var/run:ro
+      - /sys:/sys:ro
+    deploy:
+      mode: global
+      endpoint_mode: dnsrr
+
+secrets:
+  swarmctl_token: {external: true}
+
+volumes:
+  decisions:
+  load:

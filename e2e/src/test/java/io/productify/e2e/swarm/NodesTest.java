@@ -1,0 +1,255 @@
+package io.productify.e2e.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.PlayedClock;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import io.productify.swarm.Json;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Node;
+import io.productify.swarm.docker.Service;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Machines that come and go on a real swarm. The tests run side by side, each with a pool of its
+ * own; those that move replicas take turns. The optimizer's clock begins at 07:10, and a test can
+ * move it ahead.
+ */
+@Tag("swarm")
+class NodesTest {
+
+  private static final String FIRST_NODES = "--constraint engine.labels.first==true ";
+  private static final Duration STEP = Duration.ofMinutes(2);
+  private static final Scene SCENE = new Scene(Parts.fromSystemProperties(), "swarm-nodes");
+  private static final Object MOVING = new Object();
+
+  private static Swarm swarm;
+  private static PlayedClock clock;
+  private static Heat usual;
+  private static Heat gpu;
+  private static Heat books;
+  private static Daemon daemon;
+
+  @BeforeAll
+  static void start() throws IOException {
+    swarm = new Swarm(SCENE, 2);
+    clock = new PlayedClock(SCENE, Instant.parse("2026-01-14T07:30:00Z"));
+    Map<String, String> settings = new HashMap<>(clock.settings(STEP));
+    settings.put("OPTIMIZER_HOSTS_SCALE_IN_AFTER_OUT_SECONDS", "0");
+    settings.put("OPTIMIZER_HOSTS_SCALE_IN_COOLDOWN_SECONDS", "0");
+    OptimizerService optimizer = swarm.optimizer(settings);
+    clock.advance(Duration.ofDays(1).minusMinutes(20));
+    ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
+    var unused =
+        ticks.scheduleAtFixedRate(
+            () -> clock.advance(Duration.ofSeconds(1)), 0, 1, TimeUnit.SECONDS);
+    SCENE.own(ticks::shutdown);
+    usual = SCENE.own(new Heat(swarm, "default"));
+    gpu = SCENE.own(new Heat(swarm, "gpu"));
+    books = SCENE.own(new Heat(swarm, "books"));
+    daemon =
+        new Daemon(
+            swarm,
+            optimizer,
+            Map.of("default", usual.entry(1), "gpu", gpu.entry(30), "books", books.entry(600)),
+            "--dead-cycles 3");
+  }
+
+  @AfterAll
+  static void end() {
+    SCENE.close();
+  }
+
+  /** One test kills the daemon, in its turn. */
+  private static Json aodh() {
+    synchronized (MOVING) {
+      return daemon.hook(
+          "/scale-in-request?pool=gpu",
+          Map.of("alarm_name", "cpu_low", "previous", "ok", "current", "alarm"));
+    }
+  }
+
+  private static Json preTerminate(String node) {
+    return daemon.hook("/hooks/pre-terminate", Map.of("node_name", node));
+  }
+
+  private static void awaitNoMove() {
+    swarm.await(
+        "the move ends",
+        cluster ->
+            cluster.nodes().stream().allMatch(node -> node.label("swarmctl.move").isEmpty()));
+  }
+
+  private static List<Integer> spread(String name, Cluster cluster) {
+    Service service = cluster.requireService(name);
+    return cluster.nodesFor(service).stream().map(node -> cluster.count(service, node)).toList();
+  }
+
+  @Test
+  void aPoolGrowsWhenReplicasWaitAndShrinksAfterADrain() {
+    String oldest = gpu.deliver();
+    swarm.create(
+        "render",
+        "--constraint node.labels.pool==gpu --replicas-max-per-node 3 +engine=reactive +max_replicas=5");
+    swarm.awaitRunning("render", 1);
+    synchronized (MOVING) {
+      swarm.docker(
+          "service update -d --label-add swarmctl.enable=true --label-add swarmctl.min_replicas=5 render");
+      Json outcome =
+          daemon.awaitDecision("render", decision -> decision.has("outcome")).at("outcome");
+      assertThat(outcome.toString()).contains("partial", "\"asked\":5", "\"after\":3");
+      daemon.until("render", row -> gpu.orders.get() > 0);
+      daemon.cycles("render", 2);
+      assertThat(gpu.orders).hasValue(1);
+      assertThat(usual.orders).hasValue(0);
+      assertThat(aodh().text("reason")).contains("waits for room");
+
+      gpu.deliver();
+      swarm.awaitRunning("render", 5);
+      assertThat(aodh().text("reason")).contains("just grown");
+      assertThat(gpu.removals).isEmpty();
+    }
+
+    swarm.docker(
+        "service update -d --label-rm swarmctl.min_replicas --label-add swarmctl.max_replicas=2 render");
+    swarm.await("two replicas", cluster -> Census.processes("render") == 2);
+    Census.during(
+        swarm, Map.of("render", 2), () -> swarm.await("a yes", cluster -> aodh().is("approved")));
+    swarm.await(
+        "the dead ephemeral node is removed",
+        cluster -> cluster.nodes().stream().noneMatch(node -> node.name().equals(oldest)));
+
+    swarm.docker("service rm render");
+    assertThat(aodh().text("reason")).contains("minimum node count");
+    assertThat(gpu.removals).as("replicas on each removed machine").containsExactly(0L);
+  }
+
+  @Test
+  void aDrainNeverLosesAReplicaEvenIfTheDaemonIsKilledAndIsRefusedWithoutRoom() {
+    swarm.create("six", FIRST_NODES + "--replicas 6 +enable=true +engine=reactive +max_replicas=6");
+    swarm.create("single", FIRST_NODES + "--constraint node.role==worker");
+    swarm.create("everywhere", FIRST_NODES + "--replicas 3 --replicas-max-per-node 1");
+    swarm.awaitRunning("everywhere", 3);
+    synchronized (MOVING) {
+      Census.during(
+          swarm,
+          Map.of("six", 6, "single", 1),
+          () -> {
+            String node = swarm.docker("service ps --format {{.Node}} single");
+            Json before = swarm.cluster().requireNode(node).spec();
+            assertThat(preTerminate(node).toString())
+                .contains("reject", "room for a replica of everywhere");
+            swarm.docker("service rm everywhere");
+            assertThat(daemon.run(0, "drain --dry-run " + node))
+                .contains("six 6 -> 8 -> 6", "single 1 -> 2 -> 1");
+            assertThat(swarm.cluster().requireNode(node).spec()).isEqualTo(before);
+
+            killAmidADrainOf(node);
+            assertThat(swarm.cluster().requireNode(node).availability()).isIn("active", "drain");
+            Map.of("six", 6, "single", 1).forEach(swarm::awaitRunning);
+
+            String holder =
+                swarm.docker("service ps -f desired-state=running --format {{.Node}} single");
+            swarm.docker("node update --availability active " + node);
+            assertThat(preTerminate(holder).toString()).contains("\"approve\"");
+            Cluster after = swarm.cluster();
+            assertThat(after.tasksOn(after.requireNode(holder))).isEmpty();
+            swarm.docker("node update --availability active " + holder);
+          });
+    }
+    swarm.docker("service rm six single");
+  }
+
+  private static void killAmidADrainOf(String node) {
+    new Thread(new FutureTask<>(() -> preTerminate(node))).start();
+    Await.until("additional replicas", Swarm.LIMIT, () -> swarm.service("six").replicas() == 8);
+    daemon.restart();
+    daemon.process.awaitLine(0, "an abandoned move was", Swarm.LIMIT);
+  }
+
+  @Test
+  void aNodeThatJoinsGetsItsShareAndStaysWhenItDiesUnlessItIsEphemeral() {
+    int joined;
+    synchronized (MOVING) {
+      swarm.create(
+          "spread",
+          "--replicas 6 +rebalance=true --constraint node.role==worker"
+              + " --constraint engine.labels.lifecycle!=ephemeral");
+      AtomicInteger number = new AtomicInteger();
+      Census.during(
+          swarm,
+          Map.of("spread", 6),
+          () -> {
+            assertThat(spread("spread", swarm.cluster())).containsExactly(3, 3);
+            number.set(swarm.add("lifecycle=lasting"));
+            swarm.await(
+                "an even spread", cluster -> spread("spread", cluster).equals(List.of(2, 2, 2)));
+            awaitNoMove();
+          });
+      assertThat(daemon.run(0, "rebalance spread")).contains("nothing to move");
+      swarm.docker("service rm spread");
+      joined = number.get();
+    }
+    swarm.create("witness", "+enable=true +engine=reactive --constraint node.role==manager");
+    swarm.machine(joined).close();
+    swarm.await("the node is down", cluster -> !cluster.requireNode("node" + joined).isReady());
+
+    daemon.cycles("witness", 6);
+    assertThat(swarm.cluster().nodes()).extracting(Node::name).contains("node" + joined);
+  }
+
+  /**
+   * The recorded shop opens at 08:00 with 700 requests/s. A machine holds five replicas, and takes
+   * ten minutes to start.
+   */
+  @Test
+  void aDailyLoadFindsItsMachineThere() {
+    books.deliver();
+    swarm.create(
+        "books",
+        "--constraint engine.labels.pool==books --replicas 2 --replicas-max-per-node 5 +enable=true +app=bookshop"
+            + " +service_level=99.9 +requests_per_second_per_replica=100 +node_startup_seconds=600");
+    daemon.settle("books", 2);
+    Instant opening = Instant.parse("2026-01-15T08:00:00Z");
+
+    playUntil(() -> books.orders.get() > 0 || clock.now().isAfter(opening));
+    Instant there = clock.now().plusSeconds(600);
+    assertThat(there).isBetween(opening.minusSeconds(1200), opening.minus(STEP));
+    playUntil(() -> !clock.now().isBefore(there));
+    books.deliver();
+    playUntil(() -> clock.now().isAfter(opening.minus(STEP)));
+
+    assertThat(swarm.service("books").replicas()).isGreaterThanOrEqualTo(7);
+    swarm.await("seven replicas", cluster -> cluster.running(cluster.requireService("books")) >= 7);
+    assertThat(books.orders).hasValue(1);
+    swarm.docker("service rm books");
+  }
+
+  /** Moves the clock by a step whenever a decision was made at its time. */
+  private static void playUntil(BooleanSupplier done) {
+    while (!done.getAsBoolean()) {
+      clock.advance(STEP);
+      Instant moved = clock.now();
+      daemon.awaitDecision(
+          "books", decision -> !Instant.parse(decision.text("time")).isBefore(moved));
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.productify.swarm;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+/** Something could not be done. The message is one line for an operator. */
+public final class Failure extends RuntimeException {
+
+  public Failure(String message) {
+    super(message);
+  }
+
+  public Failure(String what, Throwable cause) {
+    super(
+        what
+            + " ("
+            + Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName())
+            + ")",
+        cause);
+  }
+
+  /**
+   * Returns the message of a failure; any other exception is a bug, and is named with its place.
+   */
+  public static String explain(RuntimeException thrown) {
+    return thrown instanceof Failure
+        ? String.valueOf(thrown.getMessage())
+        : "internal error: "
+            + thrown
+            + " at "
+            + Arrays.stream(thrown.getStackTrace()).limit(3).toList();
+  }
+}

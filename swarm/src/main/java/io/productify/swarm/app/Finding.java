@@ -1,0 +1,84 @@
+package io.productify.swarm.app;
+
+import io.productify.swarm.Log;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.labels.Labels;
+import io.productify.swarm.optimizer.Optimizer;
+import io.productify.swarm.watch.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One line of {@code swarmctl doctor}.
+ *
+ * @param state ok, hint if the service scales without the part, or missing
+ */
+record Finding(String part, String state, String text) {
+
+  private static final String MISSING = "missing";
+  private static final String HINT = "hint";
+
+  /** Examines a service; it has no row unless it has opted in. */
+  static List<Finding> of(Service service, Optional<Row> row) {
+    Labels labels = new Labels(service);
+    List<Finding> all = new ArrayList<>();
+    all.add(
+        ok("labels", "swarmctl.enable=true")
+            .unless(
+                !labels.enabled() || labels.mistake().isPresent(),
+                MISSING,
+                labels.mistake().orElse("add swarmctl.enable=true under deploy.labels")));
+    all.add(
+        ok("limits", "100 % is " + service.cpus() + " CPUs")
+            .unless(
+                service.limit().nanoCpus() == 0,
+                HINT,
+                "there is no CPU limit, so 100 % is "
+                    + service.cpus()
+                    + " CPUs: set deploy.resources.limits.cpus"));
+    row.ifPresent(seen -> all.addAll(measurements(seen, labels.app())));
+    return all;
+  }
+
+  private static List<Finding> measurements(Row row, String app) {
+    String measured = row.measured() + " of " + row.running() + " replicas are measured";
+    return List.of(
+        ok("cAdvisor", measured)
+            .unless(
+                row.measured() < row.running(),
+                MISSING,
+                measured + ": run cAdvisor on every node, and name it with --cadvisor"),
+        ok("Traefik", "it counts requests for " + app)
+            .unless(
+                !row.signals().containsKey("request_rate"),
+                HINT,
+                "no requests for "
+                    + app
+                    + " are counted: set --traefik, or swarmctl.app to Traefik's name of the service"),
+        ok("forecast", "Prometheus has the load of " + app)
+            .unless(
+                row.decision().filter(Optimizer.Decision::forecast).isEmpty(),
+                HINT,
+                "the count only follows current signals: a forecast needs the load of "
+                    + app
+                    + " in Prometheus"),
+        ok("decision", row.why()).unless(row.decision().isEmpty(), MISSING, row.why()));
+  }
+
+  private static Finding ok(String part, String text) {
+    return new Finding(part, "ok", text);
+  }
+
+  private Finding unless(boolean lacking, String otherState, String advice) {
+    return lacking ? new Finding(part, otherState, advice) : this;
+  }
+
+  boolean prevents() {
+    return state.equals(MISSING);
+  }
+
+  String line() {
+    return "%-8s %-9s %s".formatted(state, part, Log.plain(text));
+  }
+}

@@ -1,0 +1,172 @@
+package io.productify.swarm.app;
+
+import io.productify.swarm.Failure;
+import io.productify.swarm.Json;
+import io.productify.swarm.Log;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Docker;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.drain.Move;
+import io.productify.swarm.drain.Mover;
+import io.productify.swarm.watch.Row;
+import io.productify.swarm.watch.WatchLoop;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The command line. The exit code is 0 for success, 1 for a failure or a refusal, and 2 for a wrong
+ * option.
+ */
+@Command(
+    name = "swarmctl",
+    mixinStandardHelpOptions = true,
+    scope = CommandLine.ScopeType.INHERIT,
+    subcommands = Watch.class,
+    sortOptions = false,
+    description = "Scales the services of a Docker Swarm that have the label swarmctl.enable=true.")
+public final class Main {
+
+  private static final Duration INTERVAL = Duration.ofSeconds(15);
+
+  /** A rate takes two samples, and cAdvisor makes one every few seconds. */
+  private static final int MOST_READINGS = 15;
+
+  private final Log log = new Log(System.err::println);
+
+  public static void main(String[] arguments) {
+    // A signal that is sent twice would add or remove two machines.
+    System.setProperty("sun.net.http.retryPost", "false");
+    System.setProperty("http.maxConnections", "8");
+    // The addresses of a service change with its replicas.
+    System.setProperty("sun.net.inetaddr.ttl", "5");
+    System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+    CommandLine commands =
+        new CommandLine(new Main())
+            .setParameterExceptionHandler(
+                (wrong, given) -> fail(2, wrong.getMessage() + " (see --help)"))
+            .setExecutionExceptionHandler(
+                (thrown, command, parsed) ->
+                    fail(
+                        1,
+                        thrown instanceof RuntimeException unchecked
+                            ? Failure.explain(unchecked)
+                            : thrown.toString()));
+    commands
+        .getCommandSpec()
+        .version("swarmctl " + Main.class.getPackage().getImplementationVersion());
+    System.exit(commands.execute(arguments));
+  }
+
+  private static int fail(int code, String message) {
+    System.err.println("swarmctl: " + Log.plain(message));
+    return code;
+  }
+
+  @Command(
+      description =
+          "Show the labelled services once, with the optimizer's answer. Changes nothing.")
+  void services(
+      @Mixin Settings settings,
+      @Option(names = "--json", description = "Print JSON.") boolean json) {
+    List<Row> rows = measured(settings, row -> true);
+    System.out.println(json ? Row.json(rows) : Table.of(rows));
+  }
+
+  @Command(
+      description = "Say which of labels, limits, cAdvisor, Traefik and forecast a service lacks.")
+  int doctor(
+      @Mixin Settings settings,
+      @Parameters(paramLabel = "SERVICE", description = "Its name or id.") String name,
+      @Option(names = "--json", description = "Print JSON.") boolean json) {
+    Service service = settings.setup(INTERVAL, log).docker().cluster().requireService(name);
+    List<Finding> findings =
+        Finding.of(
+            service,
+            measured(settings, row -> row.service().equals(service.name())).stream().findAny());
+    System.out.println(
+        json
+            ? Json.of(findings)
+            : findings.stream().map(Finding::line).collect(Collectors.joining("\n")));
+    return findings.stream().anyMatch(Finding::prevents) ? 1 : 0;
+  }
+
+  private List<Row> measured(Settings settings, Predicate<Row> shown) {
+    settings.dryRun = true;
+    WatchLoop loop = new WatchLoop(settings.setup(INTERVAL, log), log);
+    for (int reading = 1; ; reading++) {
+      loop.cycle();
+      List<Row> rows = loop.rows().stream().filter(shown).toList();
+      if (reading == MOST_READINGS
+          || settings.cadvisor.isEmpty()
+          || rows.stream().allMatch(row -> row.measured() >= row.running())) {
+        return rows;
+      }
+      if (reading == 1) {
+        log.info("measuring, for up to " + MOST_READINGS + " s ...");
+      }
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+    }
+  }
+
+  @Command(description = "Empty a node. The replacements run before a replica stops.")
+  void drain(
+      @Mixin Settings settings,
+      @Parameters(paramLabel = "NODE", description = "Its name or id.") String name) {
+    WatchLoop.Setup setup = settings.setup(INTERVAL, log);
+    Cluster cluster = recovered(setup.docker(), settings);
+    run(
+        Move.drain(cluster.requireNode(name), cluster, setup.metrics().get(), Instant.now()),
+        setup.docker(),
+        settings);
+  }
+
+  @Command(
+      description =
+          "Spread replicas evenly over the nodes. The replacements run before a replica stops.")
+  void rebalance(
+      @Mixin Settings settings,
+      @Parameters(
+              paramLabel = "SERVICE",
+              arity = "0..1",
+              defaultValue = "",
+              description = "One service; else all.")
+          String name) {
+    Docker docker = settings.setup(INTERVAL, log).docker();
+    Cluster first = recovered(docker, settings);
+    for (Service service :
+        name.isEmpty() ? first.services() : List.of(first.requireService(name))) {
+      Cluster cluster = docker.cluster();
+      cluster
+          .service(service.id())
+          .filter(Service::isReplicated)
+          .flatMap(current -> Move.rebalance(current, cluster, Instant.now()))
+          .ifPresentOrElse(
+              move -> run(move, docker, settings),
+              () -> System.out.println(service.name() + ": nothing to move"));
+    }
+  }
+
+  /** Ends a move that an earlier command has left, because no daemon may be there to do it. */
+  private Cluster recovered(Docker docker, Settings settings) {
+    if (!settings.dryRun) {
+      Mover.recover(docker, docker.cluster(), settings.moveLimit(), log);
+    }
+    return docker.cluster();
+  }
+
+  private void run(Move move, Docker docker, Settings settings) {
+    if (!settings.dryRun) {
+      new Mover(docker, move, settings.moveLimit(), log).run();
+    }
+    System.out.println((settings.dryRun ? "would do: " : "done: ") + move.text());
+  }
+}

@@ -1,0 +1,147 @@
+package io.productify.swarm.app;
+
+import io.productify.swarm.Failure;
+import io.productify.swarm.Log;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.pools.Machines;
+import io.productify.swarm.pools.Pool;
+import io.productify.swarm.watch.NodeCare;
+import io.productify.swarm.watch.Row;
+import io.productify.swarm.watch.WatchLoop;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The daemon: repeats the cycle, and shows its result. */
+@Command(
+    name = "watch",
+    description =
+        "Scale the labelled services until stopped. A terminal shows a live table; anything else gets a line for each event.")
+final class Watch implements Runnable {
+
+  private static final int SHOWN_EVENTS = 8;
+  private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
+
+  @Option(
+      names = "--interval",
+      paramLabel = "SECONDS",
+      description = "Time from one cycle to the next (15).")
+  int intervalSeconds = 15;
+
+  @Option(names = "--json", description = "Print the services of each cycle as a line of JSON.")
+  boolean json;
+
+  @Option(
+      names = "--port",
+      description = "Port of the hooks, /metrics and /healthz (8889). A dry run opens none.")
+  int port = 8889;
+
+  @Option(
+      names = "--pools-file",
+      paramLabel = "FILE",
+      description = "The signed URLs of Heat for each pool (SWARMCTL_POOLS_FILE).")
+  String poolsFile = Settings.env("SWARMCTL_POOLS_FILE", "");
+
+  @Option(
+      names = "--hook-secret-file",
+      paramLabel = "FILE",
+      description = "The secret of the hooks; without one they refuse (SWARMCTL_HOOK_SECRET_FILE).")
+  String secretFile = Settings.env("SWARMCTL_HOOK_SECRET_FILE", "");
+
+  @Option(
+      names = "--dead-cycles",
+      paramLabel = "N",
+      description = "Remove a node with lifecycle=ephemeral after so many cycles down (240).")
+  int deadCycles = 240;
+
+  @Mixin Settings settings = new Settings();
+
+  private final ArrayDeque<String> events = new ArrayDeque<>();
+  private final Log log = new Log(this::event);
+
+  @Override
+  public void run() {
+    Duration interval = Duration.ofSeconds(Settings.within("--interval", intervalSeconds, 3600));
+    settings.token();
+    WatchLoop.Setup setup = settings.setup(interval, log);
+    WatchLoop loop = new WatchLoop(setup, log);
+    Machines machines =
+        new Machines(
+            poolsFile.isEmpty() ? Map.of() : Pool.parse(Settings.read(poolsFile)),
+            setup.docker(),
+            setup.optimizer(),
+            log);
+    NodeCare nodes =
+        new NodeCare(
+            machines,
+            settings.moveLimit(),
+            Settings.within("--dead-cycles", deadCycles, 1_000_000));
+    Hooks hooks =
+        new Hooks(loop, machines, settings, secretFile.isEmpty() ? "" : Settings.read(secretFile));
+    if (!settings.dryRun) {
+      hooks.listen(Settings.within("--port", port, 65_535), interval);
+    }
+    log.info(
+        "watching "
+            + settings.host
+            + " every "
+            + intervalSeconds
+            + " s"
+            + (settings.dryRun ? ", and changing nothing" : ""));
+    while (true) {
+      long start = System.nanoTime();
+      boolean read = cycle(loop, nodes);
+      hooks.cycled(read, Duration.ofNanos(System.nanoTime() - start));
+      show(loop.rows(), read);
+      for (long left = 1; left > 0; left = start + interval.toNanos() - System.nanoTime()) {
+        LockSupport.parkNanos(left);
+      }
+    }
+  }
+
+  private boolean cycle(WatchLoop loop, NodeCare nodes) {
+    try {
+      Cluster cluster = loop.cycle();
+      log.mended("cycle");
+      if (!settings.dryRun) {
+        nodes.after(cluster, loop.rows());
+      }
+      return true;
+    } catch (RuntimeException e) {
+      log.warn("cycle", "all counts stay: " + Failure.explain(e));
+      return false;
+    }
+  }
+
+  private boolean isLive() {
+    return Table.WIDTH > 0 && !json;
+  }
+
+  private synchronized void event(String text) {
+    String line = Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + text;
+    if (!isLive()) {
+      System.err.println(line);
+    } else if (events.add(line) && events.size() > SHOWN_EVENTS) {
+      events.removeFirst();
+    }
+  }
+
+  private synchronized void show(List<Row> rows, boolean read) {
+    if (isLive()) {
+      System.out.println(
+          CLEAR_SCREEN
+              + (read ? Table.of(rows) : "Docker cannot be read.")
+              + "\n\n"
+              + String.join("\n", events));
+    } else if (read && (json || settings.dryRun)) {
+      System.out.println(json ? Row.json(rows) : Table.of(rows));
+    }
+  }
+}

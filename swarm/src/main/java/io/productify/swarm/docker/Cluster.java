@@ -1,0 +1,111 @@
+package io.productify.swarm.docker;
+
+import io.productify.swarm.Failure;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The swarm at one moment. */
+public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes) {
+
+  /** Returns the service with a name or an id. */
+  public Optional<Service> service(String name) {
+    return services.stream()
+        .filter(service -> service.id().equals(name) || service.name().equals(name))
+        .findAny();
+  }
+
+  public Service requireService(String name) {
+    return service(name)
+        .orElseThrow(() -> new Failure("there is no service " + name + ": see docker service ls"));
+  }
+
+  /**
+   * Returns the node with a name or an id. A machine that has joined again leaves a dead node of
+   * the same name.
+   */
+  public Node requireNode(String name) {
+    List<Node> named =
+        nodes.stream().filter(node -> node.id().equals(name) || node.name().equals(name)).toList();
+    List<Node> meant = named.size() > 1 ? named.stream().filter(Node::isReady).toList() : named;
+    if (meant.size() != 1) {
+      throw new Failure(
+          named.size() + " nodes are named " + name + ": see docker node ls, and use an id");
+    }
+    return meant.get(0);
+  }
+
+  public Stream<Task> tasksOf(Service service) {
+    return tasks.stream().filter(task -> task.serviceId().equals(service.id()));
+  }
+
+  /** Returns the tasks that Swarm wants on a node. */
+  public Stream<Task> tasksOn(Node node) {
+    return tasks.stream().filter(task -> task.wanted() && task.nodeId().equals(node.id()));
+  }
+
+  public int running(Service service) {
+    return (int) tasksOf(service).filter(Task::serves).count();
+  }
+
+  public int count(Service service, Node node) {
+    return (int) tasksOn(node).filter(task -> task.serviceId().equals(service.id())).count();
+  }
+
+  /** Returns the reason of a task that no node can take. */
+  public Optional<String> waiting(Service service) {
+    return tasksOf(service).filter(Task::waits).map(Task::error).findAny();
+  }
+
+  /** Returns the nodes that take tasks and meet the constraints of a service. */
+  public List<Node> nodesFor(Service service) {
+    List<Constraint> constraints = service.constraints();
+    return nodes.stream()
+        .filter(
+            node ->
+                node.takesTasks()
+                    && constraints.stream().allMatch(constraint -> constraint.allows(node)))
+        .toList();
+  }
+
+  /** Returns how many more replicas of a size fit on a node. */
+  public long room(Service service, Node node, Resources size) {
+    Resources free = node.size();
+    for (Task task : tasksOn(node).toList()) {
+      free = free.minus(task.reservation());
+    }
+    return Math.max(0, Math.min(free.roomFor(size), service.mostPerNode() - count(service, node)));
+  }
+
+  /** Returns how many more replicas fit on all nodes. */
+  public long room(Service service) {
+    return nodesFor(service).stream()
+        .mapToLong(node -> room(service, node, service.reservation()))
+        .sum();
+  }
+
+  /**
+   * Tells whether a new machine of a pool could run a replica. It is taken to be like the pool's
+   * nodes; for a pool without nodes, like any node, but of unknown size.
+   */
+  public boolean machineWouldHelp(Service service, String pool) {
+    List<Node> members = nodes.stream().filter(node -> node.anyLabel("pool").equals(pool)).toList();
+    List<Constraint> constraints = service.constraints();
+    return (members.isEmpty() ? nodes : members)
+        .stream()
+            .filter(node -> members.isEmpty() || node.size().roomFor(service.reservation()) > 0)
+            .anyMatch(
+                node ->
+                    constraints.stream()
+                        .allMatch(
+                            one ->
+                                one.namesPool()
+                                    ? one.value().equals(pool)
+                                    : one.allowsTwinOf(node)));
+  }
+
+  /** Returns the tasks that wait for room which a new machine of a pool would give. */
+  public long queued(Service service, String pool) {
+    return machineWouldHelp(service, pool) ? tasksOf(service).filter(Task::lacksRoom).count() : 0;
+  }
+}

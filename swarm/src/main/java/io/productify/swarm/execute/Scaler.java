@@ -1,0 +1,154 @@
+package io.productify.swarm.execute;
+
+import io.productify.swarm.Failure;
+import io.productify.swarm.Json;
+import io.productify.swarm.Log;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Docker;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.docker.Task;
+import io.productify.swarm.labels.Labels;
+import io.productify.swarm.optimizer.Optimizer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Scales one service. It never waits and never tries again: later cycles look at the replicas, and
+ * ask for a new count. One thread uses it at a time.
+ */
+public final class Scaler {
+
+  /** After this time, replicas that do not run yet are reported as missing. */
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  private final Docker docker;
+  private final Optimizer optimizer;
+  private final Log log;
+
+  /** The service after the last decision. */
+  private Service settled;
+
+  /** The count that the last deploy set; a stack file without one sets 1. */
+  private int deployed;
+
+  private Optional<Change> open = Optional.empty();
+
+  private record Change(Optimizer.Decision decision, int before, int asked, Instant at) {}
+
+  /**
+   * Begins with a service as it is first seen. Its last update may have come while no daemon ran.
+   */
+  public Scaler(Service service, Docker docker, Optimizer optimizer, Log log) {
+    this.docker = docker;
+    this.optimizer = optimizer;
+    this.log = log;
+    this.settled = service.before();
+    this.deployed = service.previous().has("Name") ? 1 : service.replicas();
+  }
+
+  /**
+   * Tells whether a deploy has lowered the count since the last decision. A stack that is deployed
+   * unchanged leaves no trace but the count of its file.
+   */
+  public boolean wasReset(Service service) {
+    return service.replicas() < settled.replicas()
+        && (wasChanged(service)
+            || (new Labels(service).inStack() && service.replicas() == deployed));
+  }
+
+  private boolean wasChanged(Service service) {
+    return !service.spec().equals(settled.withReplicas(service.replicas()).spec());
+  }
+
+  /** Applies a decision. Fails if Docker refuses it, for example because a deploy came first. */
+  public void apply(Optimizer.Decision decision, Service service, int running, Instant now) {
+    int before = service.replicas();
+    if (wasChanged(service) && (before != settled.replicas() || !new Labels(settled).enabled())) {
+      deployed = before;
+    }
+    if (decision.count() == before) {
+      // Without a running replica the optimizer changes nothing, so a reset is still to be undone.
+      settled = running > 0 ? service : settled;
+      return;
+    }
+    try {
+      docker.scale(service, decision.count());
+    } catch (Failure e) {
+      report(new Change(decision, before, before, now), running, Failure.explain(e));
+      throw e;
+    }
+    log.info(service.name() + ": " + before + " -> " + decision.count() + ": " + decision.reason());
+    settled = service.withReplicas(decision.count());
+    open.ifPresent(last -> report(last, running, "the count was changed again"));
+    open = Optional.of(new Change(decision, before, decision.count(), now));
+  }
+
+  /** Reports the outcome of the last change, as soon as it is known. */
+  public void verify(Service service, Cluster cluster, Instant now) {
+    open.ifPresent(
+        change ->
+            ended(change, service, cluster, now)
+                .ifPresent(
+                    error -> {
+                      open = Optional.empty();
+                      report(change, cluster.running(service), error);
+                    }));
+  }
+
+  /**
+   * Returns why a change has ended short, an empty text if it is done, and nothing while it goes
+   * on.
+   */
+  private static Optional<String> ended(
+      Change change, Service service, Cluster cluster, Instant now) {
+    if (cluster.running(service) == change.asked()) {
+      return Optional.of("");
+    }
+    if (service.replicas() != change.asked()) {
+      return Optional.of("the count was changed again");
+    }
+    boolean starting =
+        cluster.tasksOf(service).anyMatch(task -> task.wanted() && !task.serves() && !task.waits());
+    return cluster
+        .tasksOf(service)
+        .filter(task -> task.failed() && task.since().isAfter(change.at()))
+        .map(Task::error)
+        .findAny()
+        .or(() -> cluster.waiting(service).filter(reason -> !starting))
+        .or(
+            () ->
+                Optional.of("not running after two minutes")
+                    .filter(late -> now.isAfter(change.at().plus(PATIENCE))));
+  }
+
+  private void report(Change change, int running, String error) {
+    if (!error.isEmpty()) {
+      log.info(
+          settled.name()
+              + ": "
+              + running
+              + " of "
+              + change.decision().count()
+              + " replicas run: "
+              + error);
+    }
+    try {
+      optimizer.report(
+          change.decision(),
+          Json.of(
+              Map.of(
+                  "before",
+                  change.before(),
+                  "asked",
+                  change.asked(),
+                  "after",
+                  running,
+                  "error",
+                  error)));
+    } catch (Failure e) {
+      log.info(settled.name() + ": the outcome is not in the decision log: " + Failure.explain(e));
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.productify.swarm.optimizer;
+
+import io.productify.swarm.Failure;
+import io.productify.swarm.Http;
+import io.productify.swarm.Json;
+import io.productify.swarm.Log;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.labels.Labels;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+/**
+ * The optimizer's API. Every call has a time limit, and fails with {@link Failure}. Thread-safe.
+ */
+public final class Optimizer {
+
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,5}");
+
+  /** The optimizer names wrong fields first, and an unknown engine after them. */
+  private static final int TRIES = 3;
+
+  private static final int MOST_REFUSED = 1000;
+
+  private final URI url;
+  private final Supplier<String> token;
+  private final Log log;
+
+  /** The labels that the optimizer has refused, each with its service and value. */
+  private final Set<String> refused = ConcurrentHashMap.newKeySet();
+
+  /**
+   * A request for the count of a service.
+   *
+   * @param running replicas that serve
+   * @param countReset whether a deploy has lowered the count
+   * @param dryRun whether the optimizer must not record it
+   */
+  public record Question(
+      Service service,
+      int running,
+      Map<String, Double> signals,
+      boolean countReset,
+      Duration interval,
+      boolean dryRun) {
+
+    Json body(Labels labels) {
+      int current = Math.min(running, service.replicas());
+      long memory = Math.max(service.limit().memoryBytes(), service.reservation().memoryBytes());
+      Map<String, Object> body = new LinkedHashMap<>();
+      body.put(
+          "check",
+          Map.of(
+              "name",
+              "swarmctl",
+              "source",
+              "swarm",
+              "group",
+              service.name(),
+              "metric_app_name",
+              labels.app()));
+      body.put("current_replicas", current);
+      body.put("pending_replicas", service.replicas() - current);
+      // Labels and the policy file narrow these limits.
+      body.put("min_replicas", 1);
+      body.put("max_replicas", 0);
+      body.put("cache_size", interval.toSeconds());
+      body.put("engine", labels.get("engine").orElse("hybrid"));
+      body.put("overrides", labels.overrides());
+      body.put("signals", Map.of("values", signals));
+      body.put("allocation", Map.of("cpus", service.cpus(), "memory_bytes", memory));
+      body.put("count_reset", countReset);
+      return Json.of(body);
+    }
+  }
+
+  /**
+   * The optimizer's answer.
+   *
+   * @param id its key in the decision log
+   * @param count the count to apply
+   * @param forecast whether it was planned from the load in Prometheus
+   * @param machinesFor the pool that needs another machine for this service, if any
+   */
+  public record Decision(
+      String id, int count, String reason, boolean forecast, Optional<String> machinesFor) {
+
+    static Decision of(Json answer, int wanted) {
+      if (answer.is("no_change")) {
+        return of(wanted, answer);
+      }
+      int count =
+          answer.list("desired").stream()
+              .findFirst()
+              .map(Json::text)
+              .filter(COUNT.asMatchPredicate())
+              .map(Integer::valueOf)
+              .orElseThrow(() -> new Failure("the optimizer's answer has no count above 0"));
+      // These answers hold the running count, which would cancel the replicas that are starting.
+      boolean holds = answer.is("fallback") || answer.text("engine").equals("hold");
+      return of(holds ? Math.max(wanted, count) : count, answer);
+    }
+
+    private static Decision of(int count, Json answer) {
+      return new Decision(
+          answer.text("decision_id"),
+          count,
+          answer.text("reason"),
+          answer.has("cost_breakdown"),
+          Optional.of(answer.text("hosts/pool")).filter(pool -> !pool.isEmpty()));
+    }
+  }
+
+  /** Opens no connection yet. The token is read for each request, so that it can be renewed. */
+  public Optimizer(URI url, Supplier<String> token, Log log) {
+    this.url = url;
+    this.token = token;
+    this.log = log;
+  }
+
+  /**
+   * Asks for a count. A label that the optimizer refuses is left out from then on, with one
+   * warning.
+   */
+  public Decision decide(Question question) {
+    Service service = question.service();
+    Labels all = new Labels(service);
+    UnaryOperator<String> named =
+        label -> service.name() + ": swarmctl." + label + "=" + all.get(label).orElse("");
+    if (refused.size() > MOST_REFUSED) {
+      refused.clear();
+    }
+    for (int tried = 1; ; tried++) {
+      Labels labels = all.without(label -> refused.contains(named.apply(label)));
+      Http.Answer answer = post("/optimize?dry_run=" + question.dryRun(), question.body(labels));
+      Map<String, String> wrong = wrongLabels(answer.body());
+      wrong.keySet().removeIf(label -> labels.get(label).isEmpty());
+      if (wrong.isEmpty() || tried == TRIES) {
+        return Decision.of(bodyOf(answer), service.replicas());
+      }
+      wrong.forEach(
+          (label, why) -> {
+            refused.add(named.apply(label));
+            log.warn(
+                named.apply(label), "the label is ignored: it " + why.split(", known are", 2)[0]);
+          });
+    }
+  }
+
+  private static Map<String, String> wrongLabels(Json error) {
+    Map<String, String> wrong = new TreeMap<>();
+    for (Json violation : error.list("violations")) {
+      wrong.put(
+          violation.text("field").replace("overrides.", "").replace("check.metric_app_name", "app"),
+          violation.text("message"));
+    }
+    if (error.text("error").equals("unknown_engine")) {
+      wrong.put("engine", "must be one of " + error.at("known"));
+    }
+    return wrong;
+  }
+
+  /** Adds the outcome of a decision to the log. */
+  public void report(Decision decision, Json outcome) {
+    bodyOf(
+        post(
+            "/decisions/" + URLEncoder.encode(decision.id(), StandardCharsets.UTF_8) + "/outcome",
+            outcome));
+  }
+
+  /** Asks whether a node may leave its pool, and fails with the reason if it may not. */
+  public void requireScaleIn(Json question) {
+    Json answer = bodyOf(post("/hosts/scale-in-request", question));
+    if (!answer.is("approved")) {
+      throw new Failure(answer.text("reason"));
+    }
+  }
+
+  private Http.Answer post(String path, Json body) {
+    try {
+      return Http.post(
+          URI.create(url + path),
+          Map.of("Authorization", "Bearer " + token.get()),
+          body.toString(),
+          LIMIT);
+    } catch (IOException e) {
+      throw new Failure("the optimizer at " + url + " does not answer", e);
+    }
+  }
+
+  private static Json bodyOf(Http.Answer answer) {
+    if (answer.status() == 401) {
+      throw new Failure("the optimizer refuses the token: both need the same one");
+    }
+    if (!answer.succeeded()) {
+      throw new Failure("the optimizer answered " + answer.status() + " " + answer.body());
+    }
+    return answer.body();
+  }
+}

@@ -1,0 +1,67 @@
+package io.productify.swarm.watch;
+
+import io.productify.swarm.Json;
+import io.productify.swarm.optimizer.Optimizer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * One service after a cycle.
+ *
+ * @param running replicas that serve
+ * @param wanted the count before the decision
+ * @param decision the optimizer's answer; empty if it was not asked, or if the answer could not be
+ *     applied
+ * @param why the reason of the decision, or why there is none
+ */
+public record Row(
+    String service,
+    int running,
+    int wanted,
+    Map<String, Double> signals,
+    Optional<Optimizer.Decision> decision,
+    String why) {
+
+  /** Returns the count after the decision. */
+  public int count() {
+    return decision.map(Optimizer.Decision::count).orElse(wanted);
+  }
+
+  /** Returns the pool that needs another machine for this service, if any. */
+  public Optional<String> machinesFor() {
+    return decision.flatMap(Optimizer.Decision::machinesFor);
+  }
+
+  public int measured() {
+    return signals.getOrDefault("measured", 0.0).intValue();
+  }
+
+  /** Returns rows as a JSON array. */
+  public static Json json(List<Row> rows) {
+    return Json.of(
+        rows.stream()
+            .map(
+                row ->
+                    new TreeMap<>(
+                        Map.of(
+                            "service",
+                            row.service,
+                            "running",
+                            row.running,
+                            "wanted",
+                            row.wanted,
+                            "count",
+                            row.count(),
+                            "signals",
+                            row.signals,
+                            "decided",
+                            row.decision.isPresent(),
+                            "machines_wanted",
+                            row.machinesFor().isPresent(),
+                            "why",
+                            row.why)))
+            .toList());
+  }
+}
