@@ -1,10 +1,10 @@
 # A dry run for the group `web` of the job `shop`: it shows the planned counts but changes nothing.
-# Use it beside your current autoscaler. Put this file into the policy directory of an agent that
-# runs no other policy for this group.
+# Use it beside your current autoscaler. Put this file into the agent's policy directory.
 #
 # Each evaluation creates a scaling event without a count in Nomad. Its meta has the planned count
 # (`nomad_autoscaler.dry_run.count`). The optimizer's decision log has the decision. Each plan
 # starts from the replicas that run now, which your current autoscaler decides.
+# With OPTIMIZER_MODE=observe there are no events: the console shows the planned count.
 
 scaling "shop-web" {
   enabled = true
