@@ -1,18 +1,35 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo picture check test bundle sbom release docs format bench bench-files bench-applications bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help demo demo-swarm test-swarm bench-swarm picture check test bundle sbom release docs format bench bench-files bench-applications bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
-DEMO := java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.demo.Demo
+E2E := java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "e2e/target/classes:e2e/target/lib/*"
+QUICK_BUILD := mkdir -p target && touch target/unchecked && $(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g \
+	-Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn >&2
 
 help: ## list the targets
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 10
+	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 20
 
 demo: ## build, then play a day of a shop in half a minute (DEMO_ARGS="--help")
 	@echo "building (a minute or two the first time) ..." >&2
-	@mkdir -p target && touch target/unchecked
-	@$(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g -Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn >&2
-	@$(DEMO) $(DEMO_ARGS)
+	@$(QUICK_BUILD)
+	@$(E2E) io.productify.e2e.demo.Demo $(DEMO_ARGS)
+
+demo-swarm: ## scale a real service on a swarm of three nodes on this machine (needs root and Go)
+	@echo "building (a few minutes the first time) ..." >&2
+	@e2e/swarm/parts
+	@$(QUICK_BUILD)
+	@$(E2E) io.productify.e2e.swarm.SwarmDemo
+
+test-swarm: ## run the scenarios on real Docker swarms (needs root, Go, and micromamba or traefik)
+	@e2e/parts install || test $$? = 4
+	@e2e/swarm/parts --traefik
+	@$(MVN) verify -pl e2e -am -Dswarm.skip=false -Dtest='io.productify.e2e.swarm.*Test' -Dsurefire.failIfNoSpecifiedTests=false
+
+bench-swarm: ## measure start, cycle and memory of swarmctl with 100 real services (needs root and Go)
+	@e2e/swarm/parts
+	@$(QUICK_BUILD)
+	@$(E2E) io.productify.e2e.swarm.SwarmBench
 
 check: ## format, compile everything, and run the unit tests of the changed classes, in about a minute
 	@start=$$(date +%s); mkdir -p target && touch target/unchecked && \
@@ -20,7 +37,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 		-Dtest="$$(.ci/changed-tests)" -Dsurefire.failIfNoSpecifiedTests=false && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release and two minutes of faults
+test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release, Docker Swarm and two minutes of faults
 	@.ci/test
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java

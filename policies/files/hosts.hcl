@@ -1,6 +1,9 @@
 # Adds nodes to the node pool `default` while replicas do not fit on the cluster. Put this file into
 # the policy directory of an agent that has the credentials of the target.
 #
+# For applications with `engine = "hybrid"` the node comes before the load: the signal rises
+# `override_node_startup_seconds` (300) before their plans need more room than the pool has.
+#
 # This policy never removes nodes. Before your cloud removes a node, its termination hook should
 # ask the optimizer: POST /hosts/scale-in-request.
 

@@ -53,6 +53,14 @@ for unit in "${units[@]}"; do
   [[ $(systemctl show --value -p NRestarts "$unit") == 0 ]]
 done
 
+page "swarmctl-$form"
+groupadd docker
+cp /etc/productify/{scaler,swarmctl}.env
+systemd-analyze verify swarmctl.service 2>&1 | diff /dev/null -
+systemctl start swarmctl
+await_log swarmctl 'all counts stay'
+curl -sf http://127.0.0.1:8889/healthz
+
 page "remove-$form"
 [[ ! -e /opt/productify-optimizer && ! -e /opt/productify-scaler ]]
 systemctl list-units --no-legend 'productify-*' | diff /dev/null -

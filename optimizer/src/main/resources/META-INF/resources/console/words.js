@@ -128,12 +128,15 @@ function kept(promise) {
   return promise.error_budget_left < 0 ? ['No', detail, 'bad'] : [promise.learning ? 'Yes, still learning' : 'Yes', detail, 'good'];
 }
 
-function action(summary) {
+function action({ summary, observing }) {
   const { trouble, status, replicas: { max } } = summary;
   const needed = mostNeeded(summary);
   if (trouble === 'at_max' && needed > max) {
     const offer = html`<button id="see-it" type="button" value="${needed}">See it with ${needed}</button>`;
     return [TROUBLE.at_max[2], html`With ${max}, ${percent(1 - summary.ahead.served / 100)} of the load is not served. ${offer}`, 'bad'];
+  }
+  if (observing && trouble === 'overloaded') {
+    return ['Check your current scaling', 'In observe mode the optimizer adds no replicas.', 'bad'];
   }
   if (trouble) {
     return [...TROUBLE[trouble].slice(2), STATUS[status][1]];
@@ -151,7 +154,7 @@ export function answers(page) {
     ['Is it working?', ...working(page)],
     ['Is the promise kept?', ...kept(page.summary.service_level)],
     ['Can I trust the forecast?', answer, detail, tone],
-    ['What do I have to do?', ...action(page.summary)],
+    ['What do I have to do?', ...action(page)],
   ];
 }
 
@@ -163,7 +166,7 @@ export function why({ summary, accuracy, startup_seconds: startup }) {
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
   const timing = next > now ? `ordered ${duration(startup)} before` : 'as long as the load stays so';
   return [
-    ['Load now', number(loadNow(summary) ?? load), 'requests/s, measured'],
+    ['Load now', number(loadNow(summary) ?? load), 'requests/s, in the last minute'],
     [`Expected at ${clock(at)}`, number(load), `requests/s; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
     ['Needed', needed, `replicas of ${rate(summary.requests_per_second_per_replica)}${headroom}`],
     ['Your limits', max ? `${min} to ${max}` : `${min} or more`, limited === needed ? 'allow that' : `change that to ${limited}`],
@@ -181,6 +184,10 @@ export function rule(name) {
 export function decided({ error, load, direction, reason }) {
   if (error) {
     return error === 'metrics_unavailable' ? 'load not measured, so nothing was changed' : 'no plan, so nothing was changed';
+  }
+  const limit = reason.match(/at (least|most) \d+ by the \w+|a deploy reset the count/);
+  if (limit) {
+    return limit[0];
   }
   const room = reason.match(/needs (room for [^;]*)/);
   if (direction === 'up' && room) {

@@ -61,6 +61,7 @@ class ServicesTest {
         --constraint node.role==manager --network web --endpoint-mode dnsrr --entrypoint /traefik
         -p mode=host,published=80,target=80 -p mode=host,published=8082,target=8080
         --mount type=bind,src=/run/docker.sock,dst=/var/run/docker.sock --mount type=bind,src=%s,dst=/traefik
+        --mount type=bind,src=/lib,dst=/lib,ro=1 --mount type=bind,src=/lib64,dst=/lib64,ro=1
         -e TRAEFIK_PROVIDERS_SWARM_REFRESHSECONDS=1 -e TRAEFIK_PROVIDERS_SWARM_EXPOSEDBYDEFAULT=false
         -e TRAEFIK_METRICS_PROMETHEUS=true -e TRAEFIK_GLOBAL_CHECKNEWVERSION=false shop
         """

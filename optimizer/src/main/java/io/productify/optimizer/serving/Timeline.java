@@ -211,7 +211,10 @@ public final class Timeline {
   private void note(long now, String kind, String text) {
     if (events.stream()
         .noneMatch(
-            last -> last.kind().equals(kind) && now - last.epochSecond() < SAME_EVENT_SECONDS)) {
+            last ->
+                last.kind().equals(kind)
+                    && (kind.equals("surprise") || last.text().equals(text))
+                    && now - last.epochSecond() < SAME_EVENT_SECONDS)) {
       events.addLast(new Event(now, kind, text));
     }
     if (events.size() > MOST_EVENTS) {

@@ -239,4 +239,24 @@ class DecisionsHttpTest {
         .containsPattern("pfy_decisions_queue_depth\\S* \\d")
         .containsPattern("pfy_decisions_store_up\\S* 1.0");
   }
+
+  @Test
+  void theOutcomeOfTheContractJoinsItsDecision() throws IOException, InterruptedException {
+    String path = "/decisions/" + optimize("outcome", 3) + "/outcome";
+    Map.of("{}", 422, Files.readString(Path.of("../docs/contract/outcome.json")), 204)
+        .forEach(
+            (body, status) ->
+                given()
+                    .header("Authorization", "Bearer right")
+                    .contentType(ContentType.JSON)
+                    .body(body)
+                    .post(path)
+                    .then()
+                    .statusCode(status));
+    // Rows are written in their order.
+    optimize("outcome", 4);
+
+    assertThat(awaited("?group=outcome", 2).getMap("decisions[1].outcome"))
+        .containsAllEntriesOf(Map.of("result", "partial", "before", 3, "asked", 5, "after", 4));
+  }
 }

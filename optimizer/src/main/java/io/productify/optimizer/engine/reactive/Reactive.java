@@ -70,7 +70,11 @@ public final class Reactive implements Engine {
     int change = outcome.count() - situation.signals().total();
     String result = change == 0 ? "no change" : "%+d".formatted(change);
     List<Plan.Note> notes = new ArrayList<>();
-    String text = "reactive: %s%s: %s".formatted(result, blocked, verdict.text());
+    boolean toTheLowest = change > 0 && verdict.change() <= 0;
+    String text =
+        toTheLowest
+            ? "reactive: %s: the lowest count is %d".formatted(result, situation.policy().min())
+            : "reactive: %s%s: %s".formatted(result, blocked, verdict.text());
     notes.add(keepsCount ? Plan.Note.noChange(text) : Plan.Note.grounds(text));
     outcome.event().map(Plan.Note::manualChange).ifPresent(notes::add);
     return notes;

@@ -19,7 +19,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -48,6 +50,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final ReadingQueue queue;
   private final WindowCache windows;
   private final DoubleScrapes doubleScrapes;
+  private final NewReplicas newReplicas = new NewReplicas();
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /**
@@ -79,9 +82,17 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .collectFailures()
         .with(
             (load, sizes) ->
-                new MetricsReading(load.doubted(sizes.doubt()), allocation(target, sizes)))
+                new MetricsReading(
+                    load.doubted(sizes.doubt()).doubted(newReplicas.doubt(query, load, ids(sizes))),
+                    allocation(target, sizes)))
         .onFailure()
         .transform(PrometheusClient::joined);
+  }
+
+  private static Set<String> ids(PrometheusAnswer allocations) {
+    return allocations.series().stream()
+        .map(one -> one.label("alloc_id"))
+        .collect(Collectors.toSet());
   }
 
   private Uni<MetricsWindow> window(String app, TimeGrid whole) {

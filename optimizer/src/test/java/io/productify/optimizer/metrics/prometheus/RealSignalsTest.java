@@ -49,6 +49,14 @@ class RealSignalsTest {
       nomad_client_allocs_memory_allocated{alloc_id="4",task="server",task_group="limit"} 137438953472
       nomad_client_allocs_memory_usage{alloc_id="5",task="server",task_group="none"} 68719476736
       nomad_client_allocs_memory_allocated{alloc_id="5",task="server",task_group="none"} 137438953473
+      nomad_client_unallocated_cpu{host="n1",node_pool="default",node_status="ready",node_scheduling_eligibility="eligible"} 250
+      nomad_client_unallocated_memory{host="n1",node_pool="default",node_status="ready",node_scheduling_eligibility="eligible"} 9000
+      nomad_client_unallocated_cpu{host="n2",node_pool="default",node_status="ready",node_scheduling_eligibility="eligible"} 9000
+      nomad_client_unallocated_memory{host="n2",node_pool="default",node_status="ready",node_scheduling_eligibility="eligible"} 1000
+      nomad_client_unallocated_cpu{host="n3",node_pool="default",node_status="ready",node_scheduling_eligibility="ineligible"} 9000
+      nomad_client_unallocated_memory{host="n3",node_pool="default",node_status="ready",node_scheduling_eligibility="ineligible"} 9000
+      nomad_client_allocs_cpu_allocated{alloc_id="6",task="server",task_group="small"} 100
+      nomad_client_allocs_memory_allocated{alloc_id="6",task="server",task_group="small"} 3.145728e+08
       nomad_nomad_job_summary_starting{task_group="web"} 7
       nomad_client_host_memory_total{host="n1",node_pool="default",node_status="ready",node_scheduling_eligibility="eligible"} 1000
       nomad_client_host_memory_used{host="n1",node_pool="default",node_status="ready",node_scheduling_eligibility="eligible"} 300
@@ -117,6 +125,9 @@ class RealSignalsTest {
       assertThat(values.get(Signal.REQUEST_RATE)).isZero();
       assertThat(values(signals, "limit").get(Signal.AVERAGE_LIMIT_MEMORY)).isEqualTo(50);
       assertThat(values(signals, "none")).doesNotContainKey(Signal.AVERAGE_LIMIT_MEMORY);
+      // 100 MHz and 300 MiB: two fit on n1 by its processor, three on n2 by its memory.
+      assertThat(values(signals, "small").get(Signal.ROOM)).isEqualTo(5);
+      assertThat(values(signals, "none")).doesNotContainKey(Signal.ROOM);
       // Nobody was answered in the window: a mean of nothing is no mean.
       assertThat(values).doesNotContainKey(Signal.RESPONSE_MS);
       assertThat(signals.memory("default", Instant.now()).toCompletableFuture().join())

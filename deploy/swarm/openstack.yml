@@ -1,0 +1,16 @@
+# Adds machines from OpenStack to the autoscaler. docs/openstack.md explains it.
+#
+#   docker stack deploy -c swarmctl.yml -c openstack.yml autoscaler
+version: "3.8"
+
+services:
+  swarmctl:
+    environment:
+      SWARMCTL_POOLS_FILE: /run/secrets/swarmctl_pools
+      SWARMCTL_HOOK_SECRET_FILE: /run/secrets/swarmctl_hook_secret
+    secrets: [swarmctl_pools, swarmctl_hook_secret]
+    ports: [{target: 8889, published: 8889, mode: host}]
+
+secrets:
+  swarmctl_pools: {external: true}
+  swarmctl_hook_secret: {external: true}

@@ -1,0 +1,93 @@
+package io.productify.swarm.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.swarm.Json;
+import io.productify.swarm.Made;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterTest {
+
+  /**
+   * The reasons are those of a real swarm. Swarm names only the first filter that refuses a node,
+   * so a typo can hide.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "insufficient resources on 3 nodes; 1 node not available for new tasks, node.role==worker, 100, default, 1",
+    "insufficient resources on 3 nodes, node.role==worker, 101, default, 0",
+    "insufficient resources on 3 nodes, node.labels.zoen==a, 1, default, 0",
+    "insufficient resources on 1 node, node.hostname == a, 1, default, 0",
+    "insufficient resources on 1 node, node.role==manager, 1, default, 0",
+    "max replicas per node limit exceed, node.hostname!=b, 0, default, 1",
+    "host-mode port already in use on 3 nodes, node.role==worker, 0, default, 1",
+    "scheduling constraints not satisfied on 3 nodes, node.labels.pool==gpu, 500, gpu, 1",
+    "scheduling constraints not satisfied on 3 nodes, node.labels.pool==gpu, 0, default, 0",
+    "missing plugin on 2 nodes; insufficient resources on 1 node, node.role==worker, 0, default, 0"
+  })
+  void aTaskIsQueuedOnlyIfAMachineOfThePoolWouldRunIt(
+      String reason, String constraint, int bytes, String pool, long queued) {
+    Json service =
+        Made.service(1).with(Made.CONSTRAINTS, List.of(constraint)).with(Made.MEMORY, bytes);
+    Json task =
+        Made.task(1, "")
+            .with("Status/State", "pending")
+            .with("Status/Err", "no suitable node (" + reason + ")");
+
+    assertThat(
+            Made.cluster(service, List.of(task), Made.node("a")).queued(Service.of(service), pool))
+        .isEqualTo(queued);
+  }
+
+  @Test
+  void theRoomIsWhatReservationsLeaveOnActiveNodes() {
+    Json service = Made.service(1).with(Made.MEMORY, 30);
+    Json task = Made.task(1, "a").with("Spec/Resources/Reservations/MemoryBytes", 41);
+
+    Cluster cluster =
+        Made.cluster(
+            service,
+            List.of(task),
+            Made.node("a"),
+            Made.node("b"),
+            Made.node("c").with("Spec/Availability", "pause"));
+
+    assertThat(cluster.room(Service.of(service))).isEqualTo(1 + 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "updating, 99, true",
+    "paused, 99, true",
+    "rollback_started, 99, true",
+    "rollback_paused, 99, true",
+    "completed, 0, false",
+    "rollback_completed, 0, false",
+    "'', 4, true",
+    "'', 5, false"
+  })
+  void anUpdateCountsUntilItIsCompletedAndBeforeSwarmMarksIt(
+      String state, int seconds, boolean unfinished) {
+    Json service =
+        Made.service(1)
+            .with("PreviousSpec/Name", "shop_web")
+            .with(Made.MEMORY, 1)
+            .with("UpdateStatus/State", state);
+
+    assertThat(Service.of(service).rollout(Made.NOW.plusSeconds(seconds)).isPresent())
+        .isEqualTo(unfinished);
+  }
+
+  @Test
+  void aNewCountKeepsUnknownFieldsAndEveryDigit() {
+    String spec =
+        "{\"New\":[null,9007199254740993,\"<a>\"],\"Mode\":{\"Replicated\":{\"Replicas\":%d}}}";
+    Service service =
+        new Service("id", 1, Json.parse(spec.formatted(1)), Json.parse(""), "", Made.NOW);
+
+    assertThat(service.withReplicas(7).spec()).hasToString(spec.formatted(7));
+  }
+}

@@ -1,0 +1,64 @@
+package io.productify.swarm.drain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.swarm.Json;
+import io.productify.swarm.Made;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.metrics.Signals;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MoveTest {
+
+  /** Nodes a, b and c with 100 bytes each; each letter is a replica on that node. */
+  private static Cluster cluster(String places, int bytes) {
+    List<Json> tasks =
+        IntStream.range(0, places.length())
+            .mapToObj(
+                i ->
+                    Made.task(i, places.substring(i, i + 1))
+                        .with("Spec/Resources/Reservations/MemoryBytes", bytes))
+            .toList();
+    return Made.cluster(
+        Made.service(tasks.size()).with(Made.MEMORY, bytes),
+        tasks,
+        Made.node("a"),
+        Made.node("b"),
+        Made.node("c"));
+  }
+
+  private static Move drain(Cluster cluster) {
+    return Move.drain(cluster.requireNode("a"), cluster, Signals.NONE, Made.NOW);
+  }
+
+  @Test
+  void aDrainAddsAsManyReplicasAsTheNodeHoldsIfAllOfThemFit() {
+    assertThat(drain(cluster("aabc", 50)).surges())
+        .containsExactly(new Move.Surge("shop_web", 4, 6));
+    assertThatThrownBy(() -> drain(cluster("aabbc", 50))).hasMessageContaining("room");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "aaabbb, 0, 2",
+    "aaaaaaa, 0, 4",
+    "aaabc, 0, 1",
+    "aabbc, 0, 0",
+    "a, 0, 0",
+    "aaaaaa, 100, 2"
+  })
+  void aRebalanceMovesReplicasUntilNodesDifferByOneOrAreFull(String places, int bytes, int moved) {
+    Cluster cluster = cluster(places, bytes);
+
+    Optional<Move> move = Move.rebalance(cluster.services().get(0), cluster, Made.NOW);
+
+    assertThat(move.map(found -> found.surges().get(0).raised() - places.length()).orElse(0))
+        .isEqualTo(moved);
+  }
+}

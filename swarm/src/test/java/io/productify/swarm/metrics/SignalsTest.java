@@ -1,0 +1,135 @@
+package io.productify.swarm.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.productify.swarm.Json;
+import io.productify.swarm.Log;
+import io.productify.swarm.Made;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.drain.Move;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Two replicas with a limit of half a CPU. The lines are those of cAdvisor 0.53 and Traefik 3, with
+ * fewer labels.
+ */
+class SignalsTest {
+
+  private static final Json SERVICE =
+      Made.service(2).with("Spec/TaskTemplate/Resources/Limits/NanoCPUs", 500_000_000);
+  private static final Cluster CLUSTER =
+      Made.cluster(
+          SERVICE, List.of(Made.task(1, "a"), Made.task(2, "b")), Made.node("a"), Made.node("b"));
+
+  private static Stream<String> cpu(String sample) {
+    return Stream.of("t1", "gone")
+        .map(
+            task ->
+                "container_cpu_usage_seconds_total{container_label_com_docker_swarm_task_id=\"%s\",cpu=\"total\"} %s"
+                    .formatted(task, sample));
+  }
+
+  private static Map<String, Double> signals(Exposition cadvisor, Exposition... proxies) {
+    return new Signals(List.of(cadvisor), List.of(proxies))
+        .of(Service.of(SERVICE), CLUSTER, Made.NOW);
+  }
+
+  @ParameterizedTest(name = "{0} read at {1} ms: {2} %")
+  @CsvSource({
+    "13 30000, 3, 20",
+    "12 20000, 120001, 40",
+    "12 20000, 120002,",
+    "1 30000, 3,",
+    "NaN 30000, 3,",
+    "+Inf 30000, 3,"
+  })
+  void anOldSampleKeepsItsRateAndAnOddOneHasNone(String third, long readAt, Double percent) {
+    Map<String, Double> signals =
+        signals(
+            Exposition.NONE
+                .next(cpu("10 10000"), 1)
+                .next(cpu("12 20000"), 2)
+                .next(cpu(third), readAt));
+
+    assertThat(signals.get("average_cpu")).isEqualTo(percent);
+    assertThat(signals).containsEntry("measured", percent == null ? 0.0 : 1.0);
+  }
+
+  private static Stream<String> traffic(int seconds) {
+    return Stream.of(
+            "requests_total{code=\"200\",service=\"shop_web\"} " + 9 * seconds,
+            "requests_total{code=\"502\",service=\"shop_web\"} " + seconds,
+            "request_duration_seconds_sum{code=\"200\",service=\"shop_web\"} " + 2 * seconds)
+        .map("traefik_service_"::concat);
+  }
+
+  @Test
+  void trafficIsTheSumOfAllProxiesAndUnknownWhileOneIsSilentOrNew() {
+    Exposition first = Exposition.NONE.next(traffic(1), 1000);
+    Exposition proxy = first.next(traffic(2), 2000);
+
+    assertThat(signals(Exposition.NONE, proxy, proxy))
+        .containsAllEntriesOf(
+            Map.of("request_rate", 20.0, "error_rate", 2.0, "response_ms", 200.0));
+    assertThat(signals(Exposition.NONE, proxy, Exposition.NONE)).doesNotContainKey("request_rate");
+    assertThat(signals(Exposition.NONE, proxy, first)).doesNotContainKey("request_rate");
+  }
+
+  private static String memory(int bytes) {
+    return "container_memory_working_set_bytes{container_label_com_docker_swarm_task_id=\"t1\"} "
+        + bytes;
+  }
+
+  @Test
+  void aDrainCountsTheMemoryThatReplicasUseWithoutAReservation() {
+    Signals measured =
+        new Signals(List.of(Exposition.NONE.next(Stream.of(memory(101)), 1)), List.of());
+
+    assertThatThrownBy(() -> Move.drain(CLUSTER.requireNode("a"), CLUSTER, measured, Made.NOW))
+        .hasMessageContaining("room");
+  }
+
+  @Test
+  void aNodeThatHangsDoesNotHideTheOthers() throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/hangs", exchange -> {});
+    server.createContext(
+        "/metrics",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(memory(40).getBytes(StandardCharsets.UTF_8));
+          }
+        });
+    server.start();
+    try {
+      URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+      Log log = new Log(line -> {});
+      Scraper cadvisor = new Scraper(List.of(url.resolve("/hangs"), url.resolve("/metrics")), log);
+
+      assertThat(
+              Stream.generate(
+                      () -> Signals.read(cadvisor, Instant.EPOCH, new Scraper(List.of(), log)))
+                  .limit(100_000)
+                  .anyMatch(read -> read.memoryBytes(CLUSTER.tasks().get(0)) == 40))
+          .isTrue();
+    } finally {
+      server.stop(0);
+    }
+  }
+}

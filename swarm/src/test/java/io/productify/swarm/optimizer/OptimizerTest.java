@@ -1,0 +1,87 @@
+package io.productify.swarm.optimizer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.swarm.Failure;
+import io.productify.swarm.Json;
+import io.productify.swarm.Made;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.labels.Labels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OptimizerTest {
+
+  private static Json contract(String name) throws IOException {
+    return Json.parse(Files.readString(Path.of("../docs/contract", name + ".json")));
+  }
+
+  @Test
+  void theRequestIsThatOfTheContract() throws IOException {
+    Json example = contract("optimize-request-swarm");
+    Service service =
+        Service.of(
+            Made.service(3)
+                .with(Made.CONSTRAINTS, List.of("node.labels.pool == gpu"))
+                .with(
+                    "Spec/TaskTemplate/Resources/Limits",
+                    Map.of("NanoCPUs", 500_000_000, "MemoryBytes", 256 << 20))
+                .with(
+                    "Spec/Labels",
+                    Map.of(
+                        "swarmctl.enable",
+                        "true",
+                        "swarmctl.max_replicas",
+                        "8",
+                        "swarmctl.service_level",
+                        "99.9",
+                        "traefik.http.services.shop.loadbalancer.server.port",
+                        "80")));
+    Map<String, Double> signals = new HashMap<>();
+    example
+        .texts("signals/values")
+        .forEach((name, value) -> signals.put(name, Double.valueOf(value)));
+
+    assertThat(
+            new Optimizer.Question(service, 3, signals, false, Duration.ofSeconds(15), false)
+                .body(new Labels(service)))
+        .isEqualTo(example);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "optimize-response, true",
+    "optimize-response-hold, false",
+    "optimize-response-no-change, false"
+  })
+  void onlyAPlanLowersTheCount(String name, boolean lowers) throws IOException {
+    assertThat(Optimizer.Decision.of(contract(name), 99).count() < 99).isEqualTo(lowers);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "<html>",
+        "{\"desired\":[]}",
+        "{\"desired\":[null]}",
+        "{\"desired\":[0]}",
+        "{\"desired\":[-1]}",
+        "{\"desired\":[1.5]}",
+        "{\"desired\":[1000000]}"
+      })
+  void anOddAnswerIsNoCount(String answer) {
+    assertThatThrownBy(() -> Optimizer.Decision.of(Json.parse(answer), 3))
+        .isInstanceOf(Failure.class);
+  }
+}
