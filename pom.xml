@@ -56,7 +56,7 @@
     <!-- JVMs that run test classes at the same time; -Dtest.forks=1 runs one class after the other. -->
     <test.forks>3</test.forks>
     <!-- Tests end before the second compiler pays off; without it they take a third less time. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
 
     <!-- Build tools. -->
     <compiler.plugin.version>3.15.0</compiler.plugin.version>

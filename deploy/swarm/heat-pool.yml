@@ -37,6 +37,8 @@ resources:
                 mkdir -p /etc/docker
                 echo '{"labels": ["pool=POOL", "lifecycle=ephemeral"]}' >/etc/docker/daemon.json
                 systemctl restart docker
+                # Containers must not read this script, with its token, from the metadata service.
+                iptables -I DOCKER-USER -d 169.254.169.254 -j REJECT
                 docker swarm join --token JOIN_TOKEN MANAGER:2377
 
   scale_out:

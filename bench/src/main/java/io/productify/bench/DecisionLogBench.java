@@ -160,7 +160,13 @@ public final class DecisionLogBench {
             Map.of(Stage.QUEUE, 0.1, Stage.METRICS, 5.25, Stage.FORECAST, 0.5, Stage.SOLVE, 1.5)),
         Optional.of(
             new DecisionSummary.Answer(
-                15, List.of(counts.get(1)), counts, false, List.of("ramp_up"), List.of(), Optional.empty())),
+                15,
+                List.of(counts.get(1)),
+                counts,
+                false,
+                List.of("ramp_up"),
+                List.of(),
+                Optional.empty())),
         Optional.of(
             new DecisionSummary.Load(
                 512.1234,

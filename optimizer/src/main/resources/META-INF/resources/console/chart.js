@@ -74,9 +74,11 @@ function loadAndCapacity(draw, scene) {
 
 export function small(scene) {
   const x = scale(scene.from, scene.to, 0, 400);
-  const draw = pen(x, scale(0, highest(scene, 'load', 'capacity', 'high'), 43, 2));
+  // Without the capacity of a replica, the count is all that can be shown.
+  const sized = scene.steps.some((step) => step.capacity !== null);
+  const draw = pen(x, scale(0, sized ? highest(scene, 'load', 'capacity', 'high') : highest(scene, 'replicas'), 43, 2));
   return html`<svg class="plot small" viewBox="0 0 400 44" preserveAspectRatio="none" aria-hidden="true">
-    ${loadAndCapacity(draw, scene)}<path class="now" d="M${x(scene.now)},0V44"/></svg>`;
+    ${sized ? loadAndCapacity(draw, scene) : filledStairs(draw, scene, 'replicas')}<path class="now" d="M${x(scene.now)},0V44"/></svg>`;
 }
 
 /** Round whole values from 0 to at least the top. */

@@ -189,6 +189,10 @@ export function decided({ error, load, direction, reason }) {
   if (limit) {
     return limit[0];
   }
+  const trigger = reason.match(/reactive: \+\d+: (?:[^;]*score[^;]*; )?([^;]*)/);
+  if (trigger) {
+    return trigger[1];
+  }
   const room = reason.match(/needs (room for [^;]*)/);
   if (direction === 'up' && room) {
     return room[1];

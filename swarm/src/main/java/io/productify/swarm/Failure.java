@@ -1,5 +1,6 @@
 package io.productify.swarm;
 
+import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -11,12 +12,7 @@ public final class Failure extends RuntimeException {
   }
 
   public Failure(String what, Throwable cause) {
-    super(
-        what
-            + " ("
-            + Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName())
-            + ")",
-        cause);
+    super(what + " (" + text(cause) + ")", cause);
   }
 
   /**
@@ -29,5 +25,11 @@ public final class Failure extends RuntimeException {
             + thrown
             + " at "
             + Arrays.stream(thrown.getStackTrace()).limit(3).toList();
+  }
+
+  private static String text(Throwable cause) {
+    return cause instanceof UnknownHostException
+        ? "the name has no address"
+        : Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
   }
 }

@@ -242,6 +242,7 @@ final class Swarm {
           pending_stuck_seconds: 1
           scale_down_duration: 1000000
         templates:
+          single: {max_replicas: 1}
           quick:
             scale_down_duration: 3
         """)

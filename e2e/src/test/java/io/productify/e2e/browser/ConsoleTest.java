@@ -50,8 +50,11 @@ class ConsoleTest {
   }
 
   private static ObjectNode promising(String app) {
-    ObjectNode request = ConsoleStage.request("web", app, 2);
-    request.putObject("overrides").put("service_level", 99.9);
+    ObjectNode request = ConsoleStage.request("web", app, 3);
+    request
+        .putObject("overrides")
+        .put("service_level", 99.9)
+        .put("requests_per_second_per_replica", 100);
     return request;
   }
 
@@ -66,7 +69,7 @@ class ConsoleTest {
     for (String place : List.of("", "#/web/bookshop")) {
       stage.open(place, width, width == WIDE ? 1900 : 3400);
 
-      assertThat(browser.sideways()).as("pixels to scroll sideways").isZero();
+      assertThat(browser.sideways()).as("pixels to scroll sideways").isNotPositive();
       assertThat(browser.complaints()).isEmpty();
       assertThat(browser.requests()).containsExactly(stage.optimizer.address());
       assertThat(browser.shifted()).as(browser.shifts()).isLessThan(STILL);

@@ -17,11 +17,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,7 +90,15 @@ class NodesTest {
   }
 
   private static Json preTerminate(String node) {
-    return daemon.hook("/hooks/pre-terminate", Map.of("node_name", node));
+    // A replica that has just started is measured a cycle later.
+    AtomicReference<Json> answer = new AtomicReference<>(Json.parse(""));
+    swarm.await(
+        "an answer",
+        cluster -> {
+          answer.set(daemon.hook("/hooks/pre-terminate", Map.of("node_name", node)));
+          return !String.valueOf(answer.get()).contains("not measured");
+        });
+    return Objects.requireNonNull(answer.get());
   }
 
   private static void awaitNoMove() {

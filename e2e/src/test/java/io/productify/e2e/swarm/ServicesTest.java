@@ -141,6 +141,11 @@ class ServicesTest {
     swarm.create(
         "labelled",
         "+enable=true +min_replicas=2 +service_level=high +engine=oracle +scale_up_cpu_avg=sixty");
+    swarm.create("mistyped", "--replicas 2 +enable=true +policy=single +max_replicas=5O");
+    daemon.settle("mistyped", 2);
+    assertThat(swarm.service("mistyped").replicas())
+        .as("above the maximum of its template")
+        .isEqualTo(2);
     daemon.settle("labelled", 2);
 
     assertThat(swarm.service("ignored").previous().has("Name")).as("it was ever changed").isFalse();

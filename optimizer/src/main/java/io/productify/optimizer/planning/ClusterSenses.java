@@ -76,18 +76,40 @@ public record ClusterSenses(
     return situation.thenCombine(view, Senses::new);
   }
 
+  /**
+   * Resolves the policy. If a caller with signals names no highest count, that of the policy file
+   * only stops growth: a mistyped label must not cut a service down to the default.
+   */
   private Map<PolicyField, Object> policy(PlanRequest request) {
-    return policies
-        .get()
-        .resolve(request.target(), request.options().policy(), request.counts().limits(), warnings);
+    PlanRequest.Counts counts = request.counts();
+    Map<String, Object> asked = request.options().policy();
+    Map<PolicyField, Object> policy =
+        policies.get().resolve(request.target(), asked, counts.limits(), warnings);
+    PolicyField max = PolicyField.MAX_REPLICAS;
+    if (request.reported().signals().isPresent()
+        && max.parse(asked.getOrDefault(max.key(), "")).isEmpty()) {
+      ReactivePolicy resolved = new ReactivePolicy(policy);
+      int kept =
+          Math.max(
+              counts.current() + counts.pending(),
+              request.reported().countReset() ? lastCount(request.target()) : 0);
+      policy.put(
+          max, counts.limits().clamp(Math.max(kept, Math.max(resolved.min(), resolved.max()))));
+    }
+    return policy;
   }
 
   @Override
   public Limits limits(PlanRequest request) {
     ReactivePolicy policy = new ReactivePolicy(policy(request));
-    return policy.min() < 1 || policy.min() > policy.max()
-        ? request.counts().limits()
-        : new Limits(policy.min(), policy.max() == Limits.MOST_REPLICAS ? 0 : policy.max());
+    Limits asked = request.counts().limits();
+    if (policy.min() < 1 || policy.min() > policy.max()) {
+      // Limits that contradict each other force no change, and still bound the growth.
+      int total = request.counts().current() + request.counts().pending();
+      return new Limits(
+          asked.min(), asked.clamp(Math.max(total, Math.max(policy.min(), policy.max()))));
+    }
+    return new Limits(policy.min(), policy.max() == Limits.MOST_REPLICAS ? 0 : policy.max());
   }
 
   @Override

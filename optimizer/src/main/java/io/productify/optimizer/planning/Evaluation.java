@@ -29,7 +29,7 @@ import java.util.function.LongSupplier;
  * @param horizon length of the plan
  * @param timer measures the stages
  * @param mayFall whether replicas may be removed: only if the last decisions of the other instances
- *     are known
+ *     are known, and the load of a promise
  * @param calendarLimits lowest and highest count that calendar, schedule and a reset count ask for;
  *     0 for none
  */
@@ -58,7 +58,7 @@ public record Evaluation(
   }
 
   /** Returns the evaluation with the engine that stands in if the load was not read. */
-  Evaluation withoutLoad() {
+  Evaluation withoutLoad(boolean keepsReplicas) {
     return new Evaluation(
         request,
         stamp,
@@ -67,7 +67,7 @@ public record Evaluation(
         parameters,
         horizon,
         timer,
-        mayFall,
+        mayFall && !keepsReplicas,
         calendarLimits);
   }
 
@@ -105,9 +105,9 @@ public record Evaluation(
   }
 
   private Optional<String> doubt() {
-    return mayFall
-        ? Optional.empty()
-        : Optional.of("the decisions of the other instances could not be read");
+    String missing =
+        engine.name().equals(route.engine()) ? "the decisions of the other instances" : "the load";
+    return mayFall ? Optional.empty() : Optional.of(missing + " could not be read");
   }
 
   /** Returns the problem with the time limit that is left, for the rescue engine. */

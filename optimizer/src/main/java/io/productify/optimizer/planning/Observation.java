@@ -134,7 +134,9 @@ public record Observation(
                 senses.thenApply(
                     sensed ->
                         new Reading(
-                            observed.isPresent() ? evaluation : evaluation.withoutLoad(),
+                            observed.isPresent()
+                                ? evaluation
+                                : evaluation.withoutLoad(hasLostItsLoad(evaluation)),
                             observed,
                             sensed)))
         .whenComplete((reading, failure) -> evaluation.timer().enter(Stage.QUEUE));
@@ -156,6 +158,13 @@ public record Observation(
             ? asked.within(sources.senses().limits(request))
             : asked;
     return bounded.withCalendarLimits(new Limits(limits.clamp(restored), limits.max()));
+  }
+
+  /** Tells whether replicas may be the headroom of a promise, which only the load can explain. */
+  private boolean hasLostItsLoad(Evaluation evaluation) {
+    return evaluation.engine().needs().contains(Need.LOAD)
+        && evaluation.parameters().serviceLevel() > 0
+        && lastKnown.responseTimeSeconds(evaluation.request().target().app()).isPresent();
   }
 
   /** Goes on without the load if the engine can plan from the caller's signals alone. */

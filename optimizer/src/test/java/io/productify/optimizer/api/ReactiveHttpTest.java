@@ -87,7 +87,7 @@ class ReactiveHttpTest {
     maxCpu(99);
     Told told = running(2).engine("reactive").told();
     assertThat(told.desired()).containsOnly(5);
-    assertThat(told.reason()).isEqualTo("reactive: +3: emergency: max_cpu, score 0.75");
+    assertThat(told.reason()).contains("+3: emergency: max_cpu, score 0.75", "CPU limit");
   }
 
   @Test

@@ -122,4 +122,22 @@ class ReportedFactsHttpTest {
                 .getBoolean("approved"))
         .isEqualTo(approved);
   }
+
+  @Test
+  void theConsoleCanRepeatTheRequestWithItsFacts() throws IOException {
+    ObjectNode request = request("repeated");
+    ask(request);
+
+    JsonNode repeated =
+        JSON.readTree(
+                given()
+                    .header("Authorization", "Bearer right")
+                    .get("/applications/repeated/shop@swarm")
+                    .asString())
+            .path("request");
+
+    assertThat(repeated.path("allocation")).isEqualTo(request.path("allocation"));
+    assertThat(repeated.at("/signals/values/average_cpu").asInt()).isEqualTo(80);
+    assertThat(ask((ObjectNode) repeated).path("fallback").asBoolean()).isFalse();
+  }
 }

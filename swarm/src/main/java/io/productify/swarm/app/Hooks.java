@@ -6,8 +6,10 @@ import io.productify.swarm.Failure;
 import io.productify.swarm.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
+import io.productify.swarm.docker.Task;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
+import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
@@ -156,12 +158,17 @@ final class Hooks {
     if (node.isManager()) {
       throw new Failure(name + " is a manager: demote it first");
     }
-    new Mover(
-            machines.docker(),
-            Move.drain(node, cluster, loop.measured(), Instant.now()),
-            settings.moveLimit(),
-            machines.log())
-        .run();
+    Signals measured = loop.measured();
+    Move move = Move.drain(node, cluster, measured, Instant.now());
+    if (!settings.cadvisor.isEmpty()
+        && cluster
+            .tasksOn(node)
+            .filter(Task::serves)
+            .mapToDouble(measured::memoryBytes)
+            .anyMatch(Double::isNaN)) {
+      throw new Failure("the memory of the replicas on " + name + " is not measured");
+    }
+    new Mover(machines.docker(), move, settings.moveLimit(), machines.log()).run();
     return name + " is drained";
   }
 

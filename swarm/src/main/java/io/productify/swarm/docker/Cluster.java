@@ -52,6 +52,13 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
     return (int) tasksOn(node).filter(task -> task.serviceId().equals(service.id())).count();
   }
 
+  /**
+   * Tells whether a replica is on its way: it does not serve yet, and is not known to lack a node.
+   */
+  public boolean starts(Service service) {
+    return tasksOf(service).anyMatch(task -> task.wanted() && !task.serves() && !task.waits());
+  }
+
   /** Returns the reason of a task that no node can take. */
   public Optional<String> waiting(Service service) {
     return tasksOf(service).filter(Task::waits).map(Task::error).findAny();
@@ -106,6 +113,22 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
 
   /** Returns the tasks that wait for room which a new machine of a pool would give. */
   public long queued(Service service, String pool) {
-    return machineWouldHelp(service, pool) ? tasksOf(service).filter(Task::lacksRoom).count() : 0;
+    long waiting = tasksOf(service).filter(Task::lacksRoom).count();
+    return waiting > 0 && machineWouldHelp(service, pool) && !hasEmptyMember(pool) ? waiting : 0;
+  }
+
+  /**
+   * If a task waits beside a machine without replicas, another such machine would not take it
+   * either.
+   */
+  private boolean hasEmptyMember(String pool) {
+    return nodes.stream()
+        .filter(
+            node -> node.takesTasks() && !node.isManager() && node.anyLabel("pool").equals(pool))
+        .anyMatch(
+            node ->
+                tasksOn(node)
+                    .flatMap(task -> service(task.serviceId()).stream())
+                    .allMatch(service -> service.spec().has("Mode/Global")));
   }
 }

@@ -25,7 +25,11 @@ public record Constraint(String key, boolean equal, String value) {
     return switch (key) {
       case "node.id", "node.hostname", "node.ip" -> !equal;
       case "node.role" -> equal == value.equalsIgnoreCase("worker");
-      default -> allows(node);
+      // A manager sets node labels by hand, so a new machine has none.
+      default ->
+          (key.startsWith("node.labels.") && !key.equals("node.labels.pool"))
+              ? !equal
+              : allows(node);
     };
   }
 }

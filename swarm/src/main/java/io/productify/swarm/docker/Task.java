@@ -33,11 +33,12 @@ public record Task(
 
   public static Task of(Json json) {
     String desired = json.text("DesiredState");
+    boolean runningJob = desired.equals("complete") && json.text("Status/State").equals("running");
     return new Task(
         json.text("ID"),
         json.text("ServiceID"),
         json.text("NodeID"),
-        desired.equals("running") || desired.equals("ready"),
+        desired.equals("running") || desired.equals("ready") || runningJob,
         json.text("Status/State"),
         json.text("Status/Err"),
         Instant.parse(json.text("Status/Timestamp")),

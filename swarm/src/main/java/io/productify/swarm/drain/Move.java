@@ -38,6 +38,13 @@ public record Move(String node, boolean drains, String availability, List<Surge>
    * is measured.
    */
   public static Move drain(Node node, Cluster cluster, Signals measured, Instant now) {
+    for (Service service : cluster.services()) {
+      if (!service.isReplicated()
+          && !service.spec().has("Mode/Global")
+          && cluster.count(service, node) > 0) {
+        throw new Failure("the job " + service.name() + " runs on " + node.name());
+      }
+    }
     List<Service> moved =
         cluster.services().stream()
             .filter(service -> service.isReplicated() && cluster.count(service, node) > 0)
@@ -45,7 +52,7 @@ public record Move(String node, boolean drains, String availability, List<Surge>
     List<Task> tasks = new ArrayList<>();
     cluster
         .tasks()
-        .forEach(task -> tasks.add(task.placed(task.nodeId(), (long) measured.memoryBytes(task))));
+        .forEach(task -> tasks.add(task.placed(task.nodeId(), bytes(task, node, measured))));
     Cluster after =
         new Cluster(
             moved, tasks, cluster.nodes().stream().filter(other -> !other.equals(node)).toList());
@@ -64,6 +71,17 @@ public record Move(String node, boolean drains, String availability, List<Surge>
         true,
         node.availability(),
         moved.stream().map(service -> surge(service, cluster.count(service, node), now)).toList());
+  }
+
+  /**
+   * Returns the memory that a task uses; 0 leaves it to the reservation. Swarm replaces a drained
+   * task once more before the count goes back, and only a reservation keeps that replica from a
+   * full node.
+   */
+  private static long bytes(Task task, Node drained, Signals measured) {
+    double used = measured.memoryBytes(task);
+    boolean twice = task.nodeId().equals(drained.id()) && used > task.reservation().memoryBytes();
+    return Double.isNaN(used) ? 0 : (long) (twice ? 2 * used : used);
   }
 
   private static Node placeFor(Task task, Service service, Cluster cluster) {

@@ -9,6 +9,8 @@ import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
@@ -30,6 +32,7 @@ public final class Mover {
   private final Duration limit;
   private final Log log;
   private final String owner = Long.toHexString(new Random().nextLong());
+  private final List<Move.Surge> raised = new ArrayList<>();
   private Instant renewAt = Instant.EPOCH;
 
   /** Prepares a move. The limit is the time for new replicas to start. */
@@ -48,14 +51,15 @@ public final class Mover {
           && Json.parse(node.label(Move.LABEL)).number("until") < Instant.now().getEpochSecond()) {
         Mover mover = new Mover(docker, noted.get(), limit, log);
         docker.update(node, mover.noted(node));
-        mover.goBack();
+        mover.raised.addAll(noted.get().surges());
+        mover.goBack(node.isDrained());
         log.info(
             node.name() + ": an abandoned move was " + (node.isDrained() ? "finished" : "undone"));
       }
     }
   }
 
-  /** Runs the move. If it fails before the drain, counts and node are put back as they were. */
+  /** Runs the move. If it fails, counts and node are put back as they were. */
   public void run() {
     Cluster cluster = docker.cluster();
     requireAlone(cluster, 0);
@@ -66,6 +70,7 @@ public final class Mover {
             ? noted(node).with("Availability", "pause")
             : noted(node));
     log.info((move.drains() ? "draining " + node.name() : "rebalancing") + ": " + move.text());
+    boolean done = false;
     try {
       requireAlone(look(), 1);
       move.surges().forEach(this::raise);
@@ -73,8 +78,9 @@ public final class Mover {
       if (move.drains()) {
         drain();
       }
+      done = true;
     } finally {
-      goBack();
+      goBack(done);
     }
   }
 
@@ -85,7 +91,9 @@ public final class Mover {
   }
 
   private void raise(Move.Surge surge) {
-    docker.scale(unchanged(surge.service(), surge.wanted(), look()), surge.raised());
+    Service service = unchanged(surge.service(), surge.wanted(), look());
+    raised.add(surge);
+    docker.scale(service, surge.raised());
   }
 
   private static Service unchanged(String name, int count, Cluster cluster) {
@@ -127,7 +135,7 @@ public final class Mover {
     }
     change(current -> noted(current).with("Availability", "drain"));
     await(
-        "the node is drained, but its replicas have not stopped",
+        "the replicas on the node have not stopped",
         later ->
             !node.isReady()
                 || later.tasks().stream()
@@ -135,32 +143,36 @@ public final class Mover {
                         task -> task.nodeId().equals(node.id()) && task.state().equals("running")));
   }
 
-  /**
-   * Waits for the replicas that are starting: Swarm might keep one of them, and remove one that
-   * serves.
-   */
-  private void goBack() {
+  private void goBack(boolean done) {
     waitFor(
         cluster ->
-            move.surges().stream()
+            raised.stream()
                 .flatMap(surge -> cluster.service(surge.service()).stream())
-                .flatMap(cluster::tasksOf)
-                .noneMatch(task -> task.wanted() && !task.serves() && !task.waits()));
-    for (Move.Surge surge : move.surges()) {
-      look()
-          .service(surge.service())
-          .filter(
-              service ->
-                  service.replicas() == surge.raised() && service.rollout(Instant.now()).isEmpty())
-          .ifPresent(service -> docker.scale(service, surge.wanted()));
-    }
+                .noneMatch(cluster::starts));
+    raised.forEach(this::lower);
     change(
         node -> {
           Json spec = node.withLabel(Move.LABEL, "");
-          return move.drains() && !node.isDrained()
-              ? spec.with("Availability", move.availability())
-              : spec;
+          return move.drains() && !done ? spec.with("Availability", move.availability()) : spec;
         });
+  }
+
+  /** While a replica starts, Swarm might keep it and remove one that serves. */
+  private void lower(Move.Surge surge) {
+    Cluster cluster = look();
+    Optional<Service> service =
+        cluster.service(surge.service()).filter(found -> found.replicas() == surge.raised());
+    if (service
+        .filter(found -> cluster.starts(found) || found.rollout(Instant.now()).isPresent())
+        .isPresent()) {
+      log.warn(
+          surge.service(),
+          "it keeps its additional replicas, because some still start: scale it to "
+              + surge.wanted()
+              + " when all run");
+    } else {
+      service.ifPresent(found -> docker.scale(found, surge.wanted()));
+    }
   }
 
   private void await(String otherwise, Predicate<Cluster> condition) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Scales one service. It never waits and never tries again: later cycles look at the replicas, and
@@ -30,8 +31,13 @@ public final class Scaler {
   /** The service after the last decision. */
   private Service settled;
 
-  /** The count that the last deploy set; a stack file without one sets 1. */
-  private int deployed;
+  /**
+   * The count that the last deploy set. While it is unknown, any lower count may be that of the
+   * stack file.
+   */
+  private OptionalInt deployed;
+
+  private final long firstVersion;
 
   private Optional<Change> open = Optional.empty();
 
@@ -45,7 +51,9 @@ public final class Scaler {
     this.optimizer = optimizer;
     this.log = log;
     this.settled = service.before();
-    this.deployed = service.previous().has("Name") ? 1 : service.replicas();
+    this.deployed =
+        service.previous().has("Name") ? OptionalInt.empty() : OptionalInt.of(service.replicas());
+    this.firstVersion = service.version();
   }
 
   /**
@@ -55,7 +63,8 @@ public final class Scaler {
   public boolean wasReset(Service service) {
     return service.replicas() < settled.replicas()
         && (wasChanged(service)
-            || (new Labels(service).inStack() && service.replicas() == deployed));
+            || (new Labels(service).inStack()
+                && deployed.stream().allMatch(count -> count == service.replicas())));
   }
 
   private boolean wasChanged(Service service) {
@@ -65,8 +74,11 @@ public final class Scaler {
   /** Applies a decision. Fails if Docker refuses it, for example because a deploy came first. */
   public void apply(Optimizer.Decision decision, Service service, int running, Instant now) {
     int before = service.replicas();
-    if (wasChanged(service) && (before != settled.replicas() || !new Labels(settled).enabled())) {
-      deployed = before;
+    boolean deploy =
+        wasChanged(service) && (before != settled.replicas() || !new Labels(settled).enabled());
+    // The first version may be a scale-down by the daemon before this one.
+    if (deploy || (wasReset(service) && service.version() != firstVersion)) {
+      deployed = OptionalInt.of(before);
     }
     if (decision.count() == before) {
       // Without a running replica the optimizer changes nothing, so a reset is still to be undone.
@@ -109,14 +121,13 @@ public final class Scaler {
     if (service.replicas() != change.asked()) {
       return Optional.of("the count was changed again");
     }
-    boolean starting =
-        cluster.tasksOf(service).anyMatch(task -> task.wanted() && !task.serves() && !task.waits());
+
     return cluster
         .tasksOf(service)
         .filter(task -> task.failed() && task.since().isAfter(change.at()))
         .map(Task::error)
         .findAny()
-        .or(() -> cluster.waiting(service).filter(reason -> !starting))
+        .or(() -> cluster.waiting(service).filter(reason -> !cluster.starts(service)))
         .or(
             () ->
                 Optional.of("not running after two minutes")

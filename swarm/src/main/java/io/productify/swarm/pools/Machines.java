@@ -34,6 +34,13 @@ public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimiz
     if (!pool.mayOrder(cluster, now)) {
       return;
     }
+    pool.members(cluster).stream()
+        .filter(node -> node.isReady() && node.isDrained())
+        .forEach(
+            node ->
+                log.warn(
+                    node.name(),
+                    "it is drained while its pool needs room: make it active if it is to stay"));
     long unanswered = pool.unanswered(cluster);
     // Noted first, and with the version that was read: two daemons then order one machine.
     Node manager =
@@ -118,6 +125,10 @@ public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimiz
     if (pool.justGrew(cluster, now)) {
       throw new Failure(
           "the pool has just grown: its cooldown is " + pool.cooldown().toSeconds() + " s");
+    }
+    if (cluster.nodes().stream()
+        .anyMatch(node -> node.isManager() && node.anyLabel("pool").equals(pool.name()))) {
+      throw new Failure("a machine of the pool is a manager, and Heat might remove it: demote it");
     }
     // A drained node that is down was given back before.
     List<Node> members =

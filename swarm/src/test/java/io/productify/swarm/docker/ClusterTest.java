@@ -21,6 +21,7 @@ class ClusterTest {
     "insufficient resources on 3 nodes, node.role==worker, 101, default, 0",
     "insufficient resources on 3 nodes, node.labels.zoen==a, 1, default, 0",
     "insufficient resources on 1 node, node.hostname == a, 1, default, 0",
+    "insufficient resources on 1 node, node.labels.ssd==true, 1, default, 0",
     "insufficient resources on 1 node, node.role==manager, 1, default, 0",
     "max replicas per node limit exceed, node.hostname!=b, 0, default, 1",
     "host-mode port already in use on 3 nodes, node.role==worker, 0, default, 1",
@@ -38,7 +39,11 @@ class ClusterTest {
             .with("Status/Err", "no suitable node (" + reason + ")");
 
     assertThat(
-            Made.cluster(service, List.of(task), Made.node("a")).queued(Service.of(service), pool))
+            Made.cluster(
+                    service,
+                    List.of(task, Made.task(2, "a")),
+                    Made.node("a").with("Spec/Labels/ssd", "true"))
+                .queued(Service.of(service), pool))
         .isEqualTo(queued);
   }
 
@@ -89,5 +94,18 @@ class ClusterTest {
         new Service("id", 1, Json.parse(spec.formatted(1)), Json.parse(""), "", Made.NOW);
 
     assertThat(service.withReplicas(7).spec()).hasToString(spec.formatted(7));
+  }
+
+  @Test
+  void aTaskThatWaitsBesideAnEmptyMachineIsNotQueued() {
+    Json task =
+        Made.task(1, "")
+            .with("Status/State", "pending")
+            .with("Status/Err", "insufficient resources");
+
+    assertThat(
+            Made.cluster(Made.service(1), List.of(task), Made.node("a"))
+                .queued(Service.of(Made.service(1)), "default"))
+        .isZero();
   }
 }

@@ -8,6 +8,7 @@ import io.productify.swarm.Made;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.metrics.Signals;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -60,5 +61,18 @@ class MoveTest {
 
     assertThat(move.map(found -> found.surges().get(0).raised() - places.length()).orElse(0))
         .isEqualTo(moved);
+  }
+
+  @Test
+  void aNodeWithARunningJobIsNotDrained() {
+    Json job = Made.service(1).with("Spec/Mode", Map.of("ReplicatedJob", Map.of()));
+    Json task = Made.task(1, "a").with("DesiredState", "complete");
+
+    assertThatThrownBy(() -> drain(Made.cluster(job, List.of(task), Made.node("a"))))
+        .hasMessageContaining("job");
+    assertThat(
+            drain(Made.cluster(job, List.of(task.with("Status/State", "complete")), Made.node("a")))
+                .surges())
+        .isEmpty();
   }
 }

@@ -95,9 +95,9 @@ class SignalsTest {
   }
 
   @Test
-  void aDrainCountsTheMemoryThatReplicasUseWithoutAReservation() {
+  void aDrainCountsTwiceTheMemoryThatReplicasUseWithoutAReservation() {
     Signals measured =
-        new Signals(List.of(Exposition.NONE.next(Stream.of(memory(101)), 1)), List.of());
+        new Signals(List.of(Exposition.NONE.next(Stream.of(memory(51)), 1)), List.of());
 
     assertThatThrownBy(() -> Move.drain(CLUSTER.requireNode("a"), CLUSTER, measured, Made.NOW))
         .hasMessageContaining("room");

@@ -50,7 +50,6 @@ class PoolTest {
     Json down = Made.node("down").with("Status/State", "down");
     Cluster cluster =
         of(
-            Made.node("m").with("Spec/Role", "manager"),
             Made.node("other").with("Spec/Labels/pool", "gpu"),
             down.with("Spec/Availability", "drain"),
             joined("young", -100),
@@ -59,6 +58,9 @@ class PoolTest {
     assertThat(Machines.victim(POOL, cluster, Made.NOW).name()).isEqualTo("old");
     assertThatThrownBy(() -> Machines.victim(POOL, cluster, Made.NOW.minusSeconds(1)))
         .hasMessageContaining("just grown");
+    assertThatThrownBy(
+            () -> Machines.victim(POOL, of(Made.node("m").with("Spec/Role", "manager")), Made.NOW))
+        .hasMessageContaining("manager");
     assertThatThrownBy(() -> Machines.victim(POOL, of(down, joined("old", -500)), Made.NOW))
         .hasMessageContaining("is down");
   }

@@ -76,6 +76,11 @@ public final class Reactive implements Engine {
             ? "reactive: %s: the lowest count is %d".formatted(result, situation.policy().min())
             : "reactive: %s%s: %s".formatted(result, blocked, verdict.text());
     notes.add(keepsCount ? Plan.Note.noChange(text) : Plan.Note.grounds(text));
+    verdict.fired().stream()
+        .sorted()
+        .findFirst()
+        .filter(trigger -> verdict.change() > 0)
+        .ifPresent(trigger -> notes.add(Plan.Note.grounds(trigger.meaning())));
     outcome.event().map(Plan.Note::manualChange).ifPresent(notes::add);
     return notes;
   }

@@ -114,4 +114,19 @@ public enum Trigger {
     double bound = threshold.getAsDouble();
     return OptionalDouble.of((signals.of(signal).orElseThrow() - bound) / bound);
   }
+
+  /** Says in words why the trigger fires. */
+  String meaning() {
+    return switch (this) {
+      case AVERAGE_CPU -> "the replicas use much CPU";
+      case MAX_CPU -> "a replica is near its CPU limit";
+      case AVERAGE_MEMORY -> "the replicas use much memory";
+      case MAX_MEMORY -> "a replica is near its memory limit";
+      case THROTTLE -> "the CPU limit slows the replicas";
+      case CONNECTIONS -> "many connections are open";
+      case REQUEST_RATE -> "many requests come";
+      case RESPONSE_TIME -> "answers are slow";
+      case PENDING_STUCK -> "replicas wait for a node";
+    };
+  }
 }

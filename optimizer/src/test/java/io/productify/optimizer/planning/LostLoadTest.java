@@ -1,0 +1,100 @@
+package io.productify.optimizer.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.reactive.Hybrid;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
+import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.Signal;
+import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.planning.Decision.Mode;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Five idle replicas under {@code hybrid}, whose caller reports the signals, while the load cannot
+ * be read.
+ */
+class LostLoadTest {
+
+  private boolean readable;
+
+  private CompletionStage<MetricsReading> read(MetricsQuery query) {
+    return readable
+        ? Pipelines.source(Pipelines.window(100)).read(query)
+        : CompletableFuture.failedStage(
+            new MetricsUnavailableException("down", List.of("requests")));
+  }
+
+  private static PlanRequest request(double serviceLevel) {
+    PlanRequest plain =
+        Pipelines.request(
+            5,
+            new Limits(1, 20),
+            new PlanRequest.Options(
+                15,
+                Optional.empty(),
+                Map.of(Parameter.SERVICE_LEVEL, serviceLevel),
+                Map.of("scale_down_duration", 0),
+                false));
+    Map<Signal, SignalReading.Sample> idle = new EnumMap<>(Signal.class);
+    Map.of(
+            Signal.AVERAGE_CPU,
+            1,
+            Signal.MAX_CPU,
+            1,
+            Signal.AVERAGE_LIMIT_MEMORY,
+            1,
+            Signal.MEASURED,
+            5,
+            Signal.FAILED,
+            0)
+        .forEach(
+            (signal, value) ->
+                idle.put(signal, new SignalReading.Sample(value, Pipelines.NOW.getEpochSecond())));
+    return new PlanRequest(
+        plain.target(),
+        plain.check(),
+        plain.counts(),
+        plain.options(),
+        new PlanRequest.Reported(Optional.of(new SignalReading(idle)), Optional.empty(), false));
+  }
+
+  @ParameterizedTest(name = "promise {0}, load known before {1}: {2}")
+  @CsvSource({"99.9, true, 5", "99.9, false, 3", "0, true, 3"})
+  void theRulesDecideAloneButKeepTheHeadroomOfAPromise(
+      double serviceLevel, boolean known, int count) {
+    ClusterSenses senses =
+        new ClusterSenses(
+            new ClusterSenses.Sources(
+                (target, now) -> CompletableFuture.completedStage(SignalReading.NONE),
+                now -> CompletableFuture.completedStage(List.of())),
+            () -> PolicyBook.EMPTY,
+            new ReactiveMemory(1),
+            warning -> {});
+    Engine hybrid = new Hybrid(new ExactEngine());
+    PlanningPipeline pipeline =
+        Pipelines.pipeline(
+            new Observation.Sources(
+                this::read, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, senses),
+            Pipelines.deciders(
+                List.of(hybrid), hybrid, new Delivery(Mode.SERVE, new RecordingListener())));
+    readable = known;
+    Pipelines.plan(pipeline, request(serviceLevel));
+    readable = false;
+
+    assertThat(Pipelines.plan(pipeline, request(serviceLevel)).desired()).containsOnly(count);
+  }
+}
