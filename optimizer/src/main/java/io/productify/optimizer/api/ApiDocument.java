@@ -50,7 +50,7 @@ public final class ApiDocument implements OASFilter {
           ApplicationsResponse.class,
           ApplicationBody.class,
           DecisionsResponse.class,
-          DecisionsResource.OutcomeReport.class,
+          OutcomeResource.OutcomeReport.class,
           HostsResource.Response.class);
 
   /** Bodies of requests, in which only the fields with {@code @NotNull} are required. */
@@ -62,7 +62,7 @@ public final class ApiDocument implements OASFilter {
           OptimizeRequest.AllocationBody.class,
           SignalsBody.class,
           HostsResource.NodeBody.class,
-          DecisionsResource.OutcomeReport.class,
+          OutcomeResource.OutcomeReport.class,
           HostsResource.Request.class);
 
   @Override
@@ -141,7 +141,9 @@ public final class ApiDocument implements OASFilter {
   }
 
   private static Schema orNull(Schema schema) {
-    if (schema.getRef() != null || schema.getEnumeration() != null) {
+    if (schema.getRef() != null
+        || schema.getEnumeration() != null
+        || "date-time".equals(schema.getFormat())) {
       return OASFactory.createSchema()
           .addAnyOf(schema)
           .addAnyOf(OASFactory.createSchema().addType(SchemaType.NULL));
