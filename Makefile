@@ -91,9 +91,9 @@ bench-sarimax: ## measure the SARIMAX kernel, beside statsmodels and JDemetra+
 	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.SarimaxCpuTimes bench/target/sarimax-cpu.json
 	@/usr/bin/python3 bench/statsmodels_timing.py bench/target/sarimax-cpu.json
 
-bench-forecast: ## compare forecasts on recorded traces (TRACES=dir)
+bench-forecast: ## compare forecasts on recorded traces (TRACES=dir, LIGHTGBM=file)
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
-	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.quality.ForecastBench $(TRACES)
+	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.quality.ForecastBench $(TRACES) $(LIGHTGBM:%=--lightgbm=%)
 
 bench-plugin-start: ## measure the plugin's start and memory, with and without its own Java
 	@$(MVN) -q -Pbundle -pl strategy-plugin package -DskipTests -Dspotless.check.skip=true

@@ -18,12 +18,15 @@ import java.util.concurrent.Future;
  */
 public final class ForecastBench {
 
+  private static final String LIGHTGBM = "--lightgbm=";
+
   private ForecastBench() {}
 
   /**
    * Runs.
    *
-   * @param arguments the directory, then names of traces, none for all
+   * @param arguments the directory, then names of traces, none for all; {@code --lightgbm=file}
+   *     names the output of {@code bench/lightgbm_forecast.py}
    */
   public static void main(String[] arguments)
       throws IOException, InterruptedException, ExecutionException {
@@ -31,7 +34,15 @@ public final class ForecastBench {
       System.err.println("make bench-forecast TRACES=dir: a directory of name_<step>s.csv files");
       System.exit(2);
     }
-    List<String> wanted = List.of(arguments).subList(1, arguments.length);
+    List<String> wanted = new ArrayList<>();
+    List<String> lightGbm = List.of();
+    for (String argument : List.of(arguments).subList(1, arguments.length)) {
+      if (argument.startsWith(LIGHTGBM)) {
+        lightGbm = Files.readAllLines(Path.of(argument.substring(LIGHTGBM.length())));
+      } else {
+        wanted.add(argument);
+      }
+    }
     List<Trace> traces =
         Trace.readAll(Path.of(arguments[0])).stream()
             .filter(trace -> wanted.isEmpty() || wanted.contains(trace.name()))
@@ -39,6 +50,9 @@ public final class ForecastBench {
     List<Replayed> replayed = replay(traces);
     replayed.forEach(ForecastBench::print);
     summary(replayed);
+    if (!lightGbm.isEmpty()) {
+      besideLightGbm(replayed, lightGbm);
+    }
   }
 
   private static List<Replayed> replay(List<Trace> traces)
@@ -64,9 +78,10 @@ public final class ForecastBench {
   private static void print(Replayed trace) {
     line("");
     line(
-        "%s: step %d s, fit %.1f ms, forecast %.2f ms",
+        "%s: step %d s, fit of the trees %.0f ms, fit %.1f ms, forecast %.2f ms",
         trace.trace().name(),
         trace.trace().grid().stepSeconds(),
+        trace.treeMillis(),
         trace.fitMillis(),
         trace.forecastMillis());
     line("| %-34s | MASE 1 | MASE 4 | MASE 20 |", "model");
@@ -108,6 +123,28 @@ public final class ForecastBench {
           100 * trace.coverage(1),
           100 * trace.coverage(2));
     }
+  }
+
+  private static void besideLightGbm(List<Replayed> traces, List<String> rows) {
+    line("");
+    line("| %-16s | MASE 4 | LightGBM | ratio | MASE 20 | LightGBM | ratio |", "trace");
+    line("|%s|%s", "-".repeat(18), "--:|".repeat(6));
+    for (Replayed trace : traces) {
+      rows.stream()
+          .map(row -> row.split(",", -1))
+          .filter(cells -> cells[0].equals(trace.trace().name()))
+          .forEach(
+              cells ->
+                  line(
+                      "| %-16s | %s |  %s |",
+                      cells[0], beside(trace, 1, cells[1]), beside(trace, 2, cells[2])));
+    }
+  }
+
+  private static String beside(Replayed trace, int horizon, String lightGbm) {
+    double ours = trace.mase(Replayed.COMBINATION, horizon);
+    double theirs = Double.parseDouble(lightGbm);
+    return String.format(Locale.ROOT, "%6.3f | %8.3f | %5.3f", ours, theirs, ours / theirs);
   }
 
   private static void line(String format, Object... values) {

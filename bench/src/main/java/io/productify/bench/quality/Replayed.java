@@ -9,18 +9,27 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Combine;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Exog;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Transform;
+import io.productify.optimizer.forecast.fit.FitCache;
+import io.productify.optimizer.forecast.fit.FitListener;
+import io.productify.optimizer.forecast.fit.LoadForecaster;
+import io.productify.optimizer.forecast.fit.RefitReason;
+import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
+import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.ScalingTarget;
+import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * One trace, forecast from every point of its last 30 % as the service would: a window of up to 960
- * points, a history of 14 days read hourly, a fit as old as 300 seconds at most.
+ * points, a history of 14 days read hourly, a fit as old as 300 seconds at most, and the service's
+ * own schedule for the boosted trees.
  */
-final class Replayed {
+final class Replayed implements FitListener {
 
   static final int[] HORIZONS = {1, 4, 20};
 
@@ -30,7 +39,6 @@ final class Replayed {
 
   private static final double QUANTILE = 0.9;
   private static final int WINDOW_POINTS = 960;
-  private static final int FIT_SECONDS = 300;
 
   /** The model as it was first designed, for comparison: refitting it is slow, so less often. */
   private static final int FOURIER_STRIDE = 20;
@@ -44,8 +52,14 @@ final class Replayed {
   private final Map<String, Score> scores = new LinkedHashMap<>();
   private final Share[] coverage = {new Share(), new Share(), new Share()};
   private final Share[] coverageAboveZero = {new Share(), new Share(), new Share()};
+
+  /** The time of forecasts includes that of fits, which includes that of trees. */
   private long fitNanos;
+
+  private long treeNanos;
+  private int treeFits;
   private long forecastNanos;
+  private int now;
   private int fits;
   private int forecasts;
 
@@ -73,25 +87,48 @@ final class Replayed {
   }
 
   private void ensemble() {
-    EnsembleFitter fitter = new EnsembleFitter(ForecastSettings.DEFAULT);
-    int refit = Math.max(1, FIT_SECONDS / trace.grid().stepSeconds());
-    Optional<FittedEnsemble> fitted = Optional.empty();
+    HistorySource source =
+        (target, points) -> CompletableFuture.completedStage(trace.read(points, now));
+    TreeCache trees = new TreeCache(source, TreeCache.DEFAULT_POINTS, this::fitTrees, 1);
+    FitCache cache =
+        new FitCache(
+            new EnsembleFitter(ForecastSettings.DEFAULT, trees::treesFor),
+            1,
+            this,
+            Replayed::cpuNanos);
+    LoadForecaster forecaster = new LoadForecaster(cache, this);
     History history = new History();
-    for (int origin = cut; origin < trace.length() - 1; origin++) {
-      ForecastTask task = task(origin, history);
-      if (fitted.isEmpty() || (origin - cut) % refit == 0) {
-        long start = System.nanoTime();
-        fitted = Optional.of(fitter.fit(task, fitted));
-        fitNanos += System.nanoTime() - start;
-        fits++;
-      }
-      long start = System.nanoTime();
-      Forecast forecast = fitted.orElseThrow().forecast(task);
-      forecastNanos += System.nanoTime() - start;
+    for (now = cut; now < trace.length() - 1; now++) {
+      ForecastTask task = task(now, history);
+      long start = cpuNanos();
+      Forecast forecast = forecaster.forecast(task);
+      forecastNanos += cpuNanos() - start;
       forecasts++;
-      record(origin, forecast);
-      recordMembers(origin, fitted.orElseThrow(), task);
+      record(now, forecast);
+      cache.fits().forEach(fit -> recordMembers(now, fit.fitted(), task));
     }
+  }
+
+  private void fitTrees(Runnable fit) {
+    long start = cpuNanos();
+    fit.run();
+    treeNanos += cpuNanos() - start;
+    treeFits++;
+  }
+
+  @Override
+  public void fitted(RefitReason reason, double millis) {
+    fitNanos += Math.round(millis * 1e6);
+    fits++;
+  }
+
+  @Override
+  public void failed(RuntimeException cause) {
+    throw cause;
+  }
+
+  private static long cpuNanos() {
+    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
   private void firstDesign() {
@@ -207,11 +244,15 @@ final class Replayed {
     return zeros > trace.length() / 2;
   }
 
+  double treeMillis() {
+    return treeNanos / 1e6 / treeFits;
+  }
+
   double fitMillis() {
-    return fitNanos / 1e6 / fits;
+    return (fitNanos - treeNanos) / 1e6 / fits;
   }
 
   double forecastMillis() {
-    return forecastNanos / 1e6 / forecasts;
+    return (forecastNanos - fitNanos) / 1e6 / forecasts;
   }
 }

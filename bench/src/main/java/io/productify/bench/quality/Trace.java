@@ -2,6 +2,8 @@ package io.productify.bench.quality;
 
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.recorded.TraceFile;
 import io.productify.optimizer.metrics.recorded.UnreadableTraceException;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -99,6 +102,18 @@ record Trace(String name, TimeGrid grid, double[] values) {
       means[i] = meanEndingAt(grid.nearestIndex(historyGrid.epochSecondAt(i)), perPoint);
     }
     return LoadHistory.fromFirstRate(historyGrid, means);
+  }
+
+  /** Returns the values at some points with the trace's step, as known at an index. */
+  MetricsWindow read(TimeGrid points, int now) {
+    int first = grid.nearestIndex(points.startEpochSecond());
+    if (first + points.length() - 1 > now) {
+      throw new IllegalArgumentException(
+          "a forecast must not read the future, asked for " + points);
+    }
+    double[] rates = new double[points.length()];
+    Arrays.setAll(rates, i -> first + i < 0 ? Double.NaN : values[first + i]);
+    return new MetricsWindow(points, Map.of(Series.REQUEST_RATE, rates));
   }
 
   private double meanEndingAt(int end, int points) {

@@ -6,12 +6,16 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.forecast.fit.FitCache;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.fit.LoadForecaster;
+import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
+import io.productify.optimizer.metrics.HistorySource;
+import io.productify.optimizer.metrics.MetricsSource;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /** Builds the forecast from its configuration. */
@@ -29,12 +33,21 @@ class ForecastWiring {
 
   @Produces
   @Singleton
-  FitCache fits(FitListener listener) {
-    return new FitCache(
-        new EnsembleFitter(settings(config)),
-        config.fitCacheCapacity(),
-        listener,
-        System::nanoTime);
+  FitCache fits(FitListener listener, MetricsSource source) {
+    return new FitCache(fitter(source), config.fitCacheCapacity(), listener, System::nanoTime);
+  }
+
+  private EnsembleFitter fitter(MetricsSource source) {
+    if (!(source instanceof HistorySource histories)) {
+      return new EnsembleFitter(settings(config));
+    }
+    // The cache of the fits reports an invalid capacity.
+    int capacity = Math.max(1, config.fitCacheCapacity());
+    // A test clock does not wait for a thread, and its results must be repeatable.
+    boolean testClock = config.onlyTestData() && config.testClockFile().isPresent();
+    Executor executor = testClock ? Runnable::run : new TreeThread(capacity);
+    TreeCache trees = new TreeCache(histories, config.treeHistoryPoints(), executor, capacity);
+    return new EnsembleFitter(settings(config), trees::treesFor);
   }
 
   @Produces

@@ -146,6 +146,13 @@ public interface OptimizerConfig {
   int historyRefreshSeconds();
 
   /**
+   * Points of load, at the step of the window, from which boosted trees learn, 0 to 200000; 0 turns
+   * them off.
+   */
+  @WithDefault("40320")
+  int treeHistoryPoints();
+
+  /**
    * Length of a day in seconds, for demos and tests: at least 20, and a divisor of 86400. Shorter
    * days are learned from the training window, without the history.
    */

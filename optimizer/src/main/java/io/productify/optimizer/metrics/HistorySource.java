@@ -2,7 +2,7 @@ package io.productify.optimizer.metrics;
 
 import java.util.concurrent.CompletionStage;
 
-/** Port: reads the long, coarse history of the request rate. */
+/** Port: reads the long history of the request rate. */
 public interface HistorySource {
 
   /**
@@ -12,4 +12,11 @@ public interface HistorySource {
    * <p>The stage fails with {@link MetricsUnavailableException} when the source cannot be read.
    */
   CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid);
+
+  /**
+   * Reads like {@link #history}, but without checks that make sense only for a grid that ends now.
+   */
+  default CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
+    return history(target, grid);
+  }
 }

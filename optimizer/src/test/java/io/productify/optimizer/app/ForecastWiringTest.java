@@ -13,6 +13,7 @@ import io.productify.optimizer.forecast.sarimax.SeasonalOrder;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,7 +115,7 @@ class ForecastWiringTest {
   void refusesACacheOfNothing(String capacity) {
     ForecastWiring wiring =
         new ForecastWiring(config(Map.of("optimizer.fit-cache-capacity", capacity)));
-    assertThatThrownBy(() -> wiring.fits(new FitListener() {}))
+    assertThatThrownBy(() -> wiring.fits(new FitListener() {}, query -> new CompletableFuture<>()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("optimizer.fit-cache-capacity must be at least 1, was " + capacity);
   }

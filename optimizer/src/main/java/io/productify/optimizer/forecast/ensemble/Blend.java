@@ -13,7 +13,7 @@ import java.util.Arrays;
 record Blend(int[] horizons, double[][] weights) {
 
   /** Chosen by measurement: docs/decisions/0011 compares other powers and half-lives. */
-  private static final double POWER = 6;
+  static final double POWER = 6;
 
   /** Errors below this share of the load's level count as equal. */
   private static final double NEGLIGIBLE = 1e-9;
@@ -28,20 +28,21 @@ record Blend(int[] horizons, double[][] weights) {
     double[][] errors = replay.meanErrors();
     double[][] weights = new double[errors.length][];
     for (int h = 0; h < weights.length; h++) {
-      double[] found = weights(errors[h], negligible);
+      double[] found = weights(replay, errors[h], negligible);
       boolean judged = Arrays.stream(found).anyMatch(weight -> weight > 0);
       weights[h] = judged || h == 0 ? found : weights[h - 1];
     }
     return new Blend(replay.horizons(), weights);
   }
 
-  private static double[] weights(double[] errors, double negligible) {
+  private static double[] weights(Replay replay, double[] errors, double negligible) {
     double least = Arrays.stream(errors).filter(Double::isFinite).min().orElse(Double.NaN);
     double[] weights = new double[errors.length];
     double total = 0;
     for (int member = 0; member < errors.length; member++) {
       if (Double.isFinite(errors[member])) {
-        weights[member] = Math.pow((least + negligible) / (errors[member] + negligible), POWER);
+        double ratio = (least + negligible) / (errors[member] + negligible);
+        weights[member] = replay.votes(member) * Math.pow(Math.max(NEGLIGIBLE, ratio), POWER);
         total += weights[member];
       }
     }
@@ -94,15 +95,7 @@ record Blend(int[] horizons, double[][] weights) {
    * @param horizon index of a replayed horizon
    */
   double[] replayed(Replay replay, int horizon) {
-    double[] combined = new double[replay.origins(horizon)];
-    double[] members = new double[replay.members()];
-    for (int origin = 0; origin < combined.length; origin++) {
-      for (int member = 0; member < members.length; member++) {
-        members[member] = replay.forecast(member, origin, horizon);
-      }
-      combined[origin] = combine(weights[horizon], members);
-    }
-    return combined;
+    return replay.combined(weights[horizon], horizon);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.productify.optimizer.forecast.sarimax.SarimaxFitter;
 import io.productify.optimizer.forecast.sarimax.SarimaxParameters;
 import io.productify.optimizer.forecast.season.ProfileFitter;
 import io.productify.optimizer.forecast.season.SeasonalProfile;
+import io.productify.optimizer.forecast.trees.TreeModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,9 @@ public final class EnsembleFitter {
    */
   private static final int MOST_WARM_STARTS = 3;
 
+  /** The trees count as a daily or weekly model if the profile explains more of the variance. */
+  private static final double CYCLIC_SHARE = 0.5;
+
   static final String PERSISTENCE = "persistence";
 
   private static final double[][] NO_REGRESSORS = {};
@@ -38,8 +42,19 @@ public final class EnsembleFitter {
   private final ForecastSettings settings;
   private final SarimaxFitter sarimax;
   private final ScaleChoice scaleChoice;
+  private final Function<ForecastTask, Optional<TreeModel>> trees;
 
+  /** Creates a fitter without boosted trees. */
   public EnsembleFitter(ForecastSettings settings) {
+    this(settings, task -> Optional.empty());
+  }
+
+  /**
+   * @param trees gives the boosted trees of an application, which are fitted less often
+   */
+  public EnsembleFitter(
+      ForecastSettings settings, Function<ForecastTask, Optional<TreeModel>> trees) {
+    this.trees = trees;
     this.settings = settings;
     this.sarimax = new SarimaxFitter(settings.order()).within(MOST_WORK);
     this.scaleChoice = new ScaleChoice(settings.transform());
@@ -66,6 +81,7 @@ public final class EnsembleFitter {
     Optional<SarimaxFit> seasonal =
         seasonal(view, coefficient, previous.flatMap(FittedEnsemble::seasonal), everywhere);
     List<Member> members = members(profile, coefficient, seasonal, plain);
+    members.addAll(treeMembers(task, profile));
 
     Replay replay = Replay.of(view, members, horizons, Replay.warmUp(settings.order().states()));
     Blend blend = blend(replay, scale.of(window.recentMean(window.length())));
@@ -135,7 +151,7 @@ public final class EnsembleFitter {
       double coefficient,
       Optional<SarimaxFit> seasonal,
       Optional<SarimaxFit> plain) {
-    Cycle cycle = profile.dailyHarmonics() > 0 ? Cycle.DAY : Cycle.WEEK;
+    Cycle cycle = cycle(profile);
     Function<LoadView, double[]> profilePattern = profilePattern(coefficient);
     List<Member> members = new ArrayList<>();
     if (seasonal.isPresent()) {
@@ -174,6 +190,22 @@ public final class EnsembleFitter {
       members.add(new TrailingMean("profile at this level", cycle, 20, profilePattern));
     }
     return members;
+  }
+
+  private List<Member> treeMembers(ForecastTask task, SeasonalProfile profile) {
+    if (settings.combine() == ForecastSettings.Combine.SARIMAX) {
+      return List.of();
+    }
+    Cycle cycle = profile.explained() > CYCLIC_SHARE ? cycle(profile) : Cycle.NONE;
+    return trees
+        .apply(task)
+        .map(model -> new TreeMember(model, cycle))
+        .map(member -> List.of(member.usualDay(), member))
+        .orElse(List.of());
+  }
+
+  private static Cycle cycle(SeasonalProfile profile) {
+    return profile.dailyHarmonics() > 0 ? Cycle.DAY : Cycle.WEEK;
   }
 
   private Blend blend(Replay replay, double level) {

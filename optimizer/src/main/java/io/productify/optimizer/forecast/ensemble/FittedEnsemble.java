@@ -58,10 +58,13 @@ public record FittedEnsemble(
     int horizon = task.wanted().horizonSteps();
     LoadView view = new LoadView(task, scale, profile, horizon);
     double[][] forecasts = forecasts(view, horizon);
+    TimeOfDay timeOfDay = TimeOfDay.of(view, members);
     double[] upper = new double[horizon];
     double[][] scenarios = new double[horizon][];
     for (int step = 0; step < horizon; step++) {
-      double middle = middle(forecasts, step);
+      double middle =
+          timeOfDay.combine(
+              weights(step + 1), view.length() - 1, atStep(forecasts, step), step + 1);
       scenarios[step] = rates(middle, spread.scenariosAt(step + 1));
       upper[step] = scale.rate(middle + spread.upperAt(step + 1, task.wanted().quantile()));
     }
@@ -124,10 +127,8 @@ public record FittedEnsemble(
     return members.stream().map(member -> member.forecasts(view, last)[0]).toArray(double[][]::new);
   }
 
-  /** Returns the weighted forecast of a step, on the scale. */
-  private double middle(double[][] forecasts, int step) {
-    double[] atStep = Arrays.stream(forecasts).mapToDouble(member -> member[step]).toArray();
-    return Blend.combine(weights(step + 1), atStep);
+  private static double[] atStep(double[][] forecasts, int step) {
+    return Arrays.stream(forecasts).mapToDouble(member -> member[step]).toArray();
   }
 
   /** Returns the seasonal SARIMAX model if there is one, else the plain one. */

@@ -3,6 +3,7 @@ package io.productify.optimizer.forecast.ensemble;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.forecast.season.SeasonalProfile;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -41,6 +42,7 @@ final class LoadView {
   private final double[] lastWeek;
 
   private final LoadHistory history;
+  private final LocalCalendar calendar;
 
   /**
    * @param horizonSteps number of forecast steps
@@ -59,6 +61,7 @@ final class LoadView {
         season.values(
             task.past().calendar().cursor(), grid.startEpochSecond(), grid.stepSeconds(), points);
     this.history = task.past().history();
+    this.calendar = task.past().calendar();
     SameTime sameTime = new SameTime(window, task.past());
     this.yesterday = lookUp(sameTime::yesterday, points);
     this.lastWeek = lookUp(sameTime::lastWeek, points);
@@ -130,6 +133,27 @@ final class LoadView {
   /** Returns the window's length, points. */
   int length() {
     return scaled.length;
+  }
+
+  LoadWindow window() {
+    return window;
+  }
+
+  LocalCalendar calendar() {
+    return calendar;
+  }
+
+  /** Returns the time of each index, also of the forecast steps. */
+  TimeGrid grid() {
+    return new TimeGrid(
+        window.grid().startEpochSecond(), window.grid().stepSeconds(), profile.length);
+  }
+
+  /** Returns square roots of rates on the scale. */
+  double[] fromRoots(double[] roots) {
+    return scale == Scale.SQRT
+        ? roots
+        : Arrays.stream(roots).map(root -> scale.of(root * root)).toArray();
   }
 
   Scale scale() {

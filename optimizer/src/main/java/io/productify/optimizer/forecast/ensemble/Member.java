@@ -11,6 +11,11 @@ interface Member {
   /** Returns the cycle that the model follows. */
   Forecast.Cycle cycle();
 
+  /** Returns the model's weight beside an ordinary model with the same error. */
+  default double votes() {
+    return 1;
+  }
+
   /**
    * Returns the forecasts on the view's scale, {@code [origin][horizon]}, {@code NaN} where the
    * model has none.

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.util.KthSelector;
 
 /**
  * The forecasts that every member would have made from each point of the window with its current
@@ -39,12 +40,20 @@ final class Replay {
 
   private final LoadView view;
   private final Origins origins;
+  private final List<Member> members;
+  private final TimeOfDay timeOfDay;
   private final double[][][] forecasts;
+  private final double[] largestErrors;
 
-  private Replay(LoadView view, Origins origins, double[][][] forecasts) {
+  private Replay(LoadView view, Origins origins, List<Member> members) {
     this.view = view;
     this.origins = origins;
-    this.forecasts = forecasts;
+    this.members = members;
+    this.timeOfDay = TimeOfDay.of(view, members);
+    this.forecasts =
+        members.stream().map(member -> member.forecasts(view, origins)).toArray(double[][][]::new);
+    this.largestErrors = new double[origins.horizons().length];
+    Arrays.setAll(largestErrors, this::findLargestError);
   }
 
   /**
@@ -70,9 +79,7 @@ final class Replay {
   static Replay of(LoadView view, List<Member> members, int[] horizons, int warmUp) {
     int first = Math.min(warmUp, view.length() / 2);
     Origins origins = new Origins(first, view.length() - 1 - first, horizons);
-    double[][][] forecasts =
-        members.stream().map(member -> member.forecasts(view, origins)).toArray(double[][][]::new);
-    return new Replay(view, origins, forecasts);
+    return new Replay(view, origins, members);
   }
 
   /**
@@ -98,6 +105,24 @@ final class Replay {
 
   int members() {
     return forecasts.length;
+  }
+
+  double votes(int member) {
+    return members.get(member).votes();
+  }
+
+  /** Returns the weighted forecast from each origin, on the scale. */
+  double[] combined(double[] weights, int horizon) {
+    double[] combined = new double[origins(horizon)];
+    double[] each = new double[members()];
+    for (int origin = 0; origin < combined.length; origin++) {
+      for (int member = 0; member < each.length; member++) {
+        each[member] = forecast(member, origin, horizon);
+      }
+      combined[origin] =
+          timeOfDay.combine(weights, origins.first() + origin, each, horizons()[horizon]);
+    }
+    return combined;
   }
 
   int[] horizons() {
@@ -169,7 +194,7 @@ final class Replay {
                 ? absoluteRateError(member, origin, horizon)
                 : absoluteError(member, origin, horizon);
         if (Double.isFinite(error)) {
-          sum += weight * Math.min(error, largest);
+          sum += weight * (error < largest ? error : largest);
           total += weight;
           known[member]++;
         }
@@ -190,6 +215,10 @@ final class Replay {
    * hardly ever changes.
    */
   double largestError(int horizon) {
+    return largestErrors[horizon];
+  }
+
+  private double findLargestError(int horizon) {
     double[] changes = absoluteChanges(horizon);
     double ordinary = changes.length == 0 ? 0 : StatUtils.percentile(changes, ORDINARY_PERCENTILE);
     return ordinary > 0 ? LARGEST_RATIO * ordinary : Double.POSITIVE_INFINITY;
@@ -202,9 +231,10 @@ final class Replay {
    */
   double recurringChange(int horizon) {
     double[] changes = absoluteChanges(horizon);
-    Arrays.sort(changes);
     int rare = Math.max(CHANGES_OF_A_SAMPLE, changes.length / (2 * Forecast.SCENARIOS) + 1);
-    return changes.length > rare ? changes[changes.length - 1 - rare] : 0;
+    return changes.length > rare
+        ? new KthSelector().select(changes, null, changes.length - 1 - rare)
+        : 0;
   }
 
   /** Returns the known absolute changes of the load from each origin to a horizon, on the scale. */

@@ -2,7 +2,6 @@ package io.productify.optimizer.forecast.ensemble;
 
 import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.apache.commons.math3.distribution.NormalDistribution;
 
 /**
@@ -53,11 +52,14 @@ record Spread(int[] horizons, double[][] scenarios, double[][] upper, double[] m
       double[] combined = blend.replayed(replay, h);
       double[] errors = errors(replay, h, combined, Double.NEGATIVE_INFINITY);
       double[] aboveZero = errors(replay, h, combined, 0);
+      // Sorting takes most of the time here, and sorted errors are not sorted again.
+      Arrays.sort(errors);
+      boolean useAll = aboveZero.length < FEWEST_ERRORS || aboveZero.length == errors.length;
       double bound = Math.max(replay.largestError(h), replay.recurringChange(h));
       scenarios[h] = scenarios(limited(errors, bound), deviations[h]);
       upper[h] =
           quantiles(
-              aboveZero.length < FEWEST_ERRORS ? errors : aboveZero,
+              useAll ? errors : aboveZero,
               deviations[h],
               forOverlapping(horizons[h], errors.length));
       double median = quantiles(errors, deviations[h], MEDIAN)[0];
@@ -68,11 +70,15 @@ record Spread(int[] horizons, double[][] scenarios, double[][] upper, double[] m
 
   /** Returns the known errors of samples above a limit, on the scale. */
   private static double[] errors(Replay replay, int horizon, double[] combined, double limit) {
-    return IntStream.range(0, combined.length)
-        .filter(origin -> replay.actual(origin, horizon) > limit)
-        .mapToDouble(origin -> replay.actual(origin, horizon) - combined[origin])
-        .filter(Double::isFinite)
-        .toArray();
+    double[] errors = new double[combined.length];
+    int known = 0;
+    for (int origin = 0; origin < combined.length; origin++) {
+      double actual = replay.actual(origin, horizon);
+      if (actual > limit && Double.isFinite(actual - combined[origin])) {
+        errors[known++] = actual - combined[origin];
+      }
+    }
+    return Arrays.copyOf(errors, known);
   }
 
   /** Limits outliers, which would distort a scenario for as long as they are in the window. */

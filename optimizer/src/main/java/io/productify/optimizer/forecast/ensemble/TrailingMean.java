@@ -29,38 +29,30 @@ record TrailingMean(
   @Override
   public double[][] forecasts(LoadView view, Origins origins) {
     double[] known = pattern.apply(view);
-    double[] levels = points == 0 ? new double[view.length()] : levels(view, known);
     double[][] forecasts = new double[origins.count()][origins.horizons().length];
+    double level = 0;
     for (int row = 0; row < forecasts.length; row++) {
       int origin = origins.first() + row;
+      if (points > 0 && (row == 0 || !Double.isNaN(view.scaled()[origin] - known[origin]))) {
+        level = level(view.scaled(), known, origin);
+      }
       for (int h = 0; h < origins.horizons().length; h++) {
-        forecasts[row][h] = levels[origin] + known[origin + origins.horizons()[h]];
+        forecasts[row][h] = level + known[origin + origins.horizons()[h]];
       }
     }
     return forecasts;
   }
 
-  /** Returns for each point of the window the mean of the newest differences up to it. */
-  private double[] levels(LoadView view, double[] known) {
-    double[] levels = new double[view.length()];
-    double[] newest = new double[points];
-    int seen = 0;
-    for (int i = 0; i < levels.length; i++) {
-      double difference = view.scaled()[i] - known[i];
-      if (!Double.isNaN(difference)) {
-        newest[seen % points] = difference;
-        seen++;
-      }
-      levels[i] = mean(newest, Math.min(seen, points));
-    }
-    return levels;
-  }
-
-  /** Returns the mean of the first values; {@code NaN} of none. */
-  private static double mean(double[] values, int count) {
+  /** Returns the mean of the newest differences up to a point; {@code NaN} without any. */
+  private double level(double[] load, double[] known, int origin) {
     double sum = 0;
-    for (int i = 0; i < count; i++) {
-      sum += values[i];
+    int count = 0;
+    for (int i = origin; i >= 0 && count < points; i--) {
+      double difference = load[i] - known[i];
+      if (!Double.isNaN(difference)) {
+        sum += difference;
+        count++;
+      }
     }
     return sum / count;
   }

@@ -42,7 +42,8 @@ final class EventScaling {
     return Arrays.equals(rates, usual) ? history : new LoadHistory(history.grid(), usual);
   }
 
-  private double[] usual(TimeGrid grid, double[] rates) {
+  /** Returns rates as they would be without events. */
+  double[] usual(TimeGrid grid, double[] rates) {
     CalendarCursor cursor = calendar.cursor();
     double[] usual = new double[rates.length];
     Arrays.setAll(usual, i -> rates[i] / cursor.multiplier(grid.epochSecondAt(i)));

@@ -212,6 +212,17 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
+    return requestRates(target, grid)
+        .invoke(read -> doubleScrapes.check(target, Instant.ofEpochSecond(grid.endEpochSecond())))
+        .subscribeAsCompletionStage();
+  }
+
+  @Override
+  public CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
+    return requestRates(target, grid).subscribeAsCompletionStage();
+  }
+
+  private Uni<MetricsWindow> requestRates(ScalingTarget target, TimeGrid grid) {
     int rateWindowSeconds = Math.max(grid.stepSeconds(), span.rateWindowSeconds());
     String query =
         promQl.load(Series.REQUEST_RATE.metrics().get(0), target.app(), rateWindowSeconds);
@@ -219,10 +230,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .range(List.of(series.requestCounter()), query, grid)
         .map(answer -> SampleSeries.sum(answer.requireWhole(), grid))
         .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
-        .invoke(read -> doubleScrapes.check(target, Instant.ofEpochSecond(grid.endEpochSecond())))
         .onFailure()
-        .invoke(this::warnOfHistory)
-        .subscribeAsCompletionStage();
+        .invoke(this::warnOfHistory);
   }
 
   /** Logs the failure here, because most callers do not wait for a history. */

@@ -9,6 +9,7 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.forecast.fit.FitCache;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.fit.LoadForecaster;
+import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.planning.Forecasting;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
@@ -113,8 +114,11 @@ public final class Replay {
 
   private Forecasting forecasting() {
     FitListener ignored = new FitListener() {};
+    SimulatedPrometheus source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity());
+    TreeCache trees = new TreeCache(source, TreeCache.DEFAULT_POINTS, Runnable::run, 1);
     FitCache fits =
-        new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), 1, ignored, nanoTime);
+        new FitCache(
+            new EnsembleFitter(ForecastSettings.DEFAULT, trees::treesFor), 1, ignored, nanoTime);
     return new Forecasting(
         new SharedForecasts(new LoadForecaster(fits, ignored), score),
         new ServingBook(1, DRIFT_REFIT_THRESHOLD, fits::expire),

@@ -1,0 +1,165 @@
+package io.productify.optimizer.forecast.fit;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.forecast.trees.TreeModel;
+import io.productify.optimizer.metrics.BoundedMap;
+import io.productify.optimizer.metrics.HistorySource;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Keeps the boosted trees of each application, and has an executor fit new ones. A fit reads weeks
+ * of load at the step of the window, and drops them afterwards. Thread-safe.
+ */
+public final class TreeCache {
+
+  /** Default length of the history: a week in steps of 15 seconds, or four weeks in minutes. */
+  public static final int DEFAULT_POINTS = 40_320;
+
+  /** Leaves a third of a model's lifetime for the next fit. */
+  static final int REFIT_SECONDS = TreeModel.LIFETIME_SECONDS * 2 / 3;
+
+  static final int RETRY_SECONDS = 900;
+
+  private static final int MOST_POINTS = 200_000;
+  private static final int LONGEST_SECONDS = 56 * LocalCalendar.DAY_SECONDS;
+  private static final int SHORTEST_SECONDS = 36 * 3600;
+
+  /** Prometheus answers at most 11,000 points. */
+  private static final int POINTS_OF_A_QUERY = 10_080;
+
+  private final HistorySource source;
+  private final int points;
+  private final Executor executor;
+
+  /** By application. */
+  private final Map<String, Slot> slots;
+
+  /** The part of a task that a fit needs; a waiting fit holds no load. */
+  private record Order(ScalingTarget target, TimeGrid window, LocalCalendar calendar) {}
+
+  /** The trees of one application; guarded by the cache. */
+  private static final class Slot {
+    private Order newest;
+    private Optional<TreeModel> model = Optional.empty();
+    private boolean waiting;
+    private long triedEpochSecond;
+    private int pauseSeconds;
+
+    Slot(Order first) {
+      this.newest = first;
+    }
+  }
+
+  /**
+   * @param points most points of history that a fit reads; 0 for no trees
+   * @param executor runs the fits, which wait for the source; results are repeatable if it runs
+   *     them at once
+   * @param capacity applications at most, at least 1
+   */
+  public TreeCache(HistorySource source, int points, Executor executor, int capacity) {
+    if (points < 0 || points > MOST_POINTS) {
+      throw new IllegalArgumentException(
+          "optimizer.tree-history-points must be 0 to " + MOST_POINTS + ", was " + points);
+    }
+    this.source = source;
+    this.points = points;
+    this.executor = executor;
+    this.slots = BoundedMap.leastRecentlyUsed(capacity);
+  }
+
+  /** Returns the trees for a task if there are any, and orders new ones when they are due. */
+  public Optional<TreeModel> treesFor(ForecastTask task) {
+    TimeGrid window = task.load().grid();
+    LoadHistory known = task.past().history();
+    if ((long) points * window.stepSeconds() < SHORTEST_SECONDS
+        || (long) known.length() * known.stepSeconds() < SHORTEST_SECONDS) {
+      return Optional.empty();
+    }
+    Slot slot = slotFor(new Order(task.target(), window, task.past().calendar()));
+    if (startsWaiting(slot)) {
+      try {
+        executor.execute(() -> fit(slot));
+      } catch (RejectedExecutionException full) {
+        keep(slot, Optional.empty(), RETRY_SECONDS);
+      }
+    }
+    synchronized (this) {
+      return slot.model.filter(model -> model.fits(window));
+    }
+  }
+
+  private synchronized Slot slotFor(Order order) {
+    Slot slot = slots.computeIfAbsent(order.target().app(), absent -> new Slot(order));
+    slot.newest = order;
+    return slot;
+  }
+
+  private synchronized boolean startsWaiting(Slot slot) {
+    long age = slot.newest.window().endEpochSecond() - slot.triedEpochSecond;
+    // A fit in the future means that the clock was set back.
+    boolean starts = !slot.waiting && (age >= slot.pauseSeconds || age < -RETRY_SECONDS);
+    slot.waiting |= starts;
+    return starts;
+  }
+
+  private void fit(Slot slot) {
+    Order order;
+    synchronized (this) {
+      order = slot.newest;
+    }
+    Optional<TreeModel> model = Optional.empty();
+    int pauseSeconds = REFIT_SECONDS;
+    try {
+      model = TreeModel.fit(read(order), order.calendar(), order.window().length());
+    } catch (CompletionException unreadable) {
+      // The source has reported its failure.
+      pauseSeconds = RETRY_SECONDS;
+    } finally {
+      keep(slot, model, pauseSeconds);
+    }
+  }
+
+  private synchronized void keep(Slot slot, Optional<TreeModel> model, int pauseSeconds) {
+    slot.model = model.or(() -> slot.model);
+    slot.waiting = false;
+    slot.triedEpochSecond = slot.newest.window().endEpochSecond();
+    slot.pauseSeconds = pauseSeconds;
+  }
+
+  /** Reads the load up to the end of the window, without the calendar's events. */
+  private LoadWindow read(Order order) {
+    TimeGrid window = order.window();
+    int step = window.stepSeconds();
+    double[] rates = new double[Math.min(points, LONGEST_SECONDS / step)];
+    Arrays.fill(rates, Double.NaN);
+    TimeGrid grid =
+        new TimeGrid(window.epochSecondAt(window.length() - rates.length), step, rates.length);
+    for (int first = 0; first < rates.length; first += POINTS_OF_A_QUERY) {
+      TimeGrid part =
+          new TimeGrid(
+              grid.epochSecondAt(first), step, Math.min(POINTS_OF_A_QUERY, rates.length - first));
+      Optional<double[]> read =
+          source
+              .rates(order.target(), part)
+              .toCompletableFuture()
+              .join()
+              .column(Series.REQUEST_RATE);
+      if (read.isPresent()) {
+        System.arraycopy(read.get(), 0, rates, first, part.length());
+      }
+    }
+    return new LoadWindow(grid, new EventScaling(order.calendar()).usual(grid, rates))
+        .fromFirstSample();
+  }
+}

@@ -1,0 +1,63 @@
+package io.productify.optimizer.forecast.trees;
+
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Arrays;
+
+/**
+ * Values over time, in about one byte each. Each block of {@value #BLOCK} values has its own range,
+ * so that an outlier blurs only its neighbours.
+ */
+final class Curve {
+
+  private static final int BLOCK = 64;
+  private static final int MISSING = 255;
+
+  private final TimeGrid grid;
+  private final byte[] levels;
+  private final float[] lowest;
+  private final float[] units;
+
+  /**
+   * @param values one for the step that ends at each point, {@code NaN} where missing
+   */
+  Curve(TimeGrid grid, double[] values) {
+    this.grid = grid;
+    this.levels = new byte[values.length];
+    this.lowest = new float[(values.length + BLOCK - 1) / BLOCK];
+    this.units = new float[lowest.length];
+    for (int block = 0; block < lowest.length; block++) {
+      int from = block * BLOCK;
+      int until = Math.min(values.length, from + BLOCK);
+      var range = Arrays.stream(values, from, until).filter(Double::isFinite).summaryStatistics();
+      double unit = (range.getMax() - range.getMin()) / (MISSING - 1);
+      lowest[block] = (float) range.getMin();
+      units[block] = (float) unit;
+      for (int i = from; i < until; i++) {
+        long level = unit > 0 ? Math.round((values[i] - range.getMin()) / unit) : 0;
+        levels[i] = (byte) (Double.isFinite(values[i]) ? level : MISSING);
+      }
+    }
+  }
+
+  /** Returns the part from a time on. */
+  Curve from(long epochSecond) {
+    int first = Math.max(0, grid.nearestIndex(epochSecond) - 1);
+    TimeGrid rest =
+        new TimeGrid(grid.epochSecondAt(first), grid.stepSeconds(), grid.length() - first);
+    return new Curve(rest, on(rest));
+  }
+
+  /** Returns the values at the points of a grid, {@code NaN} where missing or outside the curve. */
+  double[] on(TimeGrid points) {
+    double[] values = new double[points.length()];
+    int at = grid.nearestIndex(points.startEpochSecond()) - 1;
+    for (int i = 0; i < values.length; i++) {
+      while (grid.epochSecondAt(at) < points.epochSecondAt(i)) {
+        at++;
+      }
+      int level = at >= 0 && at < levels.length ? Byte.toUnsignedInt(levels[at]) : MISSING;
+      values[i] = level == MISSING ? Double.NaN : lowest[at / BLOCK] + level * units[at / BLOCK];
+    }
+    return values;
+  }
+}

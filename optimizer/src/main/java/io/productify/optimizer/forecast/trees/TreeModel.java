@@ -1,0 +1,205 @@
+package io.productify.optimizer.forecast.trees;
+
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * What remains of weeks of load after a fit: boosted trees, and the usual day around the time of
+ * the fit. All loads are square roots of rates. Immutable.
+ *
+ * <p>A linear model forecasts the change of the load, and the trees correct it. So both also work
+ * at a level that they have never seen. One forest serves all horizons, and counts each change in
+ * usual errors of its horizon.
+ */
+public final class TreeModel {
+
+  /** The trees forecast at most so many steps. */
+  public static final int LONGEST_HORIZON = 48;
+
+  /** Seconds after which a model is no longer used. */
+  public static final int LIFETIME_SECONDS = 12 * 3600;
+
+  /** Horizons with a linear model; those between them are interpolated. */
+  private static final int[] HORIZONS = {1, 2, 4, 8, 16, 28, LONGEST_HORIZON};
+
+  private static final int MOST_TREES = 50;
+
+  /** A short history gets fewer trees, which would otherwise learn its noise. */
+  private static final int POINTS_FOR_A_TREE = 150;
+
+  private static final int FEWEST_ROWS = 200;
+  private static final int SAMPLES = 4;
+  private static final int SAMPLE_ROWS = 10_000;
+  private static final int LINEAR_ROWS = 4000;
+
+  private static final double CALM_WEIGHT = 0.2;
+  private static final double BURST_WEIGHT = 20;
+
+  /** The window at the time of the fit. */
+  private final TimeGrid fitted;
+
+  private final UsualDay usual;
+  private final List<LinearChange> linear;
+  private final Forest forest;
+
+  /** For each row: its features as codes, the linear forecast, and the usual error of that. */
+  private record Inputs(int[][] columns, double[] starts, double[] units) {}
+
+  private TreeModel(TimeGrid fitted, UsualDay usual, List<LinearChange> linear, Forest forest) {
+    this.fitted = fitted;
+    this.usual = usual;
+    this.linear = List.copyOf(linear);
+    this.forest = forest;
+  }
+
+  /**
+   * Fits a model; empty if the history has too few samples.
+   *
+   * @param history days or weeks of load up to now, at the step of the window
+   * @param windowPoints length of the windows that the model will get
+   */
+  public static Optional<TreeModel> fit(
+      LoadWindow history, LocalCalendar calendar, int windowPoints) {
+    TimeGrid grid = history.grid();
+    UsualDay usual =
+        UsualDay.of(history, calendar, LIFETIME_SECONDS + LONGEST_HORIZON * grid.stepSeconds());
+    Features features = new Features(history, usual, calendar, windowPoints);
+    double[] newer = IntStream.rangeClosed(1, grid.length()).asDoubleStream().toArray();
+    List<LinearChange> linear = new ArrayList<>();
+    for (int horizon : HORIZONS) {
+      Rows rows = Rows.drawn(newer, LINEAR_ROWS, horizon, draw -> horizon).knownIn(history);
+      if (rows.origins().length < FEWEST_ROWS || !features.knowOtherDays()) {
+        return Optional.empty();
+      }
+      linear.add(fitLinear(features, rows));
+    }
+    double[] weights = withBursts(newer, features, linear.get(0).error());
+    List<Booster> samples =
+        IntStream.range(0, SAMPLES)
+            .mapToObj(number -> Rows.drawn(weights, SAMPLE_ROWS, number, TreeModel::anyHorizon))
+            .map(rows -> booster(features, linear, rows.knownIn(history)))
+            .toList();
+    Forest forest =
+        Booster.fit(samples, Math.min(MOST_TREES, history.observations() / POINTS_FOR_A_TREE));
+    long windowStart = grid.epochSecondAt(grid.length() - windowPoints);
+    TimeGrid window = new TimeGrid(windowStart, grid.stepSeconds(), windowPoints);
+    return Optional.of(new TreeModel(window, usual.from(windowStart), linear, forest));
+  }
+
+  /**
+   * Tells whether the model has the step of a window, and is neither too old nor from its future.
+   */
+  public boolean fits(TimeGrid window) {
+    long age = window.endEpochSecond() - fitted.endEpochSecond();
+    return window.stepSeconds() == fitted.stepSeconds()
+        && age >= -window.stepSeconds()
+        && age < LIFETIME_SECONDS;
+  }
+
+  /** Returns the usual root at each point, {@code NaN} where it is not known. */
+  public double[] usual(TimeGrid points) {
+    return usual.alike().on(points);
+  }
+
+  /** Returns how far earlier days were from {@link #usual}, {@code NaN} without two such days. */
+  public double[] scatter(TimeGrid points) {
+    return usual.scatter().on(points);
+  }
+
+  /**
+   * Returns the forecast roots, {@code [origin][horizon]}; {@code NaN} beyond {@value
+   * #LONGEST_HORIZON} steps.
+   *
+   * @param first origin; every later point of the window is one too
+   * @param horizons steps, ascending
+   */
+  public double[][] forecasts(
+      LoadWindow window, LocalCalendar calendar, int first, int[] horizons) {
+    int near = (int) Arrays.stream(horizons).filter(steps -> steps <= LONGEST_HORIZON).count();
+    double[][] forecasts = new double[window.length() - first][horizons.length];
+    Rows rows = Rows.every(first, forecasts.length, Arrays.copyOf(horizons, near));
+    Inputs inputs = inputs(new Features(window, usual, calendar, fitted.length()), linear, rows);
+    double[] changes = forest.predict(inputs.columns());
+    for (int origin = 0; origin < forecasts.length; origin++) {
+      Arrays.fill(forecasts[origin], Double.NaN);
+      for (int h = 0; h < near; h++) {
+        int row = origin * near + h;
+        forecasts[origin][h] =
+            Math.max(0, inputs.starts()[row] + inputs.units()[row] * changes[row]);
+      }
+    }
+    return forecasts;
+  }
+
+  /** Spreads the horizons so that short ones are more frequent. */
+  private static int anyHorizon(int draw) {
+    double share = draw * Math.sqrt(2) % 1;
+    return (int) StrictMath.pow(LONGEST_HORIZON + 1, share);
+  }
+
+  /** Gives more weight to the times at which the load moves, because most of the error is there. */
+  private static double[] withBursts(double[] weights, Features features, double usualError) {
+    return IntStream.range(0, weights.length)
+        .mapToDouble(
+            i ->
+                weights[i]
+                    * (CALM_WEIGHT + Math.min(BURST_WEIGHT, features.movement(i) / usualError)))
+        .toArray();
+  }
+
+  private static LinearChange fitLinear(Features features, Rows rows) {
+    double[] changes = new double[rows.origins().length];
+    double[][] columns = new double[Features.CHANGES][changes.length];
+    double[] row = new double[Features.COUNT];
+    for (int i = 0; i < changes.length; i++) {
+      int origin = rows.origins()[i];
+      features.fill(origin, rows.horizons()[i], row);
+      changes[i] = features.root(origin + rows.horizons()[i]) - features.root(origin);
+      for (int feature = 0; feature < columns.length; feature++) {
+        columns[feature][i] = row[feature];
+      }
+    }
+    return LinearChange.fit(columns, changes);
+  }
+
+  private static Booster booster(Features features, List<LinearChange> linear, Rows rows) {
+    Inputs inputs = inputs(features, linear, rows);
+    double[] targets = new double[rows.origins().length];
+    for (int i = 0; i < targets.length; i++) {
+      double actual = features.root(rows.origins()[i] + rows.horizons()[i]);
+      targets[i] = (actual - inputs.starts()[i]) / inputs.units()[i];
+    }
+    return new Booster(inputs.columns(), targets);
+  }
+
+  private static Inputs inputs(Features features, List<LinearChange> linear, Rows rows) {
+    int count = rows.origins().length;
+    double[] row = new double[Features.COUNT + 1];
+    Inputs inputs = new Inputs(new int[row.length][count], new double[count], new double[count]);
+    for (int i = 0; i < count; i++) {
+      int horizon = rows.horizons()[i];
+      int next = 1;
+      while (HORIZONS[next] < horizon) {
+        next++;
+      }
+      double share = (double) (HORIZONS[next] - horizon) / (HORIZONS[next] - HORIZONS[next - 1]);
+      LinearChange shorter = linear.get(next - 1);
+      LinearChange longer = linear.get(next);
+      features.fill(rows.origins()[i], horizon, row);
+      double change = share * shorter.predict(row) + (1 - share) * longer.predict(row);
+      inputs.starts()[i] = features.root(rows.origins()[i]) + change;
+      inputs.units()[i] = share * shorter.error() + (1 - share) * longer.error();
+      row[Features.COUNT] = change / inputs.units()[i];
+      for (int feature = 0; feature < row.length; feature++) {
+        inputs.columns()[feature][i] = Forest.code(row[feature]);
+      }
+    }
+    return inputs;
+  }
+}

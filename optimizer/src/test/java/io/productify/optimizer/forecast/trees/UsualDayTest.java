@@ -1,0 +1,67 @@
+package io.productify.optimizer.forecast.trees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two weeks in Berlin from Monday, 16 March 2026; the clocks change on the 29th. The expected
+ * numbers are the square roots of the rates.
+ */
+class UsualDayTest {
+
+  private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+  private static long time(int day, int hour) {
+    return LocalDateTime.of(2026, 3, day, hour, 0).atZone(BERLIN).toEpochSecond();
+  }
+
+  private static UsualDay of(ToDoubleFunction<LocalDateTime> rate) {
+    TimeGrid grid = new TimeGrid(time(16, 0), 900, 14 * 96);
+    double[] rates = new double[grid.length()];
+    Arrays.setAll(
+        rates,
+        i ->
+            rate.applyAsDouble(
+                LocalDateTime.ofInstant(Instant.ofEpochSecond(grid.epochSecondAt(i)), BERLIN)));
+    return UsualDay.of(new LoadWindow(grid, rates), LocalCalendar.in(BERLIN), 43_200);
+  }
+
+  private static double at(Curve curve, int day, int hour) {
+    return curve.on(new TimeGrid(time(day, hour), 900, 1))[0];
+  }
+
+  @Test
+  void aMondayIsLikeTheWorkingDaysInLocalTime() {
+    UsualDay usual =
+        of(time -> time.getDayOfWeek().getValue() <= 5 && time.getHour() == 8 ? 900 : 100);
+    assertThat(at(usual.alike(), 30, 8)).isCloseTo(30, within(0.01));
+    assertThat(at(usual.alike(), 30, 9)).isEqualTo(10);
+    assertThat(at(usual.alike(), 28, 8)).as("Saturday").isEqualTo(10);
+  }
+
+  @Test
+  void aSingleBurstIsNotUsualAndDoesNotPredictItself() {
+    UsualDay usual = of(time -> time.getDayOfMonth() == 25 && time.getHour() == 8 ? 900 : 100);
+    assertThat(at(usual.alike(), 26, 8)).isEqualTo(10);
+    assertThat(at(usual.last(), 25, 8)).isEqualTo(10);
+    assertThat(at(usual.weekday(), 25, 8)).isEqualTo(10);
+  }
+
+  @Test
+  void missingSamplesAreNotZero() {
+    UsualDay usual =
+        of(time -> time.getHour() == 3 || time.getDayOfMonth() > 18 ? Double.NaN : 100);
+    assertThat(at(usual.alike(), 30, 3)).isNaN();
+    assertThat(at(usual.alike(), 30, 8)).isEqualTo(10);
+  }
+}
