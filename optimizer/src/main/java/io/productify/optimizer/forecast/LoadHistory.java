@@ -68,6 +68,11 @@ public final class LoadHistory {
     return rates;
   }
 
+  /** Returns one rate, requests per second; {@code NaN} if it is missing or outside the history. */
+  public double rateAt(int index) {
+    return index >= 0 && index < length() ? requestsPerSecond[index] : Double.NaN;
+  }
+
   /**
    * Returns the highest rate of the steps that touch a time span, requests per second; {@code NaN}
    * if none is known.

@@ -80,7 +80,11 @@ public record FittedEnsemble(
   }
 
   private double[] rates(double middle, double[] errors) {
-    return Arrays.stream(errors).map(error -> scale.rate(middle + error)).toArray();
+    double[] rates = new double[errors.length];
+    for (int k = 0; k < rates.length; k++) {
+      rates[k] = scale.rate(middle + errors[k]);
+    }
+    return rates;
   }
 
   /**
@@ -91,13 +95,11 @@ public record FittedEnsemble(
    * @param scenarios ascending in each step
    */
   private static void limit(double[][] scenarios, double[] upper, LoadView view) {
-    double highest = view.highest();
-    boolean exceeds =
-        IntStream.range(0, upper.length)
-            .anyMatch(
-                step ->
-                    upper[step] > highest || scenarios[step][scenarios[step].length - 1] > highest);
-    if (exceeds) {
+    double top = 0;
+    for (int step = 0; step < upper.length; step++) {
+      top = Math.max(top, Math.max(upper[step], scenarios[step][scenarios[step].length - 1]));
+    }
+    if (top > view.highest() && top > view.everHighest()) {
       double[] ceilings = view.ceilings(upper.length);
       for (int step = 0; step < upper.length; step++) {
         double ceiling = ceilings[step];
@@ -205,7 +207,7 @@ public record FittedEnsemble(
         .sorted(Comparator.comparingDouble(member -> -weights[member]))
         .limit(NAMED_MEMBERS)
         .filter(member -> weights[member] >= LEAST_NAMED_WEIGHT)
-        .map(member -> "%s %.0f %%".formatted(members.get(member).name(), 100 * weights[member]))
+        .map(member -> members.get(member).name() + " " + Math.round(100 * weights[member]) + " %")
         .collect(Collectors.joining(", "));
   }
 }

@@ -86,6 +86,13 @@ final class LoadView {
     return scale.rate(highest);
   }
 
+  /** Returns the highest rate in the view and in the history, requests per second. */
+  double everHighest() {
+    double earlier =
+        history.highest(history.grid().epochSecondAt(-1), history.grid().endEpochSecond());
+    return Double.isNaN(earlier) ? highest() : Math.max(highest(), earlier);
+  }
+
   /**
    * Returns the highest believable rate at each forecast step, requests per second.
    *
@@ -99,9 +106,7 @@ final class LoadView {
         Stream.of(scaled, yesterday, lastWeek)
             .map(values -> Arrays.stream(values).map(scale::rate).toArray())
             .toArray(double[][]::new);
-    double everHighest =
-        history.highest(history.grid().epochSecondAt(-1), history.grid().endEpochSecond());
-    double highest = Double.isNaN(everHighest) ? highest() : Math.max(highest(), everHighest);
+    double highest = everHighest();
     int longest = Math.max(1, length() / 2);
     double growth = 0;
     double[] ceilings = new double[steps];

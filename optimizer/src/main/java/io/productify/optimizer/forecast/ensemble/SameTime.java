@@ -19,7 +19,7 @@ final class SameTime {
   private static final int DAYS_SEARCHED = 13;
 
   private final LoadWindow window;
-  private final double[] history;
+  private final LoadHistory history;
   private final TimeGrid historyGrid;
   private final CalendarCursor now;
   private final CalendarCursor then;
@@ -27,9 +27,8 @@ final class SameTime {
 
   SameTime(LoadWindow window, ForecastTask.Past past) {
     this.window = window;
-    LoadHistory earlier = past.history();
-    this.history = earlier.requestsPerSecond();
-    this.historyGrid = earlier.grid();
+    this.history = past.history();
+    this.historyGrid = history.grid();
     this.now = past.calendar().cursor();
     this.then = past.calendar().cursor();
     this.substitutes = !past.calendar().likeWeekday().isEmpty();
@@ -78,8 +77,8 @@ final class SameTime {
         (epochSecond + halfSteps - historyGrid.startEpochSecond()) / historyGrid.stepSeconds();
     int before = (int) Math.floor(position);
     double share = position - before;
-    double left = historyAt(before);
-    return share == 0 ? left : between(left, historyAt(before + 1), share);
+    double left = history.rateAt(before);
+    return share == 0 ? left : between(left, history.rateAt(before + 1), share);
   }
 
   private static double between(double left, double right, double share) {
@@ -90,9 +89,5 @@ final class SameTime {
       return share <= 0.5 ? left : right;
     }
     return left + share * (right - left);
-  }
-
-  private double historyAt(int index) {
-    return index >= 0 && index < history.length ? history[index] : Double.NaN;
   }
 }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The inputs of a forecast from one point of a load, the origin, to a later point. They use no
  * sample after the origin. Loads are square roots of rates, and a missing sample repeats the one
- * before it.
+ * before it. Not thread-safe.
  */
 final class Features {
 
@@ -35,6 +35,12 @@ final class Features {
   private final int[] secondOfWeek;
   private final int hourPoints;
   private final double[] sameMinute;
+
+  /** The range of the load before the last origin, which the next row often shares. */
+  private int rangeOrigin = -1;
+
+  private double lowest;
+  private double highest;
 
   /** Values without gaps, and their running sums. */
   private record Sums(double[] values, double[] before) {
@@ -169,12 +175,19 @@ final class Features {
     return at;
   }
 
-  private void circumstances(int origin, int horizon, double[] row, int first) {
-    double lowest = root(origin);
-    double highest = lowest;
+  private void findRange(int origin) {
+    rangeOrigin = origin;
+    lowest = root(origin);
+    highest = lowest;
     for (int i = Math.max(0, origin - RECENT_POINTS); i < origin; i++) {
       lowest = Math.min(lowest, root(i));
       highest = Math.max(highest, root(i));
+    }
+  }
+
+  private void circumstances(int origin, int horizon, double[] row, int first) {
+    if (origin != rangeOrigin) {
+      findRange(origin);
     }
     int due = secondOfWeek[origin + horizon];
     int at = first;
