@@ -40,7 +40,7 @@ public final class Bench {
   /**
    * Measures.
    *
-   * @param arguments parts to leave out: {@code plugin} or {@code optimizer}
+   * @param arguments parts to leave out: {@code plugin}, {@code optimizer} or {@code many}
    */
   public static void main(String[] arguments) throws Exception {
     Bench bench = new Bench(Parts.fromSystemProperties());
@@ -50,6 +50,8 @@ public final class Bench {
       bench.optimizerOnRecordedWindows();
       bench.optimizerOnInstantAnswers();
       bench.optimizerOnPrometheus();
+    }
+    if (!leftOut.contains("many")) {
       bench.manyApplications();
     }
     if (!leftOut.contains("plugin")) {
@@ -122,6 +124,13 @@ public final class Bench {
             "exact, %d applications, kept up".formatted(applications),
             Throughput.of(
                 http, 20_000, i -> request(optimizer, "app" + i % applications, "exact")));
+        HttpRequest overview =
+            HttpRequest.newBuilder(URI.create(optimizer.address() + "/applications?limit=50"))
+                .header("Authorization", "Bearer " + TOKEN)
+                .build();
+        print(
+            "GET /applications, %d applications".formatted(applications),
+            Timings.of(5, 20, round -> status(overview)));
         print("optimizer, resident after", residentMib(optimizer.process().pid()));
       }
     }

@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import io.productify.optimizer.serving.ServingBook;
 import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Status;
+import io.productify.optimizer.serving.Trouble;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
@@ -40,6 +41,7 @@ public final class ApplicationsResource {
   private static final String STATUS = "^(trouble|short|holding|growing|shrinking|steady|off)$";
   private static final String AFTER = "^[0-9]{3}/[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@-]*$";
   private static final List<Status> WORST_FIRST = List.of(Status.values());
+  private static final List<Trouble> TROUBLES = List.of(Trouble.values());
   private static final Duration LISTED_PAST = Duration.ofHours(2);
 
   private final ServingBook book;
@@ -143,7 +145,7 @@ public final class ApplicationsResource {
   /** Returns a text that sorts trouble first, then broken promises, then by status and name. */
   private static String place(ServingState state, Instant now) {
     int status = WORST_FIRST.indexOf(state.status(now));
-    return Math.min(status, WORST_FIRST.indexOf(Status.GROWING))
+    return state.trouble(now).map(TROUBLES::indexOf).orElse(TROUBLES.size())
         + (state.breaksItsPromise() ? "0" : "1")
         + status
         + "/"

@@ -34,8 +34,9 @@ public final class Timeline {
   private static final int SAME_EVENT_SECONDS = 1800;
 
   private final int slotSeconds;
-  private final float[] load;
-  private final float[] replicas;
+  private final int daySlots;
+  private final Ring load;
+  private final Ring replicas;
   private final ArrayDeque<Event> events = new ArrayDeque<>();
   private long newestSlot;
   private long measuredUntil;
@@ -108,10 +109,9 @@ public final class Timeline {
 
   Timeline(int stepSeconds) {
     slotSeconds = stepSeconds * ((60 + stepSeconds - 1) / stepSeconds);
-    load = new float[LocalCalendar.DAY_SECONDS / slotSeconds];
-    replicas = new float[load.length];
-    Arrays.fill(load, Float.NaN);
-    Arrays.fill(replicas, Float.NaN);
+    daySlots = LocalCalendar.DAY_SECONDS / slotSeconds;
+    load = new Ring(daySlots);
+    replicas = new Ring(daySlots);
   }
 
   /** Adds the time since the last decision. */
@@ -134,7 +134,7 @@ public final class Timeline {
                         seen ->
                             seen.signals()
                                 .of(Signal.REQUEST_RATE)
-                                .ifPresent(rate -> load[index(newestSlot)] = (float) rate)));
+                                .ifPresent(rate -> load.set(newestSlot, rate))));
     size =
         current == 0
             ? size
@@ -152,8 +152,9 @@ public final class Timeline {
       int planned = followed.replicas()[followed.stepAt(at)];
       int count =
           Math.max(Math.min(running, current), Math.min(Math.max(running, current), planned));
-      int slot = index(newestSlot);
-      replicas[slot] = counted == 0 ? count : (replicas[slot] * counted + count) / (counted + 1);
+      replicas.set(
+          newestSlot,
+          counted == 0 ? count : (replicas.get(newestSlot) * counted + count) / (counted + 1));
       counted++;
     }
   }
@@ -163,7 +164,7 @@ public final class Timeline {
     int perSlot = slotSeconds / grid.stepSeconds();
     // A sample that seemed odd at first may have been confirmed since.
     long first = Math.max(measuredUntil - 4L * slotSeconds, grid.startEpochSecond()) / slotSeconds;
-    for (long slot = Math.max(first, newestSlot + 1 - load.length); slot <= newestSlot; slot++) {
+    for (long slot = Math.max(first, newestSlot + 1 - daySlots); slot <= newestSlot; slot++) {
       // A sample is the rate of the step before it.
       int from = grid.nearestIndex(slot * slotSeconds) + 1;
       double sum = 0;
@@ -175,7 +176,7 @@ public final class Timeline {
           measuredUntil = grid.epochSecondAt(i);
         }
       }
-      load[index(slot)] = (float) Math.min(Float.MAX_VALUE, sum / samples);
+      load.set(slot, sum / samples);
     }
   }
 
@@ -225,16 +226,12 @@ public final class Timeline {
   /** Makes the slot of a moment the newest one, and forgets the slots of a day before. */
   private void advance(long epochSecond) {
     long slot = epochSecond / slotSeconds;
-    for (long next = Math.max(newestSlot, slot - load.length) + 1; next <= slot; next++) {
-      load[index(next)] = Float.NaN;
-      replicas[index(next)] = Float.NaN;
+    for (long next = Math.max(newestSlot, slot - daySlots) + 1; next <= slot; next++) {
+      load.set(next, Double.NaN);
+      replicas.set(next, Double.NaN);
       counted = 0;
     }
     newestSlot = Math.max(newestSlot, slot);
-  }
-
-  private int index(long slot) {
-    return Math.floorMod(slot, load.length);
   }
 
   /** Returns the time before a moment, at most 24 hours. */
@@ -247,9 +244,9 @@ public final class Timeline {
             new double[slots],
             new double[slots]);
     for (int i = 0; i < slots; i++) {
-      boolean kept = first + i <= newestSlot && first + i > newestSlot - load.length;
-      past.load()[i] = kept ? load[index(first + i)] : Double.NaN;
-      past.replicas()[i] = kept ? replicas[index(first + i)] : Double.NaN;
+      boolean kept = first + i <= newestSlot && first + i > newestSlot - daySlots;
+      past.load()[i] = kept ? load.get(first + i) : Double.NaN;
+      past.replicas()[i] = kept ? replicas.get(first + i) : Double.NaN;
     }
     return past;
   }
@@ -265,14 +262,15 @@ public final class Timeline {
     double came = 0;
     double missed = 0;
     long last = Math.max(newestSlot, (now.getEpochSecond() - 1) / slotSeconds);
-    for (long slot = last + 1 - load.length; slot <= newestSlot; slot++) {
-      int i = index(slot);
-      if (!Float.isNaN(load[i] + replicas[i])) {
+    for (long slot = last + 1 - daySlots; slot <= newestSlot; slot++) {
+      double rate = load.get(slot);
+      double count = replicas.get(slot);
+      if (!Double.isNaN(rate + count)) {
         slots++;
-        ran += replicas[i];
-        peak = Math.max(peak, load[i]);
-        came += load[i];
-        missed += Math.max(0, load[i] - replicas[i] * perReplica);
+        ran += count;
+        peak = Math.max(peak, rate);
+        came += rate;
+        missed += Math.max(0, rate - count * perReplica);
       }
     }
     double hours = (double) slots * slotSeconds / 3600;

@@ -8,7 +8,7 @@ import io.productify.optimizer.planning.Decision;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The reason why an application needs an operator. */
+/** The reason why an application needs an operator, the worst first. */
 public enum Trouble {
   /** The load needs more replicas than the highest count. */
   AT_MAX(Status.SHORT),

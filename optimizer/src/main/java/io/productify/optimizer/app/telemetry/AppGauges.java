@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.productify.optimizer.engine.binding.Limit;
 import io.productify.optimizer.headroom.Promise;
 import io.productify.optimizer.metrics.BoundedMap;
@@ -140,7 +141,11 @@ final class AppGauges {
    * @param capacity largest number of applications
    */
   AppGauges(MeterRegistry meters, int capacity) {
-    this.meters = meters;
+    // A meter in a composite registry exists twice, which is 15 kB for each application.
+    this.meters =
+        meters instanceof CompositeMeterRegistry all && all.getRegistries().size() == 1
+            ? all.getRegistries().iterator().next()
+            : meters;
     this.served =
         BoundedMap.leastRecentlyUsed(
             capacity,
