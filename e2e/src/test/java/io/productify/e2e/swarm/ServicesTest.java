@@ -264,7 +264,10 @@ class ServicesTest {
   @Test
   void aChangeByHandIsAdoptedUnlessTheLoadNeedsTheReplicas() {
     swarm.create(
-        "manual", LOADED + "--replicas 3 +max_replicas=5 +scale_up_cpu_avg=10 +scale_down_cpu=5");
+        "manual",
+        LOADED
+            + "--replicas 3 +max_replicas=5 +scale_up_cpu_avg=10 +scale_down_cpu=5"
+            + " +scale_up_duration=9999");
     daemon.settle("manual", 3);
     for (int count : new int[] {5, 3}) {
       swarm.docker("service scale -d manual=" + count);
@@ -272,6 +275,8 @@ class ServicesTest {
           "manual", decision -> decision.text("reason").contains("to " + count + ": adopted"));
       daemon.settle("manual", count);
     }
+    // Until now the start of a replica must not count as load.
+    update("--label-rm swarmctl.scale_up_duration manual");
     Load load = load("manual");
     daemon.settle("manual", 5);
 

@@ -44,9 +44,9 @@ final class ScaleDown {
         || !DownCondition.runningOnesIdle(signals, situation.policy())) {
       return Optional.empty();
     }
-    int spare = signals.total() - Math.max(signals.running(), situation.policy().min());
-    String text =
-        "%d replicas wait for a node, and the others are idle".formatted(signals.pending());
+    int waiting = (int) Math.min(signals.pending(), signals.of(Signal.QUEUED).orElseThrow());
+    int spare = Math.min(waiting, signals.total() - situation.policy().min());
+    String text = "%d replicas wait for a node, and the others are idle".formatted(waiting);
     return Optional.of(
         spare > 0 && signals.exceeds(Signal.QUEUED_SECONDS, patience.getAsDouble())
             ? Verdict.change(-spare, ScaleUpScore.NONE, text)
