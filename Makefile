@@ -5,7 +5,7 @@ MVN := mvn -B -ntp
 comma := ,
 E2E := java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "e2e/target/classes:e2e/target/lib/*"
 QUICK_BUILD := mkdir -p target && touch target/unchecked && $(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g \
-	-Dmaven.test.skip=true -Dspotless.check.skip=true -Dwarnings.argument=-nowarn >&2
+	-Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true -Dwarnings.argument=-nowarn >&2
 
 help: ## list the targets
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 20
@@ -50,7 +50,7 @@ sbom: ## list the shipped libraries in the format CycloneDX: optimizer/target/bo
 	@ls optimizer/target/bom.json strategy-plugin/target/bom.json
 
 release: ## build anew, and write archives, Debian packages and checksums into target/release
-	@$(MVN) -q -Pbundle,sbom clean package -pl '!bench,!e2e' -Dmaven.test.skip=true -Dspotless.check.skip=true
+	@$(MVN) -q -Pbundle,sbom clean package -pl '!bench,!e2e' -Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true
 	@deploy/release
 
 docs: ## write the table in docs/configuration.md and the examples in docs/contract from the code
@@ -64,7 +64,7 @@ bench: ## measure the figures of docs/performance.md
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Bench
 
 bench-files: ## list the source files that one request executes
-	@$(MVN) -q package -Dmaven.test.skip=true -Dspotless.check.skip=true
+	@$(MVN) -q package -Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.FilesOfARequest
 
 bench-applications: ## find how many applications one optimizer plans every ten seconds
@@ -144,7 +144,7 @@ e2e: ## run only the scenarios on real parts
 
 soak: ## inject faults under load, and check that no count is too low (MINUTES=10 SEED=random)
 	@e2e/parts install || test $$? = 4
-	@$(MVN) -q package -Dmaven.test.skip=true -Dspotless.check.skip=true
+	@$(MVN) -q package -Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true
 	@java -XX:TieredStopAtLevel=1 -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.soak.Soak $(or $(MINUTES),10) $(SEED)
 
 clean: ## remove the files of the build
