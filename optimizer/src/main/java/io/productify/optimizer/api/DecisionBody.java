@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param time RFC 3339, UTC
  * @param group Nomad task group; may be empty
  * @param answer the plan; null for a request that ended with an error
- * @param outcome what came of it; null unless the caller has reported it
+ * @param outcome the result of applying it; null unless the caller has reported it
  * @param direction up, down or none
  * @param error error code of a failed request
  * @param blockedBy rule that kept an engine with triggers from scaling

@@ -22,7 +22,7 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
-/** {@code POST /decisions/{id}/outcome}: what came of a decision. */
+/** {@code POST /decisions/{id}/outcome}: the result of a decision. */
 @Path("/decisions/{id}/outcome")
 @SecurityRequirement(name = "bearer")
 public final class OutcomeResource {
@@ -46,6 +46,7 @@ public final class OutcomeResource {
    * @param after the replicas that ran afterwards
    * @param error why they are not those of the decision
    */
+  // A field that must not be null can be null until it is checked.
   @SuppressWarnings("MultipleNullnessAnnotations")
   public record OutcomeReport(
       @NotNull(message = COUNT)

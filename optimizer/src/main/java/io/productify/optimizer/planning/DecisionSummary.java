@@ -87,7 +87,8 @@ public record DecisionSummary(
    * @param fallback whether the rescue engine or the fallback policy made the plan
    * @param limits names of the limits that bind the plan
    * @param corrections changes by safety rules; not in the decision log
-   * @param outcome what came of it; only in the decision log, and only if the caller reports it
+   * @param outcome the result of applying it; only in the decision log, and only if the caller
+   *     reports it
    */
   public record Answer(
       int stepSeconds,

@@ -1,4 +1,4 @@
-/** Applies a count to a service, and reports what came of it. */
+/** Applies a count to a service, and reports the result. */
 @NullMarked
 package io.productify.swarm.execute;
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What remains of weeks of load after a fit: boosted trees, and the usual day around the time of
+ * The models that are fitted to weeks of load: boosted trees, and the usual day around the time of
  * the fit. All loads are square roots of rates. Immutable.
  *
  * <p>A linear model forecasts the change of the load, and the trees correct it. So both also work
