@@ -184,11 +184,14 @@ final class Swarm {
         .toList();
   }
 
+  /** Returns the cAdvisors of the first nodes, as swarmctl takes them. */
+  String cadvisors(int nodes) {
+    return IntStream.rangeClosed(1, nodes)
+        .mapToObj(node -> "http://" + address(node) + ":8080/metrics")
+        .collect(Collectors.joining(","));
+  }
+
   Launch swarmctl(OptimizerService optimizer, String arguments) {
-    String cadvisors =
-        IntStream.rangeClosed(1, MOST_NODES)
-            .mapToObj(node -> "http://" + address(node) + ":8080/metrics")
-            .collect(Collectors.joining(","));
     return new Launch(
         "swarmctl",
         command(scene.parts().home().resolve("swarm/target/dist/swarmctl").toString(), arguments),
@@ -200,7 +203,7 @@ final class Swarm {
             "OPTIMIZER_TOKEN",
             TOKEN,
             "SWARMCTL_CADVISOR",
-            cadvisors),
+            cadvisors(MOST_NODES)),
         scene.path("swarmctl.log"));
   }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 public final class SwarmBench {
 
   private static final int CYCLES = 30;
+  private static final int NODES = 3;
 
   private SwarmBench() {}
 
@@ -34,18 +35,22 @@ public final class SwarmBench {
         swarm.await(
             "all services",
             cluster -> cluster.tasks().stream().filter(Task::serves).count() >= services);
-        measure(swarm, optimizer);
+        measure(swarm, optimizer, NODES);
       }
+      System.out.println("with one more node, which does not answer ...");
+      measure(swarm, optimizer, NODES + 1);
     }
     System.exit(0);
   }
 
-  private static void measure(Swarm swarm, OptimizerService optimizer) throws IOException {
+  private static void measure(Swarm swarm, OptimizerService optimizer, int nodes)
+      throws IOException {
     long start = System.nanoTime();
     try (ChildProcess daemon =
         swarm.start(
             optimizer,
-            "watch --json --interval 2 --port " + URI.create(swarm.daemon()).getPort())) {
+            "watch --json --interval 2 --port %d --cadvisor %s"
+                .formatted(URI.create(swarm.daemon()).getPort(), swarm.cadvisors(nodes)))) {
       daemon.awaitLine(0, " watching ", Swarm.LIMIT);
       long upMillis = (System.nanoTime() - start) / 1_000_000;
       double[] seconds = new double[CYCLES];

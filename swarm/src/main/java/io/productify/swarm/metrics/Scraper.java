@@ -161,6 +161,12 @@ public final class Scraper {
       super(in);
     }
 
+    /** Asked for this number, Java's HTTP client reads megabytes ahead, and keeps their buffers. */
+    @Override
+    public int available() {
+      return 0;
+    }
+
     @Override
     public int read(byte[] bytes, int from, int most) throws IOException {
       int count = super.read(bytes, from, most);
