@@ -71,8 +71,13 @@ services:
     deploy: *on-a-manager
 
   cadvisor:
-    image: ${CADVISOR_IMAGE:?name the image of cAdvisor, see docs/swarm.md}
-    command: [-docker_only, -housekeeping_interval=5s, -allow_dynamic_housekeeping=false]
+    image: ${IMAGES:-productify}/cadvisor:0.1.0
+    command:
+      - -docker_only
+      - -housekeeping_interval=5s
+      - -allow_dynamic_housekeeping=false
+      # Docker 29 keeps its images in containerd.
+      - -containerd=/var/run/containerd/containerd.sock
     volumes:
       - /:/rootfs:ro
       - /var/run:/var/run:ro

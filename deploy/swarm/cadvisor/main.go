@@ -1,5 +1,5 @@
-// cAdvisor for the tests: its own manager and collector, because its program is not published as a Go module.
-// It takes cAdvisor's flags, and serves /metrics on port 8080.
+// cAdvisor, reduced to the CPU and memory of Docker's containers: its own manager and collector, without its web
+// pages. It takes cAdvisor's flags, and serves /metrics on port 8080.
 package main
 
 import (
@@ -8,13 +8,13 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/google/cadvisor/cache/memory"
-	"github.com/google/cadvisor/container"
 	_ "github.com/google/cadvisor/container/docker/install"
-	info "github.com/google/cadvisor/info/v2"
-	"github.com/google/cadvisor/manager"
-	"github.com/google/cadvisor/metrics"
-	"github.com/google/cadvisor/utils/sysfs"
+	"github.com/google/cadvisor/lib/cache/memory"
+	"github.com/google/cadvisor/lib/container"
+	"github.com/google/cadvisor/lib/manager"
+	"github.com/google/cadvisor/lib/metrics"
+	"github.com/google/cadvisor/lib/model"
+	"github.com/google/cadvisor/lib/utils/sysfs"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 	"k8s.io/utils/clock"
@@ -24,14 +24,14 @@ func main() {
 	flag.Parse()
 	wanted := container.MetricSet{container.CpuUsageMetrics: {}, container.MemoryUsageMetrics: {}}
 	containers, err := manager.New(memory.New(time.Minute, nil), sysfs.NewRealSysFs(),
-		manager.HousekeepingConfigFlags, wanted, http.DefaultClient, []string{""}, nil, "", 0)
+		manager.HousekeepingConfigFlags, wanted, []string{""}, nil, "", 0)
 	if err == nil {
 		err = containers.Start()
 	}
 	if err != nil {
 		log.Fatal(err)
 	}
-	newest := info.RequestOptions{IdType: info.TypeName, Count: 1, Recursive: true}
+	newest := model.RequestOptions{IdType: model.TypeName, Count: 1, Recursive: true}
 	registry := prometheus.NewRegistry()
 	registry.MustRegister(metrics.NewPrometheusCollector(containers, nil, wanted, clock.RealClock{}, newest))
 	log.Fatal(http.ListenAndServe(":8080", promhttp.HandlerFor(registry, promhttp.HandlerOpts{ErrorHandling: promhttp.ContinueOnError})))

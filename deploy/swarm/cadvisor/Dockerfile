@@ -1,0 +1,11 @@
+# cAdvisor for the stack: docker build -t productify/cadvisor:0.1.0 deploy/swarm/cadvisor
+
+FROM golang:1.26-bookworm AS build
+WORKDIR /src
+COPY . .
+RUN CGO_ENABLED=0 go build -trimpath -ldflags '-s -w' -o /cadvisor
+
+FROM scratch
+COPY --from=build /cadvisor /cadvisor
+EXPOSE 8080
+ENTRYPOINT ["/cadvisor"]
