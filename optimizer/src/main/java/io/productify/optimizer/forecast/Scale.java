@@ -32,8 +32,7 @@ public enum Scale {
 
     @Override
     public double rate(double scaled) {
-      double root = Math.max(0, scaled);
-      return root * root;
+      return scaled < 0 ? 0 : scaled * scaled;
     }
 
     @Override

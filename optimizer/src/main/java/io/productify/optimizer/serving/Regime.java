@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import org.apache.commons.math3.stat.descriptive.moment.Mean;
+import org.apache.commons.math3.stat.descriptive.moment.Variance;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /** The kind of load that a window shows: the first of these that is true. */
@@ -133,10 +135,10 @@ public enum Regime {
    * hours would seem to explain a third of pure noise over three days.
    */
   static double dailyShare(LoadHistory history, LocalCalendar calendar) {
-    SummaryStatistics samples = new SummaryStatistics();
+    Variance samples = new Variance(false);
     SummaryStatistics[] daysOfHour = new SummaryStatistics[HOURS];
     Arrays.setAll(daysOfHour, hour -> new SummaryStatistics());
-    SummaryStatistics currentHour = new SummaryStatistics();
+    Mean currentHour = new Mean();
     int current = 0;
     CalendarCursor cursor = calendar.cursor();
     double[] rates = history.requestsPerSecond();
@@ -149,17 +151,17 @@ public enum Regime {
           endHour(currentHour, daysOfHour[current]);
           current = hour;
         }
-        currentHour.addValue(rates[i]);
-        samples.addValue(rates[i]);
+        currentHour.increment(rates[i]);
+        samples.increment(rates[i]);
       }
     }
     endHour(currentHour, daysOfHour[current]);
-    return explained(daysOfHour, samples.getPopulationVariance());
+    return explained(daysOfHour, samples.getResult());
   }
 
-  private static void endHour(SummaryStatistics hour, SummaryStatistics days) {
+  private static void endHour(Mean hour, SummaryStatistics days) {
     if (hour.getN() > 0) {
-      days.addValue(hour.getMean());
+      days.addValue(hour.getResult());
       hour.clear();
     }
   }

@@ -64,7 +64,7 @@ public record FittedEnsemble(
     for (int step = 0; step < horizon; step++) {
       double middle =
           timeOfDay.combine(
-              weights(step + 1), view.length() - 1, atStep(forecasts, step), step + 1);
+              weights(step + 1), view.length() - 1, column(forecasts, step), step + 1);
       scenarios[step] = rates(middle, spread.scenariosAt(step + 1));
       upper[step] = scale.rate(middle + spread.upperAt(step + 1, task.wanted().quantile()));
     }
@@ -126,11 +126,17 @@ public record FittedEnsemble(
   /** Returns the forecasts after the last point, {@code [member][step]}, on the scale. */
   private double[][] forecasts(LoadView view, int horizon) {
     Origins last = Origins.last(view.length(), horizon);
-    return members.stream().map(member -> member.forecasts(view, last)[0]).toArray(double[][]::new);
+    return members.stream()
+        .map(member -> column(member.forecasts(view, last), 0))
+        .toArray(double[][]::new);
   }
 
-  private static double[] atStep(double[][] forecasts, int step) {
-    return Arrays.stream(forecasts).mapToDouble(member -> member[step]).toArray();
+  private static double[] column(double[][] rows, int index) {
+    double[] column = new double[rows.length];
+    for (int row = 0; row < rows.length; row++) {
+      column[row] = rows[row][index];
+    }
+    return column;
   }
 
   /** Returns the seasonal SARIMAX model if there is one, else the plain one. */

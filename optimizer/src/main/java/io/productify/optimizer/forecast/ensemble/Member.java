@@ -17,7 +17,7 @@ interface Member {
   }
 
   /**
-   * Returns the forecasts on the view's scale, {@code [origin][horizon]}, {@code NaN} where the
+   * Returns the forecasts on the view's scale, {@code [horizon][origin]}, {@code NaN} where the
    * model has none.
    */
   double[][] forecasts(LoadView view, Origins origins);

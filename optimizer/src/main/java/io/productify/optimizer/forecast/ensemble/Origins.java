@@ -1,5 +1,7 @@
 package io.productify.optimizer.forecast.ensemble;
 
+import java.util.Arrays;
+
 /**
  * The points from which a model forecasts (origins), and its horizons. The forecast from origin i
  * uses the points 0 to i of the window; at horizon h it predicts point i + h.
@@ -22,5 +24,14 @@ record Origins(int first, int count, int[] horizons) {
   /** Returns the longest horizon, steps. */
   int longest() {
     return horizons[horizons.length - 1];
+  }
+
+  /** Returns the values at the predicted points, {@code [horizon][origin]}. */
+  double[][] due(double[] values) {
+    double[][] due = new double[horizons.length][];
+    for (int h = 0; h < due.length; h++) {
+      due[h] = Arrays.copyOfRange(values, first + horizons[h], first + horizons[h] + count);
+    }
+    return due;
   }
 }

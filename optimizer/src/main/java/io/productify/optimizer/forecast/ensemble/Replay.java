@@ -2,9 +2,11 @@ package io.productify.optimizer.forecast.ensemble;
 
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.Vectors;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.util.KthSelector;
 
@@ -26,7 +28,8 @@ final class Replay {
   /** A model with a season of s steps has about s states and needs two seasons to know them. */
   private static final int POINTS_FOR_A_STATE = 2;
 
-  private static final double HALF_LIFE_ORIGINS = 480;
+  /** An error counts half after 480 origins. */
+  private static final double DECAY = Math.pow(0.5, 1.0 / 480);
 
   /** A member with fewer errors is not judged. */
   private static final int ENOUGH_ERRORS = 8;
@@ -42,8 +45,20 @@ final class Replay {
   private final Origins origins;
   private final List<Member> members;
   private final TimeOfDay timeOfDay;
+
+  /** {@code [member][horizon][origin]}, on the scale. */
   private final double[][][] forecasts;
+
+  /** {@code [horizon][origin]}, on the scale. */
+  private final double[][] actual;
+
+  /** {@code [horizon][member]}. */
+  private final MeanError[][] errors;
+
   private final double[] largestErrors;
+
+  /** The error of one member at one horizon, and the number of its forecasts that were judged. */
+  private record MeanError(double scaled, double requestsPerSecond, int count) {}
 
   private Replay(LoadView view, Origins origins, List<Member> members) {
     this.view = view;
@@ -52,8 +67,15 @@ final class Replay {
     this.timeOfDay = TimeOfDay.of(view, members);
     this.forecasts =
         members.stream().map(member -> member.forecasts(view, origins)).toArray(double[][][]::new);
+    this.actual = origins.due(Arrays.copyOf(view.scaled(), view.length() + origins.longest()));
     this.largestErrors = new double[origins.horizons().length];
     Arrays.setAll(largestErrors, this::findLargestError);
+    this.errors = new MeanError[largestErrors.length][members.size()];
+    for (int h = 0; h < errors.length; h++) {
+      for (int member = 0; member < members.size(); member++) {
+        errors[h][member] = meanError(forecasts[member][h], h);
+      }
+    }
   }
 
   /**
@@ -114,13 +136,23 @@ final class Replay {
   /** Returns the weighted forecast from each origin, on the scale. */
   double[] combined(double[] weights, int horizon) {
     double[] combined = new double[origins(horizon)];
+    for (int member = 0; member < weights.length; member++) {
+      if (weights[member] > 0) {
+        Vectors.add(combined, weights[member], forecasts[member][horizon]);
+      }
+    }
+    // The sum is right where all members have a forecast, and the time of day changes no weight.
+    boolean judged = StatUtils.sum(weights) > 0;
+    int steps = horizons()[horizon];
     double[] each = new double[members()];
     for (int origin = 0; origin < combined.length; origin++) {
-      for (int member = 0; member < each.length; member++) {
-        each[member] = forecast(member, origin, horizon);
+      int point = origins.first() + origin;
+      if (!judged || !Double.isFinite(combined[origin]) || timeOfDay.mayCorrect(point, steps)) {
+        for (int member = 0; member < each.length; member++) {
+          each[member] = forecasts[member][horizon][origin];
+        }
+        combined[origin] = timeOfDay.combine(weights, point, each, steps);
       }
-      combined[origin] =
-          timeOfDay.combine(weights, origins.first() + origin, each, horizons()[horizon]);
     }
     return combined;
   }
@@ -138,22 +170,7 @@ final class Replay {
    * Returns the actual load at a horizon after an origin, on the scale, {@code NaN} where missing.
    */
   double actual(int origin, int horizon) {
-    return view.scaled()[origins.first() + origin + origins.horizons()[horizon]];
-  }
-
-  /** Returns the forecast of a member, on the scale, {@code NaN} where it had none. */
-  double forecast(int member, int origin, int horizon) {
-    return forecasts[member][origin][horizon];
-  }
-
-  /** Returns the absolute error of a member, on the scale, {@code NaN} where not known. */
-  double absoluteError(int member, int origin, int horizon) {
-    return Math.abs(actual(origin, horizon) - forecast(member, origin, horizon));
-  }
-
-  /** Returns the absolute error of a member, requests per second, {@code NaN} where not known. */
-  double absoluteRateError(int member, int origin, int horizon) {
-    return Math.abs(rate(actual(origin, horizon)) - rate(forecast(member, origin, horizon)));
+    return actual[horizon][origin];
   }
 
   /** Returns the rate of a value on the scale, requests per second, {@code NaN} where missing. */
@@ -167,46 +184,46 @@ final class Replay {
    * error of all members and would make them equal, so errors are limited to {@link #largestError}.
    */
   double[][] meanErrors() {
-    double[][] errors = new double[horizons().length][];
-    Arrays.setAll(errors, h -> meanErrors(h, false));
-    return errors;
+    return judged(MeanError::scaled);
   }
 
   /** Returns the same errors without a limit, requests per second. */
   double[][] meanRateErrors() {
-    double[][] errors = new double[horizons().length][];
-    Arrays.setAll(errors, h -> meanErrors(h, true));
-    return errors;
+    return judged(MeanError::requestsPerSecond);
   }
 
-  private double[] meanErrors(int horizon, boolean asRates) {
-    double largest = asRates ? Double.POSITIVE_INFINITY : largestError(horizon);
-    double decay = Math.pow(0.5, 1 / HALF_LIFE_ORIGINS);
-    double[] errors = new double[members()];
-    int[] known = new int[errors.length];
-    for (int member = 0; member < errors.length; member++) {
-      double sum = 0;
-      double total = 0;
-      double weight = 1;
-      for (int origin = origins(horizon) - 1; origin >= 0; origin--) {
-        double error =
-            asRates
-                ? absoluteRateError(member, origin, horizon)
-                : absoluteError(member, origin, horizon);
-        if (Double.isFinite(error)) {
-          sum += weight * (error < largest ? error : largest);
-          total += weight;
-          known[member]++;
-        }
-        weight *= decay;
+  private double[][] judged(ToDoubleFunction<MeanError> unit) {
+    double[][] judged = new double[errors.length][members()];
+    for (int h = 0; h < errors.length; h++) {
+      MeanError[] all = errors[h];
+      int most = Arrays.stream(all).mapToInt(MeanError::count).max().orElse(0);
+      double fewest = Math.max(ENOUGH_ERRORS, ENOUGH_ANSWERS * most);
+      Arrays.setAll(
+          judged[h],
+          member -> all[member].count() < fewest ? Double.NaN : unit.applyAsDouble(all[member]));
+    }
+    return judged;
+  }
+
+  private MeanError meanError(double[] forecast, int horizon) {
+    double[] came = actual[horizon];
+    double largest = largestError(horizon);
+    double scaled = 0;
+    double rates = 0;
+    double total = 0;
+    double weight = 1;
+    int count = 0;
+    for (int origin = origins(horizon) - 1; origin >= 0; origin--) {
+      double error = Math.abs(came[origin] - forecast[origin]);
+      if (Double.isFinite(error)) {
+        scaled += weight * (error < largest ? error : largest);
+        rates += weight * Math.abs(rate(came[origin]) - rate(forecast[origin]));
+        total += weight;
+        count++;
       }
-      errors[member] = sum / total;
+      weight *= DECAY;
     }
-    double fewest = Math.max(ENOUGH_ERRORS, ENOUGH_ANSWERS * Arrays.stream(known).max().orElse(0));
-    for (int member = 0; member < errors.length; member++) {
-      errors[member] = known[member] < fewest ? Double.NaN : errors[member];
-    }
-    return errors;
+    return new MeanError(scaled / total, rates / total, count);
   }
 
   /**

@@ -27,12 +27,13 @@ record SarimaxMember(
   public double[][] forecasts(LoadView view, Origins origins) {
     double[] known = pattern.apply(view);
     double[] around = Arrays.copyOf(around(view, known), origins.first() + origins.count());
-    double[][] forecasts =
+    double[][] forecasts = origins.due(known);
+    double[][] means =
         new RollingForecast(model, origins.horizons())
             .means(around, regressors.apply(view), origins.first(), 1);
     for (int row = 0; row < origins.count(); row++) {
       for (int h = 0; h < origins.horizons().length; h++) {
-        forecasts[row][h] += known[origins.first() + row + origins.horizons()[h]];
+        forecasts[h][row] += means[row][h];
       }
     }
     return forecasts;

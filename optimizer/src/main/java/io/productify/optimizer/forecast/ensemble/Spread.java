@@ -55,8 +55,7 @@ record Spread(int[] horizons, double[][] scenarios, double[][] upper, double[] m
       // Sorting takes most of the time here, and sorted errors are not sorted again.
       Arrays.sort(errors);
       boolean useAll = aboveZero.length < FEWEST_ERRORS || aboveZero.length == errors.length;
-      double bound = Math.max(replay.largestError(h), replay.recurringChange(h));
-      scenarios[h] = scenarios(limited(errors, bound), deviations[h]);
+      scenarios[h] = scenarios(limited(errors, replay, h), deviations[h]);
       upper[h] =
           quantiles(
               useAll ? errors : aboveZero,
@@ -81,8 +80,16 @@ record Spread(int[] horizons, double[][] scenarios, double[][] upper, double[] m
     return Arrays.copyOf(errors, known);
   }
 
-  /** Limits outliers, which would distort a scenario for as long as they are in the window. */
-  private static double[] limited(double[] errors, double bound) {
+  /**
+   * Limits the outliers among sorted errors, which would distort a scenario for as long as they are
+   * in the window.
+   */
+  private static double[] limited(double[] errors, Replay replay, int horizon) {
+    double largest = replay.largestError(horizon);
+    if (errors.length == 0 || Math.max(-errors[0], errors[errors.length - 1]) <= largest) {
+      return errors;
+    }
+    double bound = Math.max(largest, replay.recurringChange(horizon));
     return Arrays.stream(errors).map(error -> Math.max(-bound, Math.min(bound, error))).toArray();
   }
 

@@ -66,7 +66,7 @@ final class TimeOfDay {
    * @param forecasts of the members, on the scale
    */
   double combine(double[] weights, int origin, double[] forecasts, int horizonSteps) {
-    if (usualMember < 0 || weights[usualMember] == 0) {
+    if (!mayCorrect(origin, horizonSteps) || weights[usualMember] == 0) {
       return Blend.combine(weights, forecasts);
     }
     int due = origin + horizonSteps;
@@ -88,6 +88,12 @@ final class TimeOfDay {
       }
     }
     return Blend.combine(corrected, forecasts);
+  }
+
+  /** Tells whether the usual day changes by more than earlier days differ from each other. */
+  boolean mayCorrect(int origin, int horizonSteps) {
+    return usualMember >= 0
+        && Math.abs(usual[origin + horizonSteps] - usual[origin]) > TOLERANCE * 2 * leastScatter;
   }
 
   private double root(double scaled) {

@@ -1,6 +1,7 @@
 package io.productify.optimizer.forecast.ensemble;
 
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.Vectors;
 import java.util.function.Function;
 
 /**
@@ -29,16 +30,15 @@ record TrailingMean(
   @Override
   public double[][] forecasts(LoadView view, Origins origins) {
     double[] known = pattern.apply(view);
-    double[][] forecasts = new double[origins.count()][origins.horizons().length];
-    double level = 0;
-    for (int row = 0; row < forecasts.length; row++) {
+    double[] levels = new double[origins.count()];
+    for (int row = 0; points > 0 && row < levels.length; row++) {
       int origin = origins.first() + row;
-      if (points > 0 && (row == 0 || !Double.isNaN(view.scaled()[origin] - known[origin]))) {
-        level = level(view.scaled(), known, origin);
-      }
-      for (int h = 0; h < origins.horizons().length; h++) {
-        forecasts[row][h] = level + known[origin + origins.horizons()[h]];
-      }
+      boolean unchanged = row > 0 && Double.isNaN(view.scaled()[origin] - known[origin]);
+      levels[row] = unchanged ? levels[row - 1] : level(view.scaled(), known, origin);
+    }
+    double[][] forecasts = origins.due(known);
+    for (double[] atHorizon : forecasts) {
+      Vectors.add(atHorizon, 1, levels);
     }
     return forecasts;
   }

@@ -28,7 +28,9 @@ record TreeMember(TreeModel model, Forecast.Cycle cycle) implements Member {
   public double[][] forecasts(LoadView view, Origins origins) {
     double[][] roots =
         model.forecasts(view.window(), view.calendar(), origins.first(), origins.horizons());
-    return Arrays.stream(roots, 0, origins.count()).map(view::fromRoots).toArray(double[][]::new);
+    return Arrays.stream(roots)
+        .map(row -> view.fromRoots(Arrays.copyOf(row, origins.count())))
+        .toArray(double[][]::new);
   }
 
   /** Returns the member that repeats the usual day of this model. */

@@ -4,12 +4,15 @@ import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Scale;
+import io.productify.optimizer.forecast.Vectors;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.linear.Array2DRowRealMatrix;
 import org.apache.commons.math3.linear.ArrayRealVector;
 import org.apache.commons.math3.linear.CholeskyDecomposition;
 import org.apache.commons.math3.linear.RealMatrix;
 import org.apache.commons.math3.linear.RealVector;
+import org.apache.commons.math3.util.KthSelector;
 
 /**
  * Fits a {@link SeasonalProfile} to a history: a regression on daily and weekly harmonics of the
@@ -45,13 +48,17 @@ public final class ProfileFitter {
   private static final double SECONDS_PER_INDEPENDENT_SAMPLE = 1800;
 
   private final Harmonics widest;
-  private final double[][] rows;
+
+  /** The intercept and the harmonics, {@code [column][sample]}. */
+  private final double[][] columns;
+
   private final double[] observed;
   private final double independentSamples;
 
-  private ProfileFitter(Harmonics widest, double[][] rows, double[] observed, double independent) {
+  private ProfileFitter(
+      Harmonics widest, double[][] columns, double[] observed, double independent) {
     this.widest = widest;
-    this.rows = rows;
+    this.columns = columns;
     this.observed = observed;
     this.independentSamples = independent;
   }
@@ -59,25 +66,30 @@ public final class ProfileFitter {
   /** Returns the profile; {@link SeasonalProfile#NONE} if the history shows none. */
   public static SeasonalProfile fit(LoadHistory history, LocalCalendar calendar, Scale scale) {
     double[] rates = history.requestsPerSecond();
-    int samples = (int) Arrays.stream(rates).filter(Double::isFinite).count();
+    int samples = history.observations();
     double days = samples * (double) history.stepSeconds() / SECONDS_PER_DAY;
     if (days < DAYS_FOR_DAILY) {
       return SeasonalProfile.NONE;
     }
     Harmonics widest = new Harmonics(last(DAILY_CHOICES), days < DAYS_FOR_WEEKLY ? 0 : 3);
-    double[][] rows = new double[samples][widest.columns()];
+    double[] row = new double[widest.columns()];
+    double[][] columns = new double[1 + row.length][samples];
+    Arrays.fill(columns[0], 1);
     double[] observed = new double[samples];
     CalendarCursor cursor = calendar.cursor();
     int n = 0;
     for (int i = 0; i < rates.length; i++) {
       if (Double.isFinite(rates[i])) {
         long middle = history.grid().epochSecondAt(i) - history.stepSeconds() / 2;
-        widest.fill(cursor, middle, rows[n]);
+        widest.fill(cursor, middle, row);
+        for (int j = 0; j < row.length; j++) {
+          columns[1 + j][n] = row[j];
+        }
         observed[n++] = scale.of(rates[i]);
       }
     }
     double independent = days * SECONDS_PER_DAY / SECONDS_PER_INDEPENDENT_SAMPLE;
-    return new ProfileFitter(widest, rows, observed, Math.min(independent, samples)).best();
+    return new ProfileFitter(widest, columns, observed, Math.min(independent, samples)).best();
   }
 
   private static int last(int[] choices) {
@@ -85,12 +97,10 @@ public final class ProfileFitter {
   }
 
   private SeasonalProfile best() {
-    double[] weights = new double[observed.length];
-    Arrays.fill(weights, 1);
-    NormalEquations equations = equations(weights);
+    NormalEquations unweighted = equations(Vectors.products(columns), observed);
+    NormalEquations equations = unweighted;
     for (int i = 0; i < REWEIGHTINGS; i++) {
-      reweigh(equations.solve(widest), weights);
-      equations = equations(weights);
+      equations = reweighed(unweighted, equations.solve(widest));
     }
     double total = equations.variation();
     if (!(total > 0)) {
@@ -135,51 +145,39 @@ public final class ProfileFitter {
             + 2.0 * parameters * (parameters + 1) / spare;
   }
 
-  private void reweigh(double[] solution, double[] weights) {
-    double[] errors = new double[observed.length];
-    for (int i = 0; i < errors.length; i++) {
-      double fitted = solution[0];
-      for (int j = 0; j < rows[i].length; j++) {
-        fitted += solution[j + 1] * rows[i][j];
+  /**
+   * Lowers the weights of the samples with large errors. They are few, so only their part of the
+   * products is computed again.
+   */
+  private NormalEquations reweighed(NormalEquations unweighted, double[] solution) {
+    double[] errors = observed.clone();
+    for (int a = 0; a < columns.length; a++) {
+      Vectors.add(errors, -solution[a], columns[a]);
+    }
+    Arrays.setAll(errors, i -> Math.abs(errors[i]));
+    double edge =
+        HUBER_DEVIATIONS
+            * MAD_TO_DEVIATION
+            * new KthSelector().select(errors.clone(), null, errors.length / 2);
+    int[] large =
+        IntStream.range(0, errors.length).filter(i -> errors[i] > edge && edge > 0).toArray();
+    double[] weighted = observed.clone();
+    double[][] lost = new double[columns.length][large.length];
+    for (int k = 0; k < large.length; k++) {
+      double weight = edge / errors[large[k]];
+      double root = Math.sqrt(1 - weight);
+      weighted[large[k]] *= weight;
+      for (int a = 0; a < columns.length; a++) {
+        lost[a][k] = root * columns[a][large[k]];
       }
-      errors[i] = Math.abs(observed[i] - fitted);
     }
-    double[] sorted = errors.clone();
-    Arrays.sort(sorted);
-    double edge = HUBER_DEVIATIONS * MAD_TO_DEVIATION * sorted[sorted.length / 2];
-    for (int i = 0; i < weights.length; i++) {
-      weights[i] = errors[i] > edge && edge > 0 ? edge / errors[i] : 1;
-    }
+    return equations(unweighted.gram().subtract(Vectors.products(lost)), weighted);
   }
 
-  private NormalEquations equations(double[] weights) {
-    int width = widest.columns() + 1;
-    double[][] gram = new double[width][width];
-    double[] moments = new double[width];
-    double square = 0;
-    for (int i = 0; i < observed.length; i++) {
-      double[] row = rows[i];
-      double w = weights[i];
-      double wy = w * observed[i];
-      square += wy * observed[i];
-      gram[0][0] += w;
-      moments[0] += wy;
-      for (int a = 0; a < row.length; a++) {
-        double wa = w * row[a];
-        gram[0][a + 1] += wa;
-        moments[a + 1] += wy * row[a];
-        double[] target = gram[a + 1];
-        for (int b = a; b < row.length; b++) {
-          target[b + 1] += wa * row[b];
-        }
-      }
-    }
-    for (int a = 0; a < width; a++) {
-      for (int b = 0; b < a; b++) {
-        gram[a][b] = gram[b][a];
-      }
-    }
-    return new NormalEquations(gram, moments, square);
+  private NormalEquations equations(RealMatrix gram, double[] weighted) {
+    double[] moments = new double[columns.length];
+    Arrays.setAll(moments, a -> Vectors.dot(columns[a], weighted));
+    return new NormalEquations(gram, moments, Vectors.dot(observed, weighted));
   }
 
   /**
@@ -190,7 +188,7 @@ public final class ProfileFitter {
    * @param moments products of the columns and the observations
    * @param square of the observations
    */
-  private record NormalEquations(double[][] gram, double[] moments, double square) {
+  private record NormalEquations(RealMatrix gram, double[] moments, double square) {
 
     /** Returns the intercept and the coefficients of some harmonics. */
     double[] solve(Harmonics harmonics) {
@@ -200,7 +198,7 @@ public final class ProfileFitter {
       for (int a = 0; a < columns.length; a++) {
         right.setEntry(a, moments[columns[a]]);
         for (int b = 0; b < columns.length; b++) {
-          matrix.setEntry(a, b, gram[columns[a]][columns[b]]);
+          matrix.setEntry(a, b, gram.getEntry(columns[a], columns[b]));
         }
         matrix.addToEntry(a, a, a == 0 ? 0 : RIDGE);
       }
@@ -214,7 +212,7 @@ public final class ProfileFitter {
       for (int a = 0; a < columns.length; a++) {
         fit += 2 * solution[a] * moments[columns[a]];
         for (int b = 0; b < columns.length; b++) {
-          fit -= solution[a] * gram[columns[a]][columns[b]] * solution[b];
+          fit -= solution[a] * gram.getEntry(columns[a], columns[b]) * solution[b];
         }
       }
       return fit - (square - variation());
@@ -222,7 +220,7 @@ public final class ProfileFitter {
 
     /** Returns the weighted squared deviation of the observations from their mean. */
     double variation() {
-      return square - moments[0] * moments[0] / gram[0][0];
+      return square - moments[0] * moments[0] / gram.getEntry(0, 0);
     }
 
     private int[] columns(Harmonics harmonics) {

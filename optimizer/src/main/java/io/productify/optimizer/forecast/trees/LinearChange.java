@@ -1,9 +1,11 @@
 package io.productify.optimizer.forecast.trees;
 
+import io.productify.optimizer.forecast.Vectors;
 import java.util.Arrays;
-import org.apache.commons.math3.linear.Array2DRowRealMatrix;
 import org.apache.commons.math3.linear.ArrayRealVector;
 import org.apache.commons.math3.linear.LUDecomposition;
+import org.apache.commons.math3.linear.RealMatrix;
+import org.apache.commons.math3.util.MathArrays;
 
 /**
  * A linear forecast of the load's change over one horizon. Trees add up many small effects badly,
@@ -41,9 +43,7 @@ record LinearChange(float[] coefficients, double error) {
       errors = changes.clone();
       for (int feature = 0; feature < columns.length; feature++) {
         coefficients[feature] = (float) solved[feature];
-        for (int row = 0; row < errors.length; row++) {
-          errors[row] -= solved[feature] * columns[feature][row];
-        }
+        Vectors.add(errors, -solved[feature], columns[feature]);
       }
     }
     return new LinearChange(coefficients, usual(errors));
@@ -65,31 +65,21 @@ record LinearChange(float[] coefficients, double error) {
   }
 
   private static double[] solve(double[][] columns, double[] changes, double[] weights) {
-    double[][] matrix = new double[columns.length][columns.length];
+    double[] roots = Arrays.stream(weights).map(Math::sqrt).toArray();
+    RealMatrix matrix =
+        Vectors.products(
+            Arrays.stream(columns)
+                .map(column -> MathArrays.ebeMultiply(column, roots))
+                .toArray(double[][]::new));
+    double[] weighted = MathArrays.ebeMultiply(changes, weights);
     double[] right = new double[columns.length];
-    double[] weighted = new double[changes.length];
     for (int a = 0; a < columns.length; a++) {
-      for (int row = 0; row < weighted.length; row++) {
-        weighted[row] = weights[row] * columns[a][row];
-      }
-      for (int b = 0; b <= a; b++) {
-        matrix[a][b] = dot(weighted, columns[b]);
-        matrix[b][a] = matrix[a][b];
-      }
-      matrix[a][a] += RIDGE * matrix[a][a] + NEGLIGIBLE;
-      right[a] = dot(weighted, changes);
+      matrix.addToEntry(a, a, RIDGE * matrix.getEntry(a, a) + NEGLIGIBLE);
+      right[a] = Vectors.dot(columns[a], weighted);
     }
-    return new LUDecomposition(new Array2DRowRealMatrix(matrix, false), 0)
+    return new LUDecomposition(matrix, 0)
         .getSolver()
         .solve(new ArrayRealVector(right, false))
         .toArray();
-  }
-
-  private static double dot(double[] left, double[] right) {
-    double sum = 0;
-    for (int row = 0; row < left.length; row++) {
-      sum += left[row] * right[row];
-    }
-    return sum;
   }
 }

@@ -113,7 +113,7 @@ public final class TreeModel {
   }
 
   /**
-   * Returns the forecast roots, {@code [origin][horizon]}; {@code NaN} beyond {@value
+   * Returns the forecast roots, {@code [horizon][origin]}; {@code NaN} beyond {@value
    * #LONGEST_HORIZON} steps.
    *
    * @param first origin; every later point of the window is one too
@@ -122,16 +122,17 @@ public final class TreeModel {
   public double[][] forecasts(
       LoadWindow window, LocalCalendar calendar, int first, int[] horizons) {
     int near = (int) Arrays.stream(horizons).filter(steps -> steps <= LONGEST_HORIZON).count();
-    double[][] forecasts = new double[window.length() - first][horizons.length];
-    Rows rows = Rows.every(first, forecasts.length, Arrays.copyOf(horizons, near));
+    double[][] forecasts = new double[horizons.length][window.length() - first];
+    Rows rows = Rows.every(first, window.length() - first, Arrays.copyOf(horizons, near));
     Inputs inputs = inputs(new Features(window, usual, calendar, fitted.length()), linear, rows);
     double[] changes = forest.predict(inputs.columns());
-    for (int origin = 0; origin < forecasts.length; origin++) {
-      Arrays.fill(forecasts[origin], Double.NaN);
-      for (int h = 0; h < near; h++) {
+    for (int h = 0; h < horizons.length; h++) {
+      for (int origin = 0; origin < forecasts[h].length; origin++) {
         int row = origin * near + h;
-        forecasts[origin][h] =
-            Math.max(0, inputs.starts()[row] + inputs.units()[row] * changes[row]);
+        forecasts[h][origin] =
+            h < near
+                ? Math.max(0, inputs.starts()[row] + inputs.units()[row] * changes[row])
+                : Double.NaN;
       }
     }
     return forecasts;

@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import tech.tablesaw.api.ColumnType;
 import tech.tablesaw.api.Table;
 import tech.tablesaw.io.csv.CsvReadOptions;
@@ -73,11 +73,17 @@ final class Recording {
    */
   double mean(Series series, double second, double lengthSeconds) {
     int rows = (int) Math.min(cpuMhz.length, Math.max(1, Math.round(lengthSeconds / ROW_SECONDS)));
-    return IntStream.range(0, rows)
-        .mapToDouble(back -> value(series, second - (double) back * ROW_SECONDS))
-        .filter(value -> !Double.isNaN(value))
-        .average()
-        .orElse(Double.NaN);
+    double[] column = Objects.requireNonNull(columns.get(series));
+    double sum = 0;
+    int known = 0;
+    for (int back = 0, row = row(second); back < rows; back++) {
+      double value = column[row < back ? row - back + column.length : row - back];
+      if (!Double.isNaN(value)) {
+        sum += value;
+        known++;
+      }
+    }
+    return sum / known;
   }
 
   Optional<Allocation> allocation(double second) {

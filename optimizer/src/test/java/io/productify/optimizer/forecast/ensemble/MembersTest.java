@@ -37,7 +37,9 @@ class MembersTest {
       new ForecastTask.Past(Loads.history(14, Loads::dailyWave), LocalCalendar.UTC);
 
   private static double[] from(Member member, LoadView view, int origin, int... horizons) {
-    return member.forecasts(view, new Origins(origin, 1, horizons))[0];
+    return Arrays.stream(member.forecasts(view, new Origins(origin, 1, horizons)))
+        .mapToDouble(atHorizon -> atHorizon[0])
+        .toArray();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.productify.optimizer.forecast.ensemble;
 
 import static io.productify.optimizer.forecast.Loads.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.Loads;
@@ -43,30 +44,29 @@ class ReplayTest {
     assertThat(replay.origins(0)).isEqualTo(14);
     assertThat(replay.origins(1)).isEqualTo(11);
     assertThat(replay.actual(0, 1)).isEqualTo(19);
-    assertThat(replay.forecast(0, 0, 1)).isEqualTo(15);
-    assertThat(replay.absoluteError(0, 0, 1)).isEqualTo(4);
-    assertThat(replay.absoluteError(0, 10, 1)).isEqualTo(4);
+    assertThat(replay.combined(new double[] {1}, 1)).startsWith(15).endsWith(25);
+    assertThat(replay.meanErrors()[1]).containsExactly(4);
   }
 
   @Test
   void errorsAreKnownOnTheScaleAndAsRates() {
     double[] rates = new double[30];
-    Arrays.fill(rates, 25);
-    rates[29] = 36;
+    Arrays.setAll(rates, i -> i % 2 == 0 ? 25 : 36);
     LoadView view = Views.of(Loads.window(rates), Scale.SQRT, 1);
     Replay replay = Replay.of(view, List.of(TrailingMean.of("last", 1)), new int[] {1}, 20);
     assertThat(replay.actual(13, 0)).isEqualTo(6);
-    assertThat(replay.absoluteError(0, 13, 0)).isEqualTo(1);
-    assertThat(replay.absoluteRateError(0, 13, 0)).isEqualTo(11);
+    assertThat(replay.meanErrors()[0][0]).isEqualTo(1);
+    assertThat(replay.meanRateErrors()[0][0]).isCloseTo(11, within(1e-9));
   }
 
   @Test
   void aMissingSampleHasNoError() {
     double[] rates = new double[30];
+    Arrays.fill(rates, 7);
     rates[29] = Double.NaN;
     LoadView view = Views.plain(1, rates);
     Replay replay = Replay.of(view, List.of(TrailingMean.of("last", 1)), new int[] {1}, 20);
-    assertThat(replay.absoluteError(0, 13, 0)).isNaN();
+    assertThat(replay.meanErrors()[0][0]).isZero();
   }
 
   @ParameterizedTest

@@ -41,10 +41,10 @@ final class Views {
 
       @Override
       public double[][] forecasts(LoadView view, Origins origins) {
-        double[][] said = new double[origins.count()][origins.horizons().length];
-        for (int row = 0; row < said.length; row++) {
-          for (int h = 0; h < said[row].length; h++) {
-            said[row][h] = saying.from(view, origins.first() + row, origins.horizons()[h]);
+        double[][] said = new double[origins.horizons().length][origins.count()];
+        for (int row = 0; row < origins.count(); row++) {
+          for (int h = 0; h < said.length; h++) {
+            said[h][row] = saying.from(view, origins.first() + row, origins.horizons()[h]);
           }
         }
         return said;

@@ -129,9 +129,12 @@ class TreeCacheTest {
     TreeModel trees = cache(Runnable::run).treesFor(task(0)).orElseThrow();
     LoadWindow window = task(3600).load();
     int[] horizons = {1, 12, 13, 48};
-    double[] before = trees.forecasts(window, LocalCalendar.UTC, 40, horizons)[0];
+    double[][] before = trees.forecasts(window, LocalCalendar.UTC, 40, horizons);
     Arrays.fill(window.requestsPerSecond(), 41, window.length(), 5000);
-    assertThat(trees.forecasts(window, LocalCalendar.UTC, 40, horizons)[0]).isEqualTo(before);
+    double[][] after = trees.forecasts(window, LocalCalendar.UTC, 40, horizons);
+    for (int h = 0; h < horizons.length; h++) {
+      assertThat(after[h]).startsWith(before[h][0]).isNotEqualTo(before[h]);
+    }
   }
 
   @Test
