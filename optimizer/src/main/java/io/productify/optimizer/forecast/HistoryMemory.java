@@ -62,7 +62,7 @@ public final class HistoryMemory {
   public record HistorySettings(int days, int leastStepSeconds, int refreshSeconds) {
 
     /**
-     * Points of one application: 17 kB, which ten thousand applications can have, and below the
+     * Points of one application: 9 kB, which ten thousand applications can have, and below the
      * 11,000 that Prometheus answers. A day and its harmonics need no finer grid.
      */
     static final int MOST_POINTS = 4320;

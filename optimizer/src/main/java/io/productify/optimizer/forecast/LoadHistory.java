@@ -1,5 +1,6 @@
 package io.productify.optimizer.forecast;
 
+import io.productify.optimizer.metrics.ShortFloat;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
 
@@ -7,7 +8,7 @@ import java.util.Arrays;
  * The request rate of the last days or weeks on a coarse grid. Each point is the mean over the step
  * that ends there. Immutable: the same object means that no newer history was read.
  *
- * <p>The rates are in single precision, because the service may hold ten thousand histories.
+ * <p>Each rate is a {@link ShortFloat}, because the service may hold ten thousand histories.
  */
 public final class LoadHistory {
 
@@ -15,7 +16,7 @@ public final class LoadHistory {
   public static final LoadHistory NONE = new LoadHistory(new TimeGrid(0, 1, 1), new double[0]);
 
   private final TimeGrid grid;
-  private final float[] requestsPerSecond;
+  private final char[] requestsPerSecond;
 
   /**
    * Copies the rates.
@@ -32,10 +33,10 @@ public final class LoadHistory {
               + requestsPerSecond.length);
     }
     this.grid = grid;
-    this.requestsPerSecond = new float[requestsPerSecond.length];
+    this.requestsPerSecond = new char[requestsPerSecond.length];
     for (int i = 0; i < requestsPerSecond.length; i++) {
       float rate = (float) requestsPerSecond[i];
-      this.requestsPerSecond[i] = Float.isFinite(rate) ? rate : Float.NaN;
+      this.requestsPerSecond[i] = ShortFloat.pack(Float.isFinite(rate) ? rate : Double.NaN);
     }
   }
 
@@ -63,14 +64,16 @@ public final class LoadHistory {
   public double[] requestsPerSecond() {
     double[] rates = new double[requestsPerSecond.length];
     for (int i = 0; i < rates.length; i++) {
-      rates[i] = requestsPerSecond[i];
+      rates[i] = rateAt(i);
     }
     return rates;
   }
 
   /** Returns one rate, requests per second; {@code NaN} if it is missing or outside the history. */
   public double rateAt(int index) {
-    return index >= 0 && index < length() ? requestsPerSecond[index] : Double.NaN;
+    return index >= 0 && index < length()
+        ? ShortFloat.unpack(requestsPerSecond[index])
+        : Double.NaN;
   }
 
   /**
@@ -83,8 +86,8 @@ public final class LoadHistory {
     long last = -Math.floorDiv(grid.startEpochSecond() - untilEpochSecond, step);
     double highest = Double.NaN;
     for (long i = Math.max(0, first); i <= Math.min(last, length() - 1L); i++) {
-      float rate = requestsPerSecond[(int) i];
-      highest = rate <= highest || Float.isNaN(rate) ? highest : rate;
+      double rate = rateAt((int) i);
+      highest = rate <= highest || Double.isNaN(rate) ? highest : rate;
     }
     return highest;
   }
@@ -102,8 +105,8 @@ public final class LoadHistory {
   /** Returns the number of rates that are not missing. */
   public int observations() {
     int count = 0;
-    for (float rate : requestsPerSecond) {
-      count += Float.isNaN(rate) ? 0 : 1;
+    for (char rate : requestsPerSecond) {
+      count += Double.isNaN(ShortFloat.unpack(rate)) ? 0 : 1;
     }
     return count;
   }

@@ -1,8 +1,5 @@
 package io.productify.optimizer.forecast;
 
-import org.apache.commons.math3.linear.Array2DRowRealMatrix;
-import org.apache.commons.math3.linear.RealMatrix;
-
 /** The inner loops of regressions on thousands of samples. */
 public final class Vectors {
   private Vectors() {}
@@ -33,15 +30,10 @@ public final class Vectors {
     }
   }
 
-  /** Returns the scalar product of each pair of columns. */
-  public static RealMatrix products(double[][] columns) {
-    double[][] products = new double[columns.length][columns.length];
-    for (int a = 0; a < columns.length; a++) {
-      for (int b = 0; b <= a; b++) {
-        products[a][b] = dot(columns[a], columns[b]);
-        products[b][a] = products[a][b];
-      }
+  /** Writes the product of each value and its weight. */
+  public static void multiply(double[] values, double[] weights, double[] products) {
+    for (int i = 0; i < products.length; i++) {
+      products[i] = values[i] * weights[i];
     }
-    return new Array2DRowRealMatrix(products, false);
   }
 }

@@ -30,11 +30,11 @@ class LoadHistoryTest {
   }
 
   @Test
-  void keepsSevenDigits() {
+  void keepsThreeDigits() {
     double[] rates = {123_456.7, 1e-6, 1e6};
     double[] kept = new LoadHistory(THREE, rates).requestsPerSecond();
     for (int i = 0; i < rates.length; i++) {
-      assertThat(kept[i] / rates[i]).isEqualTo(1, within(6e-8));
+      assertThat(kept[i] / rates[i]).isEqualTo(1, within(5e-4));
     }
   }
 

@@ -60,6 +60,7 @@ final class AppGauges {
         "share of the last 500 steps with a load below the upper quantile",
         ForecastQuality.AtHorizon::coverage);
 
+    private final String metricName = "pfy_optimizer_" + name().toLowerCase(Locale.ROOT);
     private final String help;
     private final Function<ForecastQuality.AtHorizon, OptionalDouble> value;
 
@@ -166,7 +167,7 @@ final class AppGauges {
     if (known == null) {
       known = new Served(answer);
       served.put(key, known);
-      register(key, known);
+      register(key.tags(), known);
     }
     known.latest = Served.valuesOf(answer);
     known.promised(answer);
@@ -175,43 +176,40 @@ final class AppGauges {
     showRegime(key, known, state.map(ServingState::regime).orElse(Regime.UNKNOWN).label());
   }
 
-  private void register(Key key, Served entry) {
+  private void register(Tags tags, Served entry) {
     for (DecisionGauge gauge : DecisionGauge.values()) {
       entry.meters.add(
           Gauge.builder(gauge.metricName(), entry, served -> served.valueOf(gauge))
               .description(gauge.help())
-              .tags(key.tags())
+              .tags(tags)
               .register(meters));
     }
     for (PromiseGauge gauge : PromiseGauge.values()) {
       entry.meters.add(
           Gauge.builder(gauge.metricName(), entry, served -> gauge.of(served.promise))
               .description(gauge.help())
-              .tags(key.tags())
+              .tags(tags)
               .register(meters));
     }
     for (QualityGauge gauge : QualityGauge.values()) {
       for (ForecastQuality.Horizon horizon : ForecastQuality.Horizon.values()) {
         entry.meters.add(
-            Gauge.builder(
-                    "pfy_optimizer_" + gauge.name().toLowerCase(Locale.ROOT),
-                    entry,
-                    served -> served.quality(gauge, horizon))
+            Gauge.builder(gauge.metricName, entry, served -> served.quality(gauge, horizon))
                 .description(gauge.help)
-                .tags(key.tags())
+                .tags(tags)
                 .tag("horizon", horizon.label())
                 .register(meters));
       }
     }
-    registerCounters(key, entry);
+    registerCounters(tags, entry);
   }
 
   /** Registers all counters at 0, so that Prometheus sees their first increase. */
-  private void registerCounters(Key key, Served entry) {
+  private void registerCounters(Tags tags, Served entry) {
     Counter plans =
         Counter.builder("pfy_optimizer_plans")
             .description("plans whose binding limits are known")
-            .tags(key.tags())
+            .tags(tags)
             .register(meters);
     entry.plans = Optional.of(plans);
     entry.meters.add(plans);
@@ -219,7 +217,7 @@ final class AppGauges {
       Counter counter =
           Counter.builder("pfy_optimizer_plans_limited")
               .description("plans that a limit binds in at least one step")
-              .tags(key.tags())
+              .tags(tags)
               .tag("limit", limit.label())
               .register(meters);
       entry.limited.put(limit.label(), counter);
@@ -228,12 +226,12 @@ final class AppGauges {
     entry.meters.add(
         requests("pfy_load_requests", entry, Promise::loadRequests)
             .description("requests that came, for an application with a promised service level")
-            .tags(key.tags())
+            .tags(tags)
             .register(meters));
     entry.meters.add(
         requests("pfy_unserved_requests", entry, Promise::unservedRequests)
             .description("requests among these that replicas lacked the capacity to serve")
-            .tags(key.tags())
+            .tags(tags)
             .register(meters));
   }
 

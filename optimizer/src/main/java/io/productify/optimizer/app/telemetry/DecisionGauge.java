@@ -33,6 +33,7 @@ enum DecisionGauge {
       "growth of the forecast error since the fit: 0.5 is twice the error",
       load(view -> view.standing().driftScore().orElse(Double.NaN)));
 
+  private final String metricName = "pfy_optimizer_" + name().toLowerCase(Locale.ROOT);
   private final String help;
   private final ToDoubleFunction<Decision> value;
 
@@ -42,7 +43,7 @@ enum DecisionGauge {
   }
 
   String metricName() {
-    return "pfy_optimizer_" + name().toLowerCase(Locale.ROOT);
+    return metricName;
   }
 
   String help() {

@@ -19,6 +19,7 @@ enum PromiseGauge {
   ERROR_BUDGET_REMAINING_RATIO(
       "share of the error budget that is left, below 0 if it was overspent", Promise::budgetLeft);
 
+  private final String metricName = "pfy_" + name().toLowerCase(Locale.ROOT);
   private final String help;
   private final ToDoubleFunction<Promise> value;
 
@@ -28,7 +29,7 @@ enum PromiseGauge {
   }
 
   String metricName() {
-    return "pfy_" + name().toLowerCase(Locale.ROOT);
+    return metricName;
   }
 
   String help() {

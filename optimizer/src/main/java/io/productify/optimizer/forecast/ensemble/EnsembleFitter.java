@@ -70,7 +70,11 @@ public final class EnsembleFitter {
     LoadWindow window = task.load();
     Scale scale = scaleChoice.of(window);
     SeasonalProfile profile = profile(task, scale, previous);
-    int[] horizons = Replay.horizonsFor(window);
+    int reach =
+        Math.max(
+            task.wanted().horizonSteps(),
+            previous.map(FittedEnsemble::reachSteps).orElse(TreeModel.LONGEST_HORIZON));
+    int[] horizons = Replay.horizonsFor(window, reach);
     LoadView view = new LoadView(task, scale, profile, horizons[horizons.length - 1]);
     double coefficient = view.profileCoefficient();
 
@@ -96,7 +100,8 @@ public final class EnsembleFitter {
         members,
         blend,
         replay.meanRateErrors(),
-        Spread.of(replay, blend, deviations(seasonal.or(() -> plain), horizons)));
+        Spread.of(replay, blend, deviations(seasonal.or(() -> plain), horizons)),
+        reach);
   }
 
   /** Fits the profile again only if the history or the scale has changed. */

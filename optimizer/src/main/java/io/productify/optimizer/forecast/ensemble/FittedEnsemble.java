@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
  * @param errors mean absolute error of each member in the replay, {@code [horizon][member]},
  *     requests per second; {@code NaN} if there were too few errors
  * @param spread errors of the combined forecast
+ * @param reachSteps longest horizon that weights and errors were measured for
  */
 public record FittedEnsemble(
     LoadHistory history,
@@ -44,7 +45,8 @@ public record FittedEnsemble(
     List<Member> members,
     Blend blend,
     double[][] errors,
-    Spread spread) {
+    Spread spread,
+    int reachSteps) {
 
   private static final int NAMED_MEMBERS = 3;
   private static final double LEAST_NAMED_WEIGHT = 0.05;

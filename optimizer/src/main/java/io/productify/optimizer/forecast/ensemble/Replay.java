@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.util.KthSelector;
 
@@ -81,11 +82,17 @@ final class Replay {
   /**
    * Returns the horizons that a window can be replayed at, at least the first. All are shorter than
    * a day, because a model that repeats yesterday's load would see the future otherwise.
+   *
+   * @param reachSteps the horizons end with the first one that is so long
    */
-  static int[] horizonsFor(LoadWindow window) {
+  static int[] horizonsFor(LoadWindow window, int reachSteps) {
     int shortestDay = (SECONDS_IN_SHORTEST_DAY - 1) / window.grid().stepSeconds();
     int longest = Math.max(1, Math.min(shortestDay, window.length() / 3));
-    return Arrays.stream(HORIZONS).filter(horizon -> horizon <= longest).toArray();
+    return IntStream.range(0, HORIZONS.length)
+        .filter(h -> h == 0 || HORIZONS[h - 1] < reachSteps)
+        .map(h -> HORIZONS[h])
+        .filter(horizon -> horizon <= longest)
+        .toArray();
   }
 
   /** Returns the number of points that a model needs before its first judged forecast. */

@@ -13,8 +13,8 @@ import java.util.Optional;
  * @param window the window that they were fitted on
  * @param reason why they were fitted
  * @param millis time that the fit took, milliseconds
- * @param sinceEpochSecond time of the last fit for another reason than age: the load has been the
- *     same since then
+ * @param sinceEpochSecond time of the last fit for another reason than age or horizon: the load has
+ *     been the same since then
  */
 public record CachedFit(
     ScalingTarget target,

@@ -107,7 +107,11 @@ public final class FitCache {
       }
       Optional<RefitReason> reason = before.get().reasonToRefit(task.load());
       boolean another = reason.isPresent() && reason.get() != RefitReason.AGE;
-      return drifted && !another ? Optional.of(RefitReason.DRIFT) : reason;
+      if (drifted && !another) {
+        return Optional.of(RefitReason.DRIFT);
+      }
+      boolean further = task.wanted().horizonSteps() > before.get().fitted().reachSteps();
+      return further && reason.isEmpty() ? Optional.of(RefitReason.HORIZON) : reason;
     }
 
     private CachedFit fit(ForecastTask task, Optional<CachedFit> before, RefitReason reason) {
@@ -116,7 +120,7 @@ public final class FitCache {
       double millis = (nanoTime.getAsLong() - started) / 1e6;
       CachedFit.Window window = CachedFit.Window.of(task.load());
       long since =
-          reason == RefitReason.AGE
+          reason == RefitReason.AGE || reason == RefitReason.HORIZON
               ? before.orElseThrow().sinceEpochSecond()
               : window.endEpochSecond();
       CachedFit made = new CachedFit(task.target(), fitted, window, reason, millis, since);

@@ -14,6 +14,8 @@ public enum RefitReason {
   LEVEL,
   /** The window has another step. */
   STEP,
+  /** A request looks further ahead than all before it. */
+  HORIZON,
   /** The forecasts have become much worse than at the last fit. */
   DRIFT;
 

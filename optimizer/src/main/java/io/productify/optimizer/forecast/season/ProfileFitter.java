@@ -6,13 +6,13 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.forecast.Vectors;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import org.apache.commons.math3.linear.Array2DRowRealMatrix;
 import org.apache.commons.math3.linear.ArrayRealVector;
 import org.apache.commons.math3.linear.CholeskyDecomposition;
 import org.apache.commons.math3.linear.RealMatrix;
 import org.apache.commons.math3.linear.RealVector;
 import org.apache.commons.math3.util.KthSelector;
+import org.apache.commons.math3.util.MathArrays;
 
 /**
  * Fits a {@link SeasonalProfile} to a history: a regression on daily and weekly harmonics of the
@@ -49,47 +49,54 @@ public final class ProfileFitter {
 
   private final Harmonics widest;
 
-  /** The intercept and the harmonics, {@code [column][sample]}. */
-  private final double[][] columns;
+  /**
+   * The intercept and the daily harmonics, {@code [column][slot]}. A slot is one step of every day.
+   */
+  private final double[][] daily;
 
-  private final double[] observed;
+  /** The weekly harmonics and, last, the load on the scale, {@code [column][sample]}. */
+  private final double[][] sampled;
+
+  private final int[] slots;
   private final double independentSamples;
 
-  private ProfileFitter(
-      Harmonics widest, double[][] columns, double[] observed, double independent) {
-    this.widest = widest;
-    this.columns = columns;
-    this.observed = observed;
-    this.independentSamples = independent;
+  private ProfileFitter(LoadHistory history, CalendarCursor cursor, Scale scale, double days) {
+    int step = history.stepSeconds();
+    widest = new Harmonics(last(DAILY_CHOICES), days < DAYS_FOR_WEEKLY ? 0 : last(WEEKLY_CHOICES));
+    Harmonics ofDay = new Harmonics(widest.daily(), 0);
+    Harmonics ofWeek = new Harmonics(0, widest.weekly());
+    slots = new int[history.observations()];
+    independentSamples =
+        Math.min(days * SECONDS_PER_DAY / SECONDS_PER_INDEPENDENT_SAMPLE, slots.length);
+    daily = new double[1 + ofDay.columns()][(int) Math.ceil(SECONDS_PER_DAY / step)];
+    sampled = new double[ofWeek.columns() + 1][slots.length];
+    double[] row = new double[widest.columns()];
+    for (int i = 0, n = 0; i < history.length(); i++) {
+      if (Double.isFinite(history.rateAt(i))) {
+        long middle = history.grid().epochSecondAt(i) - step / 2;
+        slots[n] = (int) (cursor.secondOfDay(middle) / step);
+        if (daily[0][slots[n]] == 0) {
+          ofDay.fill(cursor, middle, row);
+          for (int a = 0; a < daily.length; a++) {
+            daily[a][slots[n]] = a == 0 ? 1 : row[a - 1];
+          }
+        }
+        ofWeek.fill(cursor, middle, row);
+        row[ofWeek.columns()] = scale.of(history.rateAt(i));
+        for (int a = 0; a < sampled.length; a++) {
+          sampled[a][n] = row[a];
+        }
+        n++;
+      }
+    }
   }
 
   /** Returns the profile; {@link SeasonalProfile#NONE} if the history shows none. */
   public static SeasonalProfile fit(LoadHistory history, LocalCalendar calendar, Scale scale) {
-    double[] rates = history.requestsPerSecond();
-    int samples = history.observations();
-    double days = samples * (double) history.stepSeconds() / SECONDS_PER_DAY;
-    if (days < DAYS_FOR_DAILY) {
-      return SeasonalProfile.NONE;
-    }
-    Harmonics widest = new Harmonics(last(DAILY_CHOICES), days < DAYS_FOR_WEEKLY ? 0 : 3);
-    double[] row = new double[widest.columns()];
-    double[][] columns = new double[1 + row.length][samples];
-    Arrays.fill(columns[0], 1);
-    double[] observed = new double[samples];
-    CalendarCursor cursor = calendar.cursor();
-    int n = 0;
-    for (int i = 0; i < rates.length; i++) {
-      if (Double.isFinite(rates[i])) {
-        long middle = history.grid().epochSecondAt(i) - history.stepSeconds() / 2;
-        widest.fill(cursor, middle, row);
-        for (int j = 0; j < row.length; j++) {
-          columns[1 + j][n] = row[j];
-        }
-        observed[n++] = scale.of(rates[i]);
-      }
-    }
-    double independent = days * SECONDS_PER_DAY / SECONDS_PER_INDEPENDENT_SAMPLE;
-    return new ProfileFitter(widest, columns, observed, Math.min(independent, samples)).best();
+    double days = history.observations() * (double) history.stepSeconds() / SECONDS_PER_DAY;
+    return days < DAYS_FOR_DAILY
+        ? SeasonalProfile.NONE
+        : new ProfileFitter(history, calendar.cursor(), scale, days).best();
   }
 
   private static int last(int[] choices) {
@@ -97,10 +104,11 @@ public final class ProfileFitter {
   }
 
   private SeasonalProfile best() {
-    NormalEquations unweighted = equations(Vectors.products(columns), observed);
-    NormalEquations equations = unweighted;
-    for (int i = 0; i < REWEIGHTINGS; i++) {
-      equations = reweighed(unweighted, equations.solve(widest));
+    double[] weights = new double[slots.length];
+    Arrays.fill(weights, 1);
+    NormalEquations equations = equations(weights);
+    for (int i = 0; i < REWEIGHTINGS && reweigh(equations.solve(widest), weights); i++) {
+      equations = equations(weights);
     }
     double total = equations.variation();
     if (!(total > 0)) {
@@ -146,38 +154,64 @@ public final class ProfileFitter {
   }
 
   /**
-   * Lowers the weights of the samples with large errors. They are few, so only their part of the
-   * products is computed again.
+   * Lowers the weights of the samples with large errors, and tells whether a weight has changed.
    */
-  private NormalEquations reweighed(NormalEquations unweighted, double[] solution) {
-    double[] errors = observed.clone();
-    for (int a = 0; a < columns.length; a++) {
-      Vectors.add(errors, -solution[a], columns[a]);
+  private boolean reweigh(double[] solution, double[] weights) {
+    double[] day = new double[daily[0].length];
+    for (int a = 0; a < daily.length; a++) {
+      Vectors.add(day, solution[a], daily[a]);
     }
-    Arrays.setAll(errors, i -> Math.abs(errors[i]));
+    double[] errors = sampled[sampled.length - 1].clone();
+    for (int a = 0; a < sampled.length - 1; a++) {
+      Vectors.add(errors, -solution[daily.length + a], sampled[a]);
+    }
+    for (int i = 0; i < errors.length; i++) {
+      errors[i] = Math.abs(errors[i] - day[slots[i]]);
+    }
     double edge =
         HUBER_DEVIATIONS
             * MAD_TO_DEVIATION
             * new KthSelector().select(errors.clone(), null, errors.length / 2);
-    int[] large =
-        IntStream.range(0, errors.length).filter(i -> errors[i] > edge && edge > 0).toArray();
-    double[] weighted = observed.clone();
-    double[][] lost = new double[columns.length][large.length];
-    for (int k = 0; k < large.length; k++) {
-      double weight = edge / errors[large[k]];
-      double root = Math.sqrt(1 - weight);
-      weighted[large[k]] *= weight;
-      for (int a = 0; a < columns.length; a++) {
-        lost[a][k] = root * columns[a][large[k]];
-      }
+    boolean changed = false;
+    for (int i = 0; i < weights.length; i++) {
+      double weight = errors[i] > edge && edge > 0 ? edge / errors[i] : 1;
+      changed |= weight != weights[i];
+      weights[i] = weight;
     }
-    return equations(unweighted.gram().subtract(Vectors.products(lost)), weighted);
+    return changed;
   }
 
-  private NormalEquations equations(RealMatrix gram, double[] weighted) {
-    double[] moments = new double[columns.length];
-    Arrays.setAll(moments, a -> Vectors.dot(columns[a], weighted));
-    return new NormalEquations(gram, moments, Vectors.dot(observed, weighted));
+  /**
+   * A product with a daily column needs only the sum of each slot, which saves most of the work.
+   */
+  private NormalEquations equations(double[] weights) {
+    int last = daily.length + sampled.length - 1;
+    double[][] products = new double[last + 1][last + 1];
+    double[] ofSlots = bySlot(weights);
+    double[] weighted = new double[weights.length];
+    for (int a = 0; a <= last; a++) {
+      if (a >= daily.length) {
+        Vectors.multiply(sampled[a - daily.length], weights, weighted);
+      }
+      double[] sums =
+          a < daily.length ? MathArrays.ebeMultiply(daily[a], ofSlots) : bySlot(weighted);
+      for (int b = 0; b <= a; b++) {
+        products[a][b] =
+            b < daily.length
+                ? Vectors.dot(sums, daily[b])
+                : Vectors.dot(weighted, sampled[b - daily.length]);
+        products[b][a] = products[a][b];
+      }
+    }
+    return new NormalEquations(products, products[last], products[last][last]);
+  }
+
+  private double[] bySlot(double[] values) {
+    double[] sums = new double[daily[0].length];
+    for (int i = 0; i < values.length; i++) {
+      sums[slots[i]] += values[i];
+    }
+    return sums;
   }
 
   /**
@@ -188,7 +222,7 @@ public final class ProfileFitter {
    * @param moments products of the columns and the observations
    * @param square of the observations
    */
-  private record NormalEquations(RealMatrix gram, double[] moments, double square) {
+  private record NormalEquations(double[][] gram, double[] moments, double square) {
 
     /** Returns the intercept and the coefficients of some harmonics. */
     double[] solve(Harmonics harmonics) {
@@ -198,7 +232,7 @@ public final class ProfileFitter {
       for (int a = 0; a < columns.length; a++) {
         right.setEntry(a, moments[columns[a]]);
         for (int b = 0; b < columns.length; b++) {
-          matrix.setEntry(a, b, gram.getEntry(columns[a], columns[b]));
+          matrix.setEntry(a, b, gram[columns[a]][columns[b]]);
         }
         matrix.addToEntry(a, a, a == 0 ? 0 : RIDGE);
       }
@@ -212,7 +246,7 @@ public final class ProfileFitter {
       for (int a = 0; a < columns.length; a++) {
         fit += 2 * solution[a] * moments[columns[a]];
         for (int b = 0; b < columns.length; b++) {
-          fit -= solution[a] * gram.getEntry(columns[a], columns[b]) * solution[b];
+          fit -= solution[a] * gram[columns[a]][columns[b]] * solution[b];
         }
       }
       return fit - (square - variation());
@@ -220,7 +254,7 @@ public final class ProfileFitter {
 
     /** Returns the weighted squared deviation of the observations from their mean. */
     double variation() {
-      return square - moments[0] * moments[0] / gram.getEntry(0, 0);
+      return square - moments[0] * moments[0] / gram[0][0];
     }
 
     private int[] columns(Harmonics harmonics) {

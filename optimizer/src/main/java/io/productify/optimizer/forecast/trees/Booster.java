@@ -4,26 +4,29 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
- * Fits boosted trees with the least absolute error (Friedman 2001, algorithm 3).
+ * Fits boosted trees that outliers hardly move (Friedman 2001, sections 4.2 and 4.4).
  *
- * <p>Each tree separates the rows that the trees before it predict too low from the other rows. A
- * leaf adds a share of the median error of its rows. As in LightGBM (Ke et al. 2017), splits come
- * from histograms, and the leaf with the largest gain is split first. For n rows of which p are too
- * low, the gain is the growth of the sum of {@code p^2 / n}.
+ * <p>Each tree separates the rows by the errors of the trees before it, which are limited to -1 and
+ * 1. A leaf adds a share of the median error of its rows. As in LightGBM (Ke et al. 2017), splits
+ * come from histograms, and the leaf with the largest gain is split first. For n rows whose limited
+ * errors add up to g, the gain is the growth of the sum of {@code g^2 / n}.
  */
 final class Booster {
 
   private static final double LEARNING_RATE = 0.15;
   private static final int FEWEST_ROWS = 20;
   private static final int BINS = 64;
-  private static final int ROWS_FOR_BINS = 2048;
+  private static final int ROWS_FOR_BINS = 1024;
 
-  /** A bin counts its rows in the lower 16 bits, and those predicted too low in the upper ones. */
+  /** A bin counts its rows in the lower 16 bits, and sums their errors in the upper ones. */
   private static final int MOST_ROWS = 0xffff;
+
+  private static final double ERROR_UNITS = 1 << 20;
 
   private final int[][] columns;
   private final double[] targets;
@@ -32,11 +35,17 @@ final class Booster {
   /** The highest code in each bin except the last, {@code [feature][bin]}. */
   private final int[][] edges;
 
-  /** For each row and feature, its place in a histogram. */
-  private final char[] places;
+  /** {@code [feature][row]}. */
+  private final byte[][] bins;
+
+  /** The summand of each row in a histogram of the growing tree. */
+  private final long[] summands;
+
+  /** The features that the growing tree may test. */
+  private int[] offered = {};
 
   /** A leaf with its best split, and one bit for each split that has the leaf on its left. */
-  private record Leaf(int[] rows, int place, int[] histogram, double gain, int leftOf) {}
+  private record Leaf(int[] rows, int place, long[] histogram, double gain, int leftOf) {}
 
   /**
    * Prepares one sample of rows.
@@ -53,19 +62,25 @@ final class Booster {
     this.targets = targets;
     this.predicted = new double[targets.length];
     this.edges = Arrays.stream(columns).map(Booster::edges).toArray(int[][]::new);
-    this.places = new char[targets.length * columns.length];
+    this.bins = new byte[columns.length][targets.length];
+    this.summands = new long[targets.length];
     byte[] binOfCode = new byte[1 << Short.SIZE];
     for (int feature = 0; feature < columns.length; feature++) {
       place(feature, binOfCode);
     }
   }
 
-  /** Fits trees. The samples take turns, so that a tree costs only the time of one sample. */
-  static Forest fit(List<Booster> samples, int trees) {
+  /**
+   * Fits trees. The samples take turns, so that a tree costs only the time of one sample.
+   *
+   * @param featuresOf gives the features that a tree may test, at least one
+   */
+  static Forest fit(List<Booster> samples, int trees, IntFunction<int[]> featuresOf) {
     Forest forest = Forest.empty(trees);
     for (int tree = 0; tree < trees; tree++) {
       Booster sample = samples.get(tree % samples.size());
       forest.add(sample.columns, Math.max(0, tree - samples.size()), tree, sample.predicted);
+      sample.offered = featuresOf.apply(tree);
       sample.grow(forest, tree * Forest.LEAVES);
     }
     return forest;
@@ -87,41 +102,47 @@ final class Booster {
       from = until;
     }
     for (int row = 0; row < targets.length; row++) {
-      int bin = binOfCode[columns[feature][row] - Short.MIN_VALUE];
-      places[row * columns.length + feature] = (char) (feature * BINS + bin);
+      bins[feature][row] = binOfCode[columns[feature][row] - Short.MIN_VALUE];
     }
   }
 
   /** Writes one tree into the forest, from its first place on. */
   private void grow(Forest forest, int first) {
-    int[] all = IntStream.range(0, targets.length).toArray();
+    int[] all = new int[targets.length];
+    for (int row = 0; row < all.length; row++) {
+      all[row] = row;
+      double error = Math.max(-1, Math.min(1, targets[row] - predicted[row]));
+      summands[row] = ((long) (error * ERROR_UNITS) << Short.SIZE) + 1;
+    }
     List<Leaf> leaves = new ArrayList<>(List.of(leaf(all, histogram(all), 0)));
     for (int split = 0; split < Forest.LEAVES - 1; split++) {
       Leaf best = leaves.stream().max(Comparator.comparingDouble(Leaf::gain)).orElseThrow();
       if (best.gain() == 0) {
         break;
       }
-      forest.features()[first + split] = (byte) (best.place() / BINS);
+      forest.features()[first + split] = (byte) offered[best.place() / BINS];
       forest.thresholds()[first + split] = (short) threshold(best);
       int at = leaves.indexOf(best);
       leaves.addAll(at, halves(leaves.remove(at), split));
     }
     for (int at = 0; at < leaves.size(); at++) {
       Leaf leaf = leaves.get(at);
-      forest.values()[first + at] = Forest.code(LEARNING_RATE * medianError(leaf.rows()));
+      forest.values()[first + at] = Forest.leafCode(LEARNING_RATE * medianError(leaf.rows()));
       for (int split = 0; split < leaves.size() - 1; split++) {
-        forest.leftLeaves()[first + split] |= (char) (((leaf.leftOf() >> split) & 1) << at);
+        if (((leaf.leftOf() >> split) & 1) == 1) {
+          forest.addLeft(first + split, at);
+        }
       }
     }
   }
 
   private int threshold(Leaf leaf) {
-    return edges[leaf.place() / BINS][leaf.place() % BINS];
+    return edges[offered[leaf.place() / BINS]][leaf.place() % BINS];
   }
 
   /** Splits a leaf. Only the smaller half is counted; the larger one has the rest. */
   private List<Leaf> halves(Leaf leaf, int split) {
-    int[] column = columns[leaf.place() / BINS];
+    int[] column = columns[offered[leaf.place() / BINS]];
     int threshold = threshold(leaf);
     int[] left = leaf.rows();
     int[] right = new int[left.length];
@@ -136,8 +157,8 @@ final class Booster {
     }
     left = Arrays.copyOf(left, lefts);
     right = Arrays.copyOf(right, rights);
-    int[] smaller = histogram(lefts < rights ? left : right);
-    int[] larger = leaf.histogram();
+    long[] smaller = histogram(lefts < rights ? left : right);
+    long[] larger = leaf.histogram();
     for (int place = 0; place < larger.length; place++) {
       larger[place] -= smaller[place];
     }
@@ -146,30 +167,29 @@ final class Booster {
         leaf(right, lefts < rights ? larger : smaller, leaf.leftOf()));
   }
 
-  private int[] histogram(int[] rows) {
-    int width = columns.length;
-    int[] histogram = new int[width * BINS];
-    for (int row : rows) {
-      int count = targets[row] > predicted[row] ? 0x10001 : 1;
-      for (int at = row * width, end = at + width; at < end; at++) {
-        histogram[places[at]] += count;
+  private long[] histogram(int[] rows) {
+    long[] histogram = new long[offered.length * BINS];
+    for (int k = 0; k < offered.length; k++) {
+      byte[] binOfRow = bins[offered[k]];
+      for (int row : rows) {
+        histogram[k * BINS + binOfRow[row]] += summands[row];
       }
     }
     return histogram;
   }
 
   /** Finds the best split of some rows; its gain is 0 if there is none. */
-  private Leaf leaf(int[] rows, int[] histogram, int leftOf) {
-    int low = Arrays.stream(histogram, 0, BINS).sum() >>> 16;
+  private Leaf leaf(int[] rows, long[] histogram, int leftOf) {
+    long sum = Arrays.stream(histogram, 0, BINS).sum() >> Short.SIZE;
     long all = rows.length;
     double best = 0;
     int place = 0;
-    for (int feature = 0; feature < columns.length; feature++) {
-      int counts = 0;
-      for (int at = feature * BINS, end = at + edges[feature].length; at < end; at++) {
-        counts += histogram[at];
-        int left = counts & MOST_ROWS;
-        double excess = (double) ((counts >>> 16) * all - (long) low * left);
+    for (int k = 0; k < offered.length; k++) {
+      long sums = 0;
+      for (int at = k * BINS, end = at + edges[offered[k]].length; at < end; at++) {
+        sums += histogram[at];
+        long left = sums & MOST_ROWS;
+        double excess = (double) ((sums >> Short.SIZE) * all - sum * left);
         double sizes = (double) (left * (all - left) * all);
         if (excess * excess > best * sizes && Math.min(left, all - left) >= FEWEST_ROWS) {
           best = excess * excess / sizes;

@@ -1,9 +1,11 @@
 package io.productify.optimizer.forecast.trees;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.util.FastMath;
 
 /**
- * A sum of regression trees, in seven bytes a leaf.
+ * A sum of regression trees, in five bytes a leaf.
  *
  * <p>The leaves of a tree are numbered from left to right. A row above the threshold of a split
  * cannot end in the leaves to the left of that split, and it ends in the first leaf that no split
@@ -12,17 +14,38 @@ import java.util.Arrays;
  *
  * @param features column that each split tests
  * @param thresholds of each split, as a {@link #code}
- * @param leftLeaves of each split, one bit a leaf
- * @param values of each leaf, as a {@link #code}
+ * @param leftLeaves of each split: the first one in the lower four bits, their number in the upper
+ *     ones
+ * @param values of each leaf, as a {@link #leafCode}
  */
-record Forest(byte[] features, short[] thresholds, char[] leftLeaves, short[] values) {
+record Forest(byte[] features, short[] thresholds, byte[] leftLeaves, byte[] values) {
 
-  static final int LEAVES = Character.SIZE;
+  static final int LEAVES = 16;
+
+  private static final double LEAF_UNIT = 0.01;
+  private static final double LEAF_STEP = 1.0 / 12;
+  private static final double[] LEAF_VALUES =
+      IntStream.range(0, 256)
+          .mapToDouble(code -> LEAF_UNIT * FastMath.sinh((byte) code * LEAF_STEP))
+          .toArray();
 
   /** Returns trees that predict zero, for {@link Booster} to fill. */
   static Forest empty(int trees) {
     int places = trees * LEAVES;
-    return new Forest(new byte[places], new short[places], new char[places], new short[places]);
+    return new Forest(new byte[places], new short[places], new byte[places], new byte[places]);
+  }
+
+  /**
+   * Rounds the value of a leaf by about 4 %, up to a size of 197. The next trees correct the rest.
+   */
+  static byte leafCode(double value) {
+    long size = Math.round(FastMath.asinh(Math.abs(value) / LEAF_UNIT) / LEAF_STEP);
+    return (byte) ((value < 0 ? -1 : 1) * Math.min(Byte.MAX_VALUE, size));
+  }
+
+  /** Adds a leaf to the left side of a split; the leaves come in their order. */
+  void addLeft(int split, int leaf) {
+    leftLeaves[split] = (byte) (LEAVES + (leftLeaves[split] == 0 ? leaf : leftLeaves[split]));
   }
 
   /** Rounds a number by at most 0.4 % to 16 bits. A larger number never has a smaller code. */
@@ -52,9 +75,11 @@ record Forest(byte[] features, short[] thresholds, char[] leftLeaves, short[] va
       Arrays.fill(excluded, 0);
       for (int leaf = 0; leaf < LEAVES; leaf++) {
         int at = tree * LEAVES + leaf;
-        leaves[leaf] = Math.copySign(Float.intBitsToFloat(Math.abs(values[at]) << 16), values[at]);
-        if (leftLeaves[at] != 0) {
-          exclude(columns[features[at]], thresholds[at], leftLeaves[at], excluded);
+        leaves[leaf] = LEAF_VALUES[Byte.toUnsignedInt(values[at])];
+        int left = Byte.toUnsignedInt(leftLeaves[at]);
+        if (left != 0) {
+          int bits = ((1 << (left / LEAVES)) - 1) << (left % LEAVES);
+          exclude(columns[features[at]], thresholds[at], bits, excluded);
         }
       }
       for (int row = 0; row < sums.length; row++) {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 record Rows(int[] origins, int[] horizons) {
 
   /** Its multiples spread evenly between 0 and 1 and never repeat, without random numbers. */
-  private static final double GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
+  static final double GOLDEN_RATIO = (Math.sqrt(5) - 1) / 2;
 
   /** Returns all horizons of the first origin, then those of the next one, and so on. */
   static Rows every(int first, int count, int[] horizons) {

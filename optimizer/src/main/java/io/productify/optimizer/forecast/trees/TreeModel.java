@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.apache.commons.math3.util.FastMath;
 
 /**
  * The models that are fitted to weeks of load: boosted trees, and the usual day around the time of
  * the fit. All loads are square roots of rates. Immutable.
  *
  * <p>A linear model forecasts the change of the load, and the trees correct it. So both also work
- * at a level that they have never seen. One forest serves all horizons, and counts each change in
- * usual errors of its horizon.
+ * at a level that they have never seen. One forest serves the next few steps, and one the later
+ * steps. Both count each change in usual errors of its horizon.
  */
 public final class TreeModel {
 
@@ -28,34 +31,47 @@ public final class TreeModel {
   /** Horizons with a linear model; those between them are interpolated. */
   private static final int[] HORIZONS = {1, 2, 4, 8, 16, 28, LONGEST_HORIZON};
 
-  private static final int MOST_TREES = 50;
+  /**
+   * Later steps share their errors with many neighbours, which would mislead the trees of the first
+   * steps.
+   */
+  private static final int NEAR_STEPS = 8;
+
+  private static final int NEAR_TREES = 50;
+  private static final int FAR_TREES = 30;
+
+  /** Each tree may test this share of the features, which is faster and follows noise less. */
+  private static final double OFFERED_SHARE = 0.5;
 
   /** A short history gets fewer trees, which would otherwise learn its noise. */
   private static final int POINTS_FOR_A_TREE = 150;
 
   private static final int FEWEST_ROWS = 200;
-  private static final int SAMPLES = 4;
-  private static final int SAMPLE_ROWS = 10_000;
-  private static final int LINEAR_ROWS = 4000;
+  private static final int SAMPLES = 2;
+  private static final int SAMPLE_ROWS = 20_000;
+  private static final int LINEAR_ROWS = 10_000;
 
-  private static final double CALM_WEIGHT = 0.2;
-  private static final double BURST_WEIGHT = 20;
+  private static final double IDLE_WEIGHT = 0.2;
+  private static final double CALM_WEIGHT = 0.05;
+  private static final double BURST_WEIGHT = 60;
 
   /** The window at the time of the fit. */
   private final TimeGrid fitted;
 
   private final UsualDay usual;
   private final List<LinearChange> linear;
-  private final Forest forest;
+  private final Forests forests;
+
+  private record Forests(Forest near, Forest far) {}
 
   /** For each row: its features as codes, the linear forecast, and the usual error of that. */
   private record Inputs(int[][] columns, double[] starts, double[] units) {}
 
-  private TreeModel(TimeGrid fitted, UsualDay usual, List<LinearChange> linear, Forest forest) {
+  private TreeModel(TimeGrid fitted, UsualDay usual, List<LinearChange> linear, Forests forests) {
     this.fitted = fitted;
     this.usual = usual;
     this.linear = List.copyOf(linear);
-    this.forest = forest;
+    this.forests = forests;
   }
 
   /**
@@ -70,7 +86,7 @@ public final class TreeModel {
     UsualDay usual =
         UsualDay.of(history, calendar, LIFETIME_SECONDS + LONGEST_HORIZON * grid.stepSeconds());
     Features features = new Features(history, usual, calendar, windowPoints);
-    double[] newer = IntStream.rangeClosed(1, grid.length()).asDoubleStream().toArray();
+    double[] newer = newerAndHigher(features, grid.length());
     List<LinearChange> linear = new ArrayList<>();
     for (int horizon : HORIZONS) {
       Rows rows = Rows.drawn(newer, LINEAR_ROWS, horizon, draw -> horizon).knownIn(history);
@@ -80,16 +96,26 @@ public final class TreeModel {
       linear.add(fitLinear(features, rows));
     }
     double[] weights = withBursts(newer, features, linear.get(0).error());
-    List<Booster> samples =
-        IntStream.range(0, SAMPLES)
-            .mapToObj(number -> Rows.drawn(weights, SAMPLE_ROWS, number, TreeModel::anyHorizon))
-            .map(rows -> booster(features, linear, rows.knownIn(history)))
-            .toList();
-    Forest forest =
-        Booster.fit(samples, Math.min(MOST_TREES, history.observations() / POINTS_FOR_A_TREE));
+    Function<IntUnaryOperator, List<Booster>> samples =
+        horizonOf ->
+            IntStream.range(0, SAMPLES)
+                .mapToObj(number -> Rows.drawn(weights, SAMPLE_ROWS, number, horizonOf))
+                .map(rows -> booster(features, linear, rows.knownIn(history)))
+                .toList();
+    int most = history.observations() / POINTS_FOR_A_TREE;
+    Forests forests =
+        new Forests(
+            Booster.fit(
+                samples.apply(horizons(1, NEAR_STEPS)),
+                Math.min(most, NEAR_TREES),
+                TreeModel::offered),
+            Booster.fit(
+                samples.apply(horizons(NEAR_STEPS + 1, LONGEST_HORIZON)),
+                Math.min(most, FAR_TREES),
+                TreeModel::offered));
     long windowStart = grid.epochSecondAt(grid.length() - windowPoints);
     TimeGrid window = new TimeGrid(windowStart, grid.stepSeconds(), windowPoints);
-    return Optional.of(new TreeModel(window, usual.from(windowStart), linear, forest));
+    return Optional.of(new TreeModel(window, usual.from(windowStart), linear, forests));
   }
 
   /**
@@ -121,27 +147,53 @@ public final class TreeModel {
    */
   public double[][] forecasts(
       LoadWindow window, LocalCalendar calendar, int first, int[] horizons) {
-    int near = (int) Arrays.stream(horizons).filter(steps -> steps <= LONGEST_HORIZON).count();
-    double[][] forecasts = new double[horizons.length][window.length() - first];
-    Rows rows = Rows.every(first, window.length() - first, Arrays.copyOf(horizons, near));
-    Inputs inputs = inputs(new Features(window, usual, calendar, fitted.length()), linear, rows);
-    double[] changes = forest.predict(inputs.columns());
-    for (int h = 0; h < horizons.length; h++) {
-      for (int origin = 0; origin < forecasts[h].length; origin++) {
-        int row = origin * near + h;
-        forecasts[h][origin] =
-            h < near
-                ? Math.max(0, inputs.starts()[row] + inputs.units()[row] * changes[row])
-                : Double.NaN;
+    Features features = new Features(window, usual, calendar, fitted.length());
+    int origins = window.length() - first;
+    double[][] forecasts = new double[horizons.length][origins];
+    int done = 0;
+    for (int longest : new int[] {NEAR_STEPS, LONGEST_HORIZON}) {
+      int[] some = Arrays.stream(horizons).skip(done).filter(steps -> steps <= longest).toArray();
+      Inputs inputs = inputs(features, linear, Rows.every(first, origins, some));
+      double[] changes =
+          (longest == NEAR_STEPS ? forests.near() : forests.far()).predict(inputs.columns());
+      for (int row = 0; row < changes.length; row++) {
+        forecasts[done + row % some.length][row / some.length] =
+            Math.max(0, inputs.starts()[row] + inputs.units()[row] * changes[row]);
       }
+      done += some.length;
     }
+    Arrays.stream(forecasts).skip(done).forEach(beyond -> Arrays.fill(beyond, Double.NaN));
     return forecasts;
   }
 
-  /** Spreads the horizons so that short ones are more frequent. */
-  private static int anyHorizon(int draw) {
-    double share = draw * Math.sqrt(2) % 1;
-    return (int) StrictMath.pow(LONGEST_HORIZON + 1, share);
+  /** Gives each draw a horizon; short ones are more frequent. */
+  private static IntUnaryOperator horizons(int shortest, int longest) {
+    double range = FastMath.log((longest + 1.0) / shortest);
+    return draw -> (int) (shortest * FastMath.exp(range * (draw * Math.sqrt(2) % 1)));
+  }
+
+  /**
+   * Returns the features that a tree may test: the horizon, and others that change from tree to
+   * tree.
+   */
+  private static int[] offered(int tree) {
+    return IntStream.rangeClosed(0, Features.COUNT)
+        .filter(
+            feature ->
+                feature == Features.HORIZON
+                    || (tree + 1) * Math.sqrt(feature + Rows.GOLDEN_RATIO) * Features.COUNT % 1
+                        < OFFERED_SHARE)
+        .toArray();
+  }
+
+  /** Gives more weight to newer points, and to a higher load, whose errors are more requests. */
+  private static double[] newerAndHigher(Features features, int points) {
+    double least =
+        Double.MIN_NORMAL
+            + IDLE_WEIGHT * IntStream.range(0, points).mapToDouble(features::root).sum() / points;
+    return IntStream.range(0, points)
+        .mapToDouble(i -> Math.sqrt((i + 1) * (features.root(i) + least)))
+        .toArray();
   }
 
   /** Gives more weight to the times at which the load moves, because most of the error is there. */

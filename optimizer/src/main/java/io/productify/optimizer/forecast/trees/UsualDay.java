@@ -6,18 +6,21 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The load of other days at the same local minute, as square roots of rates. No value contains the
- * load of its own day. Working days are alike, and so are Saturday and Sunday.
+ * load of its own day. Working days are alike, and so are the two days of the weekend.
  *
- * @param last the last day that has a sample at this time
  * @param alike mean of the days that are alike, without their highest and lowest quarter
  * @param weekday the same for the days with this weekday
  * @param scatter mean distance of the days that are alike from {@code alike}; it needs two days
  */
-record UsualDay(Curve last, Curve alike, Curve weekday, Curve scatter) {
+record UsualDay(Curve alike, Curve weekday, Curve scatter) {
 
   private static final int MINUTE_SECONDS = 60;
   private static final int ALIKE_DAYS = 30;
@@ -29,31 +32,25 @@ record UsualDay(Curve last, Curve alike, Curve weekday, Curve scatter) {
   static UsualDay of(LoadWindow load, LocalCalendar calendar, int secondsAhead) {
     TimeGrid grid = minutes(load.grid(), secondsAhead);
     Days days = new Days(grid, roots(load, grid), calendar);
-    double[][] curves = new double[4][grid.length()];
+    double[][] curves = new double[3][grid.length()];
     for (int i = 0; i < grid.length(); i++) {
       int today = days.weekdays[i];
-      double[] alike = days.sorted(i, ALIKE_DAYS, day -> (day < SATURDAY) == (today < SATURDAY));
+      double[] alike =
+          days.sorted(i, ALIKE_DAYS, day -> days.isWeekend(day) == days.isWeekend(today));
       double[] weekday = days.sorted(i, WEEKS, day -> day == today);
       alike = alike.length < 2 ? days.sorted(i, DAYS_PER_WEEK, day -> true) : alike;
-      curves[0][i] = trimmedMean(days.sorted(i, 1, day -> true), 0);
-      curves[1][i] = trimmedMean(alike, (alike.length + 1) / 4);
-      curves[2][i] = weekday.length == 0 ? curves[1][i] : trimmedMean(weekday, weekday.length / 4);
-      curves[3][i] = scatter(alike, curves[1][i]);
+      curves[0][i] = trimmedMean(alike, (alike.length + 1) / 4);
+      curves[1][i] = weekday.length == 0 ? curves[0][i] : trimmedMean(weekday, weekday.length / 4);
+      curves[2][i] = scatter(alike, curves[0][i]);
     }
     return new UsualDay(
-        new Curve(grid, curves[0]),
-        new Curve(grid, curves[1]),
-        new Curve(grid, curves[2]),
-        new Curve(grid, curves[3]));
+        new Curve(grid, curves[0]), new Curve(grid, curves[1]), new Curve(grid, curves[2]));
   }
 
   /** Returns the part from a time on. */
   UsualDay from(long epochSecond) {
     return new UsualDay(
-        last.from(epochSecond),
-        alike.from(epochSecond),
-        weekday.from(epochSecond),
-        scatter.from(epochSecond));
+        alike.from(epochSecond), weekday.from(epochSecond), scatter.from(epochSecond));
   }
 
   /** Joins steps that are shorter than a minute, which would take too much memory. */
@@ -104,6 +101,7 @@ record UsualDay(Curve last, Curve alike, Curve weekday, Curve scatter) {
     private final int[] before;
     private final int[] after;
     private final int firstWeek;
+    private final int weekendStart;
 
     Days(TimeGrid grid, double[] roots, LocalCalendar calendar) {
       this.roots = roots;
@@ -121,6 +119,46 @@ record UsualDay(Curve last, Curve alike, Curve weekday, Curve scatter) {
           after[before[i]] = i;
         }
       }
+      this.weekendStart = findWeekend();
+    }
+
+    /**
+     * Returns the first day of the weekend: Saturday, unless the last two weeks agree on another
+     * day.
+     */
+    private int findWeekend() {
+      if (roots.length < 2 * firstWeek) {
+        return SATURDAY;
+      }
+      int start = quietDays(roots.length - firstWeek);
+      return start == quietDays(roots.length - 2 * firstWeek) ? start : SATURDAY;
+    }
+
+    /**
+     * Returns the first of the two quietest days of a week. They must be twice as far from the mean
+     * as Saturday and Sunday.
+     */
+    private int quietDays(int from) {
+      double[] levels = new double[DAYS_PER_WEEK];
+      Arrays.setAll(
+          levels,
+          day ->
+              IntStream.range(from, from + firstWeek)
+                  .filter(i -> weekdays[i] == day && !Double.isNaN(roots[i]))
+                  .mapToDouble(i -> roots[i])
+                  .average()
+                  .orElse(Double.NaN));
+      IntToDoubleFunction below =
+          day -> 2 * StatUtils.mean(levels) - levels[day] - levels[(day + 1) % DAYS_PER_WEEK];
+      return IntStream.range(0, DAYS_PER_WEEK)
+          .boxed()
+          .filter(day -> below.applyAsDouble(day) > 2 * Math.abs(below.applyAsDouble(SATURDAY)))
+          .max(Comparator.comparingDouble(below::applyAsDouble))
+          .orElse(SATURDAY);
+    }
+
+    boolean isWeekend(int weekday) {
+      return Math.floorMod(weekday - weekendStart, DAYS_PER_WEEK) < 2;
     }
 
     /**

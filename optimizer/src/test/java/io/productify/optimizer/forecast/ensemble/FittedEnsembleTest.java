@@ -42,7 +42,8 @@ class FittedEnsembleTest {
             TrailingMean.of("mean", 5)),
         blend,
         new double[][] {{1, 2, 3, Double.NaN}, {3, 4, 5, 6}},
-        spread);
+        spread,
+        48);
   }
 
   private static FittedEnsemble of(double... weights) {

@@ -23,7 +23,7 @@ class ReplayTest {
   @ParameterizedTest(name = "{0} points: up to {1}")
   @CsvSource({"1, 1", "3, 1", "6, 2", "8, 2", "60, 20", "240, 80", "959, 200", "960, 320"})
   void replaysHorizonsUpToAThirdOfTheWindow(int points, int longest) {
-    int[] horizons = Replay.horizonsFor(window(points, 15));
+    int[] horizons = Replay.horizonsFor(window(points, 15), 1000);
     assertThat(horizons).isSorted().startsWith(1).endsWith(longest);
   }
 
@@ -31,7 +31,7 @@ class ReplayTest {
   @ParameterizedTest(name = "steps of {0} s: up to {1}")
   @CsvSource({"15, 320", "258, 320", "259, 200", "300, 200", "3600, 20"})
   void replaysNoHorizonOfADay(int stepSeconds, int longest) {
-    assertThat(Replay.horizonsFor(window(960, stepSeconds))).endsWith(longest);
+    assertThat(Replay.horizonsFor(window(960, stepSeconds), 1000)).endsWith(longest);
   }
 
   @Test

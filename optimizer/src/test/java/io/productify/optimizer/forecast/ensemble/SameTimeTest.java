@@ -26,8 +26,15 @@ class SameTimeTest {
   private static final long DAY = 86_400;
   private static final LoadWindow SHORT = Loads.window(1, 2, 3);
 
-  /** Each rate is the middle of its step, in seconds from noon. */
-  private static final LoadHistory CLOCK = Loads.history(14, at -> at - NOON);
+  private static final LoadHistory CLOCK = Loads.history(14, at -> clock((double) (at - NOON)));
+
+  /**
+   * Returns a rate that tells the time. In the middle of a step it is a whole number, which a
+   * history keeps exactly.
+   */
+  private static double clock(double secondsFromNoon) {
+    return (150 - secondsFromNoon) / 300;
+  }
 
   private static SameTime of(LoadHistory history, LocalCalendar calendar) {
     return new SameTime(SHORT, new ForecastTask.Past(history, calendar));
@@ -38,11 +45,11 @@ class SameTimeTest {
   @CsvSource({"0", "15", "150", "299", "300", "-3600", "7200"})
   void interpolatesTheHistoryBetweenTheMiddlesOfItsSteps(long secondsFromNoon) {
     SameTime sameTime = of(CLOCK, LocalCalendar.UTC);
-    // In single precision a rate of 600 000 has a sixteenth.
+
     assertThat(sameTime.yesterday(NOON + secondsFromNoon))
-        .isCloseTo(secondsFromNoon - DAY - 7.5, within(0.1));
+        .isCloseTo(clock(secondsFromNoon - DAY - 7.5), within(1e-6));
     assertThat(sameTime.lastWeek(NOON + secondsFromNoon))
-        .isCloseTo(secondsFromNoon - 7 * DAY - 7.5, within(0.1));
+        .isCloseTo(clock(secondsFromNoon - 7 * DAY - 7.5), within(1e-6));
   }
 
   @Test
@@ -83,21 +90,21 @@ class SameTimeTest {
     TimeGrid grid = new TimeGrid(noonAfter - 8 * DAY, 300, (int) (8 * DAY / 300) + 1);
     double[] rates = new double[grid.length()];
     for (int i = 0; i < rates.length; i++) {
-      rates[i] = (grid.epochSecondAt(i) - 150 - noonAfter) / 3600.0;
+      rates[i] = clock(grid.epochSecondAt(i) - 150.0 - noonAfter);
     }
     SameTime sameTime =
         of(new LoadHistory(grid, rates), LocalCalendar.in(ZoneId.of("Europe/Berlin")));
-    double halfStep = 7.5 / 3600;
-    assertThat(sameTime.yesterday(noonAfter)).isCloseTo(-23 - halfStep, within(1e-4));
-    assertThat(sameTime.lastWeek(noonAfter)).isCloseTo(-7 * 24 + 1 - halfStep, within(1e-4));
+
+    assertThat(sameTime.yesterday(noonAfter)).isCloseTo(clock(-DAY + 3600 - 7.5), within(1e-6));
+    assertThat(sameTime.lastWeek(noonAfter)).isCloseTo(clock(-7 * DAY + 3600 - 7.5), within(1e-6));
   }
 
   /** Noon is on Wednesday 14 January. */
   @Test
   void aDateTreatedAsAnotherWeekdayUsesThatWeekday() {
     LocalCalendar holiday = like(LocalDate.of(2026, 1, 14), DayOfWeek.SUNDAY);
-    assertThat(of(CLOCK, holiday).lastWeek(NOON)).isCloseTo(-3 * DAY - 7.5, within(0.1));
-    assertThat(of(CLOCK, holiday).yesterday(NOON)).isCloseTo(-DAY - 7.5, within(0.1));
+    assertThat(of(CLOCK, holiday).lastWeek(NOON)).isCloseTo(clock(-3 * DAY - 7.5), within(1e-6));
+    assertThat(of(CLOCK, holiday).yesterday(NOON)).isCloseTo(clock(-DAY - 7.5), within(1e-6));
   }
 
   @Test
@@ -106,7 +113,8 @@ class SameTimeTest {
     // Wednesday the 7th was like a Sunday, and the one before is further than is searched.
     assertThat(of(CLOCK, holiday).lastWeek(NOON)).isNaN();
     // Thursdays are as ever.
-    assertThat(of(CLOCK, holiday).lastWeek(NOON + DAY)).isCloseTo(-6 * DAY - 7.5, within(0.1));
+    assertThat(of(CLOCK, holiday).lastWeek(NOON + DAY))
+        .isCloseTo(clock(-6 * DAY - 7.5), within(1e-6));
   }
 
   private static LocalCalendar like(LocalDate date, DayOfWeek weekday) {

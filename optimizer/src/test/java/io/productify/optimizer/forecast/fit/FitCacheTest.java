@@ -339,4 +339,19 @@ class FitCacheTest {
       throw new IllegalStateException(e);
     }
   }
+
+  @Test
+  void aLongerHorizonIsFittedOnceAndThenKept() {
+    FitCache cache = cache();
+    double[] load = autoregressive(3, 960, 100, 5);
+    cache.fitFor(at(NOON, load));
+    cache.fitFor(task(windowEndingAt(NOON, load), 48));
+    CachedFit longer = cache.fitFor(task(windowEndingAt(NOON + 15, load), 49));
+    cache.fitFor(at(NOON + 315, load));
+    cache.fitFor(task(windowEndingAt(NOON + 315, load), 49));
+    assertThat(heard.words)
+        .containsExactly("fitted first", "reused", "fitted horizon", "fitted age", "reused");
+    assertThat(longer.fitted().meanAbsoluteErrors(49)[48]).isFinite();
+    assertThat(longer.sinceEpochSecond()).isEqualTo(NOON);
+  }
 }

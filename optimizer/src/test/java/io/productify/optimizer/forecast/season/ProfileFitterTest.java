@@ -88,8 +88,9 @@ class ProfileFitterTest {
   void findsATrueDailyWave(double days) {
     SeasonalProfile profile = fit(history(days, Loads::dailyWave));
     assertThat(profile.dailyHarmonics()).isPositive();
-    // One sample's worth of prior on half of 288 a day is at most 1 / 145 of 40.
-    assertThat(largestError(profile)).isLessThan(0.3 / days + 0.01);
+    // One sample's worth of prior on half of 288 a day is at most 1 / 145 of 40. The history rounds
+    // the rates.
+    assertThat(largestError(profile)).isLessThan(0.3 / days + 0.02);
     assertThat(profile.explained()).isBetween(0.999, 1.0);
   }
 

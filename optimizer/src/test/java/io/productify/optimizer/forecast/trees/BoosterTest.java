@@ -2,15 +2,18 @@ package io.productify.optimizer.forecast.trees;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The expected numbers are from LightGBM 4.7.0 on the same rows, with {@code objective=l1
- * num_leaves=16 learning_rate=0.15 min_data_in_leaf=20 boost_from_average=false}.
+ * The expected numbers are from LightGBM 4.7.0 on the same rows, with {@code objective=huber
+ * alpha=1 num_leaves=16 min_data_in_leaf=20 boost_from_average=false}. It grew each tree on the
+ * errors so far, and each leaf added 0.15 of its median error.
  */
 class BoosterTest {
 
@@ -31,7 +34,7 @@ class BoosterTest {
   private static double[] predicted(int samples, int trees) {
     List<Booster> same =
         IntStream.range(0, samples).mapToObj(i -> new Booster(COLUMNS, TARGETS)).toList();
-    return Booster.fit(same, trees).predict(COLUMNS);
+    return Booster.fit(same, trees, tree -> new int[] {0, 1, 2}).predict(COLUMNS);
   }
 
   private static double meanError(double[] predicted) {
@@ -42,17 +45,17 @@ class BoosterTest {
   }
 
   @Test
-  void theFirstTreeIsThatOfLightGbm() {
+  void theFirstTreeIsThatOfLightGbmWithRoundedLeaves() {
     double[] predicted = predicted(1, 1);
-    assertThat(IntStream.of(0, 5, 100, 1000, 2000, 3000).mapToDouble(i -> predicted[i]).toArray())
-        .containsExactly(
-            new double[] {-0.7109, 0.1738, 0.9909, -0.2812, 0.8542, -0.0943}, within(0.004));
-    assertThat(meanError(predicted)).isCloseTo(3.7253, within(0.001));
+    Map.of(0, -0.7109, 5, 0.2085, 100, 1.0591, 1000, -0.2926, 2000, 0.9174, 3000, -0.1381)
+        .forEach(
+            (row, value) -> assertThat(predicted[row]).isCloseTo(value, withinPercentage(4.3)));
+    assertThat(meanError(predicted)).isCloseTo(3.7168, within(0.01));
   }
 
   @Test
   void fiftyTreesHaveTheErrorOfLightGbmWithinOnePercent() {
-    assertThat(meanError(predicted(1, 50))).isCloseTo(1.8447, within(0.018));
+    assertThat(meanError(predicted(1, 50))).isCloseTo(1.8352, within(0.018));
   }
 
   @Test
@@ -65,5 +68,20 @@ class BoosterTest {
     assertThat(List.of(-1e300, -2.0, -1e-9, 0.0, 1e-9, 1.0, 1.01, 1e300).stream().map(Forest::code))
         .isSorted()
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aTreeTestsOnlyTheFeaturesThatItIsOffered() {
+    Forest forest = Booster.fit(List.of(new Booster(COLUMNS, TARGETS)), 5, tree -> new int[] {2});
+    int[] zeros = codes(i -> 0);
+    assertThat(forest.predict(new int[][] {zeros, zeros, COLUMNS[2]}))
+        .isEqualTo(forest.predict(COLUMNS))
+        .isNotEqualTo(forest.predict(new int[][] {zeros, zeros, zeros}));
+  }
+
+  @Test
+  void aHugeLeafKeepsItsSign() {
+    assertThat(Forest.leafCode(1e300)).isEqualTo((byte) 127);
+    assertThat(Forest.leafCode(-1e300)).isEqualTo((byte) -127);
   }
 }

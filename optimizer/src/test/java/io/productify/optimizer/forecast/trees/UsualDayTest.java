@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.TimeGrid;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +55,7 @@ class UsualDayTest {
   void aSingleBurstIsNotUsualAndDoesNotPredictItself() {
     UsualDay usual = of(time -> time.getDayOfMonth() == 25 && time.getHour() == 8 ? 900 : 100);
     assertThat(at(usual.alike(), 26, 8)).isEqualTo(10);
-    assertThat(at(usual.last(), 25, 8)).isEqualTo(10);
+    assertThat(at(usual.alike(), 25, 8)).isEqualTo(10);
     assertThat(at(usual.weekday(), 25, 8)).isEqualTo(10);
   }
 
@@ -63,5 +65,28 @@ class UsualDayTest {
         of(time -> time.getHour() == 3 || time.getDayOfMonth() > 18 ? Double.NaN : 100);
     assertThat(at(usual.alike(), 30, 3)).isNaN();
     assertThat(at(usual.alike(), 30, 8)).isEqualTo(10);
+  }
+
+  @Test
+  void aWeekendOnFridayAndSaturdayIsFound() {
+    UsualDay usual =
+        of(
+            time ->
+                Set.of(DayOfWeek.FRIDAY, DayOfWeek.SATURDAY).contains(time.getDayOfWeek())
+                    ? 100
+                    : 900);
+    assertThat(at(usual.alike(), 27, 8)).as("Friday").isCloseTo(10, within(0.01));
+    assertThat(at(usual.alike(), 29, 8)).as("Sunday").isCloseTo(30, within(0.01));
+  }
+
+  @Test
+  void twoBusyDaysOfOneWeekAreNoWeekend() {
+    UsualDay usual =
+        of(
+            time ->
+                time.getDayOfMonth() / 2 == 12
+                    ? 90_000
+                    : time.getDayOfWeek().getValue() <= 5 ? 900 : 100);
+    assertThat(at(usual.alike(), 29, 8)).as("Sunday").isCloseTo(10, within(0.01));
   }
 }
