@@ -12,7 +12,7 @@ x-on-a-manager: &on-a-manager
 
 services:
   swarmctl:
-    image: ${IMAGES:-productify}/swarmctl:0.1.0
+    image: ${IMAGES:-localhost/productify}/swarmctl:0.1.0
     environment:
       OPTIMIZER_URL: http://optimizer:8080
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
@@ -26,7 +26,7 @@ services:
     deploy: *on-a-manager
 
   optimizer:
-    image: ${IMAGES:-productify}/optimizer:0.1.0
+    image: ${IMAGES:-localhost/productify}/optimizer:0.1.0
     entrypoint: [sh, -c, 'echo "$$POLICY" >/tmp/policy.yml && exec /opt/optimizer/optimizer']
     environment:
       # The defaults of all services, and the templates for the label swarmctl.policy: see docs/guards.md.
@@ -71,7 +71,7 @@ services:
     deploy: *on-a-manager
 
   cadvisor:
-    image: ${IMAGES:-productify}/cadvisor:0.1.0
+    image: ${IMAGES:-localhost/productify}/cadvisor:0.1.0
     command:
       - -docker_only
       - -housekeeping_interval=5s
