@@ -35,6 +35,12 @@ final class ErrorBook {
     private static final double NOW_WEIGHT = 0.05;
     private static final double USUAL_WEIGHT = 0.001;
 
+    /**
+     * The newest error counts as at least this share of the long mean. An idle night has no errors,
+     * so its first request would otherwise look like a huge one, and raise the headroom of the day.
+     */
+    private static final double CALMEST = 0.35;
+
     /** The first errors say little, so that the mean begins with the one that is given. */
     private static final int FIRST_JUDGED = 20;
 
@@ -63,7 +69,7 @@ final class ErrorBook {
 
     /** Returns the usual error of this time: half of the way from the long mean to the newest. */
     double scale() {
-      return Math.sqrt(now * usual);
+      return Math.sqrt(Math.max(now, CALMEST * usual) * usual);
     }
 
     void remember(long step, double root) {

@@ -48,4 +48,19 @@ class ErrorBookTest {
     assertThat(new ErrorBook().quantiles(PROBABILITIES)).containsOnly(0);
     assertThat(new ErrorBook().scales(40)).hasSize(40).containsOnly(0);
   }
+
+  /**
+   * The root of the load never misses its forecast by more than 1. The usual error is 0.1 at dawn
+   * and 0.4 at dusk, so the largest margin is about 4.
+   */
+  @Test
+  void idleNightsDoNotInflateTheMarginOfTheDay() {
+    ErrorBook book = new ErrorBook();
+    book.start(new double[] {0, 1});
+    for (int minute = 720; minute < 7 * 1440; minute++) {
+      book.observe(minute, minute % 1440 < 720 ? 0 : minute % 2);
+      book.remember(minute + 1, new double[] {0});
+    }
+    assertThat(book.quantiles(PROBABILITIES)[3] * book.scales(1)[0]).isBetween(1.0, 5.0);
+  }
 }
