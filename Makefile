@@ -78,7 +78,7 @@ bench-plan: ## measure plans by exact and by milp, and the memory of 100,000 of 
 	@java -cp "bench/target/classes:bench/target/lib/*" org.openjdk.jmh.Main $(or $(ONLY),'PlanBenchmark|TwoStreamBenchmark|ExactBenchmark')
 	@java -Xmx256m -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.PlanMemory
 
-bench-headroom: ## measure the time and the memory that a service level takes
+bench-headroom: ## measure the time and the memory that a service level and boosted trees take
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
 	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.HeadroomBench
 

@@ -4,6 +4,8 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.forecast.fit.TreeCache;
+import io.productify.optimizer.forecast.trees.TreeModel;
 import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -11,15 +13,23 @@ import io.productify.optimizer.metrics.TimeGrid;
 import java.lang.ref.Reference;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Measures the time and the memory of a service level, with two weeks of opening hours. */
+/**
+ * Measures the time and the memory of a service level and of boosted trees, with two weeks of
+ * opening hours.
+ */
 public final class HeadroomBench {
 
   private static final int APPLICATIONS = 300;
+  private static final int FITS = 60;
   private static final Instant NOW = Instant.parse("2026-01-15T12:00:00Z");
 
   private HeadroomBench() {}
@@ -40,6 +50,20 @@ public final class HeadroomBench {
     } finally {
       Reference.reachabilityFence(book);
     }
+    trees();
+  }
+
+  private static void trees() {
+    TimeGrid week = TimeGrid.endingAt(NOW, 15, TreeCache.DEFAULT_POINTS);
+    Supplier<TreeModel> fit =
+        () ->
+            TreeModel.fit(new LoadWindow(week, rates(week)), LocalCalendar.UTC, 960).orElseThrow();
+    long start = System.nanoTime();
+    List<TreeModel> models = new ArrayList<>(Stream.generate(fit).limit(FITS).toList());
+    print("a fit of the trees: %.0f ms", (System.nanoTime() - start) / 1e6 / FITS);
+    long with = heapBytes();
+    models.clear();
+    print("memory of the trees: %.1f kB", (with - heapBytes()) / 1000.0 / FITS);
   }
 
   private static double medianMillis(HeadroomBook book, Instant now) {

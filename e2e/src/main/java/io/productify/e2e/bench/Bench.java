@@ -86,13 +86,30 @@ public final class Bench {
             Timings.of(2000, 2000, round -> send(request)));
       }
       comparePromise(optimizer);
+      compareTrees(optimizer);
+    }
+  }
+
+  /**
+   * The first fit of an application orders its trees. That fit serves for 300 s without them, but a
+   * later fit for another group has them.
+   */
+  private void compareTrees(OptimizerService optimizer) throws Exception {
+    HttpRequest without = request(optimizer, "young", "exact");
+    HttpRequest with = request(optimizer, new GroupId("shop", "later"), "exact", 0);
+    for (int turn = 0; turn < 3; turn++) {
+      print("the same, exact, without trees", Timings.of(2000, 2000, round -> send(without)));
+      print("the same, exact, with trees", Timings.of(2000, 2000, round -> send(with)));
+    }
+    if (!http.send(with, HttpResponse.BodyHandlers.ofString()).body().contains("boosted trees")) {
+      throw new IllegalStateException("the forecast does not name the trees");
     }
   }
 
   /** Measures in turns, because the optimizer still gets faster. */
   private void comparePromise(OptimizerService optimizer) throws Exception {
     for (double level : new double[] {99.9, 0, 99.9, 0}) {
-      HttpRequest request = request(optimizer, "shop", "milp", level);
+      HttpRequest request = request(optimizer, new GroupId("shop", "web"), "milp", level);
       print(
           "the same, milp, service_level " + level, Timings.of(2000, 2000, round -> send(request)));
     }
@@ -152,19 +169,19 @@ public final class Bench {
   }
 
   static HttpRequest request(OptimizerService optimizer, String app, String engine) {
-    return request(optimizer, app, engine, 0);
+    return request(optimizer, new GroupId(app, "web"), engine, 0);
   }
 
   private static HttpRequest request(
-      OptimizerService optimizer, String app, String engine, double serviceLevel) {
+      OptimizerService optimizer, GroupId target, String engine, double serviceLevel) {
     String body =
         """
-        {"check": {"name": "bench", "source": "bench", "group": "web", "metric_app_name": "%s",
+        {"check": {"name": "bench", "source": "bench", "group": "%s", "metric_app_name": "%s",
                    "task": "server"},
          "current_replicas": 4, "min_replicas": 1, "max_replicas": 100, "cache_size": 60,
          "engine": "%s", "overrides": {"service_level": %s}}
         """
-            .formatted(app, engine, serviceLevel);
+            .formatted(target.group(), target.job(), engine, serviceLevel);
     return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
         .header("Authorization", "Bearer " + TOKEN)
         .header("Content-Type", "application/json")

@@ -161,7 +161,7 @@ public final class Scraper {
       super(in);
     }
 
-    /** Asked for this number, Java's HTTP client reads megabytes ahead, and keeps their buffers. */
+    /** Returns 0, because the HTTP client's own method buffers the whole answer. */
     @Override
     public int available() {
       return 0;

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
  * @param errors mean absolute error of each member in the replay, {@code [horizon][member]},
  *     requests per second; {@code NaN} if there were too few errors
  * @param spread errors of the combined forecast
- * @param reachSteps longest horizon that weights and errors were measured for
+ * @param reachSteps longest horizon that this fit serves
  */
 public record FittedEnsemble(
     LoadHistory history,

@@ -83,7 +83,7 @@ final class Replay {
    * Returns the horizons that a window can be replayed at, at least the first. All are shorter than
    * a day, because a model that repeats yesterday's load would see the future otherwise.
    *
-   * @param reachSteps the horizons end with the first one that is so long
+   * @param reachSteps the horizons end with the first one that is at least this long
    */
   static int[] horizonsFor(LoadWindow window, int reachSteps) {
     int shortestDay = (SECONDS_IN_SHORTEST_DAY - 1) / window.grid().stepSeconds();

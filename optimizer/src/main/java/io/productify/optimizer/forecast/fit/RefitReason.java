@@ -14,7 +14,7 @@ public enum RefitReason {
   LEVEL,
   /** The window has another step. */
   STEP,
-  /** A request looks further ahead than all before it. */
+  /** A request looks further ahead than the fit. */
   HORIZON,
   /** The forecasts have become much worse than at the last fit. */
   DRIFT;

@@ -83,6 +83,7 @@ public final class TreeCache {
     TimeGrid window = task.load().grid();
     LoadHistory known = task.past().history();
     if ((long) points * window.stepSeconds() < SHORTEST_SECONDS
+        || window.stepSeconds() > TreeModel.LONGEST_STEP_SECONDS
         || (long) known.length() * known.stepSeconds() < SHORTEST_SECONDS) {
       return Optional.empty();
     }

@@ -50,7 +50,8 @@ public final class ProfileFitter {
   private final Harmonics widest;
 
   /**
-   * The intercept and the daily harmonics, {@code [column][slot]}. A slot is one step of every day.
+   * The intercept and the daily harmonics, {@code [column][slot]}. A slot is a time of day, such as
+   * 09:00 to 09:05.
    */
   private final double[][] daily;
 

@@ -71,13 +71,14 @@ final class Booster {
   }
 
   /**
-   * Fits trees. The samples take turns, so that a tree costs only the time of one sample.
+   * Fits trees. The samples take turns, so that a tree costs only the time of one sample. Without a
+   * sample the trees predict zero.
    *
    * @param featuresOf gives the features that a tree may test, at least one
    */
   static Forest fit(List<Booster> samples, int trees, IntFunction<int[]> featuresOf) {
     Forest forest = Forest.empty(trees);
-    for (int tree = 0; tree < trees; tree++) {
+    for (int tree = 0; tree < trees && !samples.isEmpty(); tree++) {
       Booster sample = samples.get(tree % samples.size());
       forest.add(sample.columns, Math.max(0, tree - samples.size()), tree, sample.predicted);
       sample.offered = featuresOf.apply(tree);

@@ -33,7 +33,7 @@ final class Features {
   private static final int HOUR_SECONDS = 3600;
   private static final int MOST_HOURS = 16;
 
-  /** A burst is above the median by this share of the highest recent burst. */
+  /** A burst exceeds the median by more than this share of the largest recent excess. */
   private static final double BURST_SHARE = 0.4;
 
   private final double[] roots;
@@ -89,7 +89,8 @@ final class Features {
   }
 
   /**
-   * @param windowPoints length of the windows to forecast; a fit must not look further back
+   * @param windowPoints length of the windows to forecast, which limits the memory of timers and
+   *     bursts
    */
   Features(LoadWindow window, UsualDay usual, LocalCalendar calendar, int windowPoints) {
     int step = window.grid().stepSeconds();
@@ -160,7 +161,7 @@ final class Features {
       }
       before = bursts;
       burstAge[i] = Math.min(windowPoints / 2, i - begin);
-      burstSize[i] = size;
+      burstSize[i] = burstAge[i] < windowPoints / 2 ? size : 0;
     }
   }
 

@@ -24,9 +24,7 @@ record LinearChange(float[] coefficients, double error) {
   /** A feature must explain more than so many standard errors. */
   private static final double LASSO = 1;
 
-  /**
-   * A model that is no better than the newest sample leaves this share of its change to the trees.
-   */
+  /** The coefficients shrink by this share if the model is no better than the newest sample. */
   private static final double LEFT_TO_TREES = 0.4;
 
   /** Errors below this share of the usual one have equal weights. */

@@ -21,7 +21,7 @@ final class Trailing {
    * Returns the exponential mean of the points that are whole periods apart. It begins as a plain
    * mean.
    *
-   * @param memory the newest point has one part of the weight in so many
+   * @param memory the newest point has the weight 1 / memory
    */
   static double[] fading(double[] values, int period, double memory) {
     double[] means = values.clone();

@@ -28,12 +28,18 @@ public final class TreeModel {
   /** Seconds after which a model is no longer used. */
   public static final int LIFETIME_SECONDS = 12 * 3600;
 
+  /**
+   * With longer steps the features would span a day, and the usual day would tell a fit its
+   * answers.
+   */
+  public static final int LONGEST_STEP_SECONDS = 1200;
+
   /** Horizons with a linear model; those between them are interpolated. */
   private static final int[] HORIZONS = {1, 2, 4, 8, 16, 28, LONGEST_HORIZON};
 
   /**
-   * Later steps share their errors with many neighbours, which would mislead the trees of the first
-   * steps.
+   * The last step of the first forest. In one forest, the large errors of later steps would mislead
+   * the first steps.
    */
   private static final int NEAR_STEPS = 8;
 
@@ -100,7 +106,9 @@ public final class TreeModel {
         horizonOf ->
             IntStream.range(0, SAMPLES)
                 .mapToObj(number -> Rows.drawn(weights, SAMPLE_ROWS, number, horizonOf))
-                .map(rows -> booster(features, linear, rows.knownIn(history)))
+                .map(rows -> rows.knownIn(history))
+                .filter(rows -> rows.origins().length >= FEWEST_ROWS)
+                .map(rows -> booster(features, linear, rows))
                 .toList();
     int most = history.observations() / POINTS_FOR_A_TREE;
     Forests forests =

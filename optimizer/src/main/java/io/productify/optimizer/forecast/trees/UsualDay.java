@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The load of other days at the same local minute, as square roots of rates. No value contains the
@@ -127,11 +126,15 @@ record UsualDay(Curve alike, Curve weekday, Curve scatter) {
      * day.
      */
     private int findWeekend() {
-      if (roots.length < 2 * firstWeek) {
+      int end = roots.length;
+      while (end > 0 && Double.isNaN(roots[end - 1])) {
+        end--;
+      }
+      if (end < 2 * firstWeek) {
         return SATURDAY;
       }
-      int start = quietDays(roots.length - firstWeek);
-      return start == quietDays(roots.length - 2 * firstWeek) ? start : SATURDAY;
+      int start = quietDays(end - firstWeek);
+      return start == quietDays(end - 2 * firstWeek) ? start : SATURDAY;
     }
 
     /**
@@ -148,8 +151,8 @@ record UsualDay(Curve alike, Curve weekday, Curve scatter) {
                   .mapToDouble(i -> roots[i])
                   .average()
                   .orElse(Double.NaN));
-      IntToDoubleFunction below =
-          day -> 2 * StatUtils.mean(levels) - levels[day] - levels[(day + 1) % DAYS_PER_WEEK];
+      double mean = Arrays.stream(levels).filter(Double::isFinite).average().orElse(Double.NaN);
+      IntToDoubleFunction below = day -> 2 * mean - levels[day] - levels[(day + 1) % DAYS_PER_WEEK];
       return IntStream.range(0, DAYS_PER_WEEK)
           .boxed()
           .filter(day -> below.applyAsDouble(day) > 2 * Math.abs(below.applyAsDouble(SATURDAY)))

@@ -2,6 +2,7 @@ package io.productify.optimizer.forecast.fit;
 
 import static io.productify.optimizer.forecast.Loads.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.forecast.ForecastTask;
@@ -179,5 +180,23 @@ class TreeCacheTest {
     assertThat(cache(Runnable::run).treesFor(Loads.task(task(0).load(), 1))).isEmpty();
     assertThat(new TreeCache(this::read, 0, Runnable::run, 1).treesFor(task(0))).isEmpty();
     assertThat(queries).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5, 8, 9, 10, 20})
+  void theFirstLoadAfterIdleDaysBreaksNoFit(int busyPoints) {
+    double[] rates = new double[400];
+    Arrays.fill(rates, rates.length - busyPoints, rates.length, 100);
+    LoadWindow history = new LoadWindow(new TimeGrid(BIRTH, 600, rates.length), rates);
+    assertThatCode(() -> TreeModel.fit(history, LocalCalendar.UTC, 24)).doesNotThrowAnyException();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1200, 1", "1440, 0"})
+  void stepsOfMoreThanTwentyMinutesGetNoTrees(int stepSeconds, int fits) {
+    step = stepSeconds;
+    List<Runnable> waiting = new ArrayList<>();
+    assertThat(cache(waiting::add).treesFor(task(0))).isEmpty();
+    assertThat(waiting).hasSize(fits);
   }
 }
