@@ -60,7 +60,7 @@ public final class HeadroomBench {
             TreeModel.fit(new LoadWindow(week, rates(week)), LocalCalendar.UTC, 960).orElseThrow();
     long start = System.nanoTime();
     List<TreeModel> models = new ArrayList<>(Stream.generate(fit).limit(FITS).toList());
-    print("a fit of the trees: %.0f ms", (System.nanoTime() - start) / 1e6 / FITS);
+    print("a fit of the trees: %.0f ms", (System.nanoTime() - start) / 1e6 / models.size());
     long with = heapBytes();
     models.clear();
     print("memory of the trees: %.1f kB", (with - heapBytes()) / 1000.0 / FITS);

@@ -97,13 +97,16 @@ public final class Bench {
   private void compareTrees(OptimizerService optimizer) throws Exception {
     HttpRequest without = request(optimizer, "young", "exact");
     HttpRequest with = request(optimizer, new GroupId("shop", "later"), "exact", 0);
-    for (int turn = 0; turn < 3; turn++) {
-      print("the same, exact, without trees", Timings.of(2000, 2000, round -> send(without)));
-      print("the same, exact, with trees", Timings.of(2000, 2000, round -> send(with)));
+    Timings[] both = Timings.inTurns(4000, round -> send(without), round -> send(with));
+    HttpRequest models =
+        HttpRequest.newBuilder(URI.create(optimizer.address() + "/models"))
+            .header("Authorization", "Bearer " + TOKEN)
+            .build();
+    if (!http.send(models, HttpResponse.BodyHandlers.ofString()).body().contains("boosted trees")) {
+      throw new IllegalStateException("no fit has trees");
     }
-    if (!http.send(with, HttpResponse.BodyHandlers.ofString()).body().contains("boosted trees")) {
-      throw new IllegalStateException("the forecast does not name the trees");
-    }
+    print("the same, exact, without trees", both[0]);
+    print("the same, exact, with trees", both[1]);
   }
 
   /** Measures in turns, because the optimizer still gets faster. */

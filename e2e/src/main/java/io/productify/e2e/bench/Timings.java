@@ -41,6 +41,22 @@ final class Timings {
   }
 
   /**
+   * Does several kinds of work in turns, so that a busy moment slows all alike. Only the second
+   * half is timed.
+   */
+  static Timings[] inTurns(int rounds, Work... kinds) throws Exception {
+    double[][] millis = new double[kinds.length][rounds];
+    for (int round = 0; round < 2 * rounds; round++) {
+      for (int kind = 0; kind < kinds.length; kind++) {
+        long start = System.nanoTime();
+        kinds[kind].run(round);
+        millis[kind][round % rounds] = (System.nanoTime() - start) / NANOS_PER_MILLI;
+      }
+    }
+    return Arrays.stream(millis).map(Timings::new).toArray(Timings[]::new);
+  }
+
+  /**
    * Does the work on several threads at a time: a quarter of the rounds untimed, then all of them.
    */
   static Timings inParallel(int threads, int rounds, Work work)

@@ -84,12 +84,11 @@ public final class LoadHistory {
     long step = grid.stepSeconds();
     long first = Math.floorDiv(fromEpochSecond - grid.startEpochSecond(), step) + 1;
     long last = -Math.floorDiv(grid.startEpochSecond() - untilEpochSecond, step);
-    double highest = Double.NaN;
-    for (long i = Math.max(0, first); i <= Math.min(last, length() - 1L); i++) {
-      double rate = rateAt((int) i);
-      highest = rate <= highest || Double.isNaN(rate) ? highest : rate;
-    }
-    return highest;
+    return ShortFloat.highest(requestsPerSecond, inside(first), inside(last + 1));
+  }
+
+  private int inside(long index) {
+    return (int) Math.max(0, Math.min(length(), index));
   }
 
   /** Returns the seconds between two rates. */

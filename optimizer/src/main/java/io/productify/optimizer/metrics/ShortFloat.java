@@ -29,4 +29,13 @@ public final class ShortFloat {
     }
     return packed == 0 ? 0 : Float.intBitsToFloat((packed + ZERO) << DROPPED_BITS);
   }
+
+  /** Returns the highest number of a range; {@code NaN} if all are missing. */
+  public static double highest(char[] packed, int from, int until) {
+    int highest = -1;
+    for (int i = from; i < until; i++) {
+      highest = packed[i] == MISSING ? highest : Math.max(highest, packed[i]);
+    }
+    return highest < 0 ? Double.NaN : unpack((char) highest);
+  }
 }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.forecast.season;
 
 import io.productify.optimizer.forecast.CalendarCursor;
+import io.productify.optimizer.forecast.Vectors;
 
 /**
  * The daily and weekly pattern of a load, as differences from its mean, on the scale of the fit.
@@ -59,9 +60,7 @@ public final class SeasonalProfile {
     double[] row = new double[coefficients.length];
     for (int i = 0; i < points; i++) {
       harmonics.fill(calendar, startEpochSecond + (long) i * stepSeconds, row);
-      for (int j = 0; j < row.length; j++) {
-        values[i] += coefficients[j] * row[j];
-      }
+      values[i] = Vectors.dot(coefficients, row);
     }
     return values;
   }

@@ -51,12 +51,13 @@ final class Curve {
   double[] on(TimeGrid points) {
     double[] values = new double[points.length()];
     int at = grid.nearestIndex(points.startEpochSecond()) - 1;
-    for (int i = 0; i < values.length; i++) {
-      while (grid.epochSecondAt(at) < points.epochSecondAt(i)) {
-        at++;
-      }
+    for (int i = 0; i < values.length; at++) {
       int level = at >= 0 && at < levels.length ? Byte.toUnsignedInt(levels[at]) : MISSING;
-      values[i] = level == MISSING ? Double.NaN : lowest[at / BLOCK] + level * units[at / BLOCK];
+      double value = level == MISSING ? Double.NaN : lowest[at / BLOCK] + level * units[at / BLOCK];
+      long end = grid.epochSecondAt(at);
+      while (i < values.length && points.epochSecondAt(i) <= end) {
+        values[i++] = value;
+      }
     }
     return values;
   }

@@ -43,16 +43,26 @@ final class Trailing {
     double[] sorted = new double[points];
     Arrays.fill(sorted, values[0]);
     for (int i = 0; i < medians.length; i++) {
-      int free = Arrays.binarySearch(sorted, values[Math.max(0, i - points)]);
-      for (; free > 0 && sorted[free - 1] > values[i]; free--) {
-        sorted[free] = sorted[free - 1];
+      int from = below(sorted, values[Math.max(0, i - points)]);
+      int to = below(sorted, values[i]);
+      if (to > from) {
+        to--;
+        System.arraycopy(sorted, from + 1, sorted, from, to - from);
+      } else {
+        System.arraycopy(sorted, to, sorted, to + 1, from - to);
       }
-      for (; free < points - 1 && sorted[free + 1] < values[i]; free++) {
-        sorted[free] = sorted[free + 1];
-      }
-      sorted[free] = values[i];
+      sorted[to] = values[i];
       medians[i] = sorted[points / 2];
     }
     return medians;
+  }
+
+  /** Counts the smaller values, by a binary search whose steps the processor need not guess. */
+  private static int below(double[] sorted, double value) {
+    int first = 0;
+    for (int rest = sorted.length; rest > 1; rest -= rest / 2) {
+      first += sorted[first + rest / 2] < value ? rest / 2 : 0;
+    }
+    return sorted[first] < value ? first + 1 : first;
   }
 }
