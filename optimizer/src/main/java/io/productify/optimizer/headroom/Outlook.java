@@ -6,6 +6,7 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.HeadroomRule.Basis;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
+import org.apache.commons.math3.util.KthSelector;
 
 /**
  * The loads that headroom rules refer to, for each of the next steps: earlier loads, and quantiles
@@ -103,13 +104,14 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps, double 
   static double usual(LoadWindow window) {
     double[] rates = window.requestsPerSecond();
     int from = Math.max(0, rates.length - Math.max(1, HOUR_SECONDS / window.grid().stepSeconds()));
-    double[] sorted = Arrays.copyOfRange(rates, from, rates.length);
-    Arrays.sort(sorted);
-    int known = sorted.length;
-    while (known > 0 && !Double.isFinite(sorted[known - 1])) {
-      known--;
+    double[] known = new double[rates.length - from];
+    int count = 0;
+    for (int i = from; i < rates.length; i++) {
+      if (Double.isFinite(rates[i])) {
+        known[count++] = rates[i];
+      }
     }
-    return known == 0 ? 0 : sorted[known / 2];
+    return count == 0 ? 0 : new KthSelector().select(Arrays.copyOf(known, count), null, count / 2);
   }
 
   private static double highest(LoadWindow window, int seconds) {

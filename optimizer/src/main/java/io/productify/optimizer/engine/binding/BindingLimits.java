@@ -47,9 +47,12 @@ public final class BindingLimits {
   }
 
   private Set<Limit> byPrice() {
-    Set<Limit> binding = alone();
-    if (binding.isEmpty()) {
-      binding = together();
+    double within = nearby.saving(EnumSet.noneOf(Limit.class));
+    double beyond = nearby.saving(ONE_BY_ONE);
+    Set<Limit> binding = EnumSet.noneOf(Limit.class);
+    if (beyond > within + noise) {
+      binding = alone(within);
+      binding = binding.isEmpty() ? together(beyond) : binding;
     }
     if (budgetBinds()) {
       binding.add(Limit.BUDGET);
@@ -57,8 +60,7 @@ public final class BindingLimits {
     return binding;
   }
 
-  private Set<Limit> alone() {
-    double within = nearby.saving(EnumSet.noneOf(Limit.class));
+  private Set<Limit> alone(double within) {
     Set<Limit> binding = EnumSet.noneOf(Limit.class);
     for (Limit limit : ONE_BY_ONE) {
       if (nearby.saving(EnumSet.of(limit)) > within + noise) {
@@ -68,8 +70,7 @@ public final class BindingLimits {
     return binding;
   }
 
-  private Set<Limit> together() {
-    double beyond = nearby.saving(ONE_BY_ONE);
+  private Set<Limit> together(double beyond) {
     Set<Limit> binding = EnumSet.noneOf(Limit.class);
     for (Limit limit : ONE_BY_ONE) {
       Set<Limit> others = EnumSet.copyOf(ONE_BY_ONE);

@@ -195,6 +195,24 @@ final class FirstOrderInnovations extends Innovations {
     return sum;
   }
 
+  /**
+   * Returns the state that is predicted after each period, {@code [state][period]}; b is always 0.
+   */
+  double[][] states(double constant) {
+    double[] levels = new double[series.length];
+    double[] arma = new double[series.length];
+    double level = 0;
+    double a = 0;
+    for (int t = 0; t < series.length; t++) {
+      double w = missing[t] ? a : series[t] - level;
+      a = (phi - gain[t]) * a + (gain[t] * w + constant);
+      level = differenced ? level + w : 0;
+      levels[t] = level;
+      arma[t] = a;
+    }
+    return differenced ? new double[][] {levels, arma} : new double[][] {arma};
+  }
+
   @Override
   void whiten(double[] x, double constant, double[] whitened) {
     double[] roots = roots();

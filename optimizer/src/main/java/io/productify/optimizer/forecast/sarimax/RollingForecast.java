@@ -92,26 +92,41 @@ public final class RollingForecast {
     Regression.requireCovering(columns, needed);
     double[] beta = model.parameters().beta();
     double[] disturbance = Regression.subtract(y, columns, beta);
-    KalmanFilter filter = new KalmanFilter(model.stateSpace(), model.robustPrior());
+    double[][] states = states(disturbance);
     double[][] means = new double[origins][horizons.length];
-    int row = 0;
-    for (int t = 0; row < origins; t++) {
-      filter.step(disturbance[t]);
-      if (t == first + row * stride) {
-        fill(filter.mean(), means[row]);
-        addRegression(means[row], columns, beta, t);
-        row++;
-      }
+    for (int row = 0; row < origins; row++) {
+      int origin = first + row * stride;
+      fill(states, origin, means[row]);
+      addRegression(means[row], columns, beta, origin);
     }
     return means;
   }
 
-  private void fill(double[] state, double[] means) {
+  /** Returns the state that is predicted after each period, {@code [state][period]}. */
+  private double[][] states(double[] series) {
+    SarimaxParameters parameters = model.parameters();
+    if (FirstOrderInnovations.covers(model.order())) {
+      FirstOrderInnovations filter = new FirstOrderInnovations(model.order(), series);
+      filter.gains(parameters.ar(), parameters.ma(), model.robustPrior() / parameters.variance());
+      return filter.states(parameters.constant());
+    }
+    KalmanFilter filter = new KalmanFilter(model.stateSpace(), model.robustPrior());
+    double[][] states = new double[model.order().states()][series.length];
+    for (int t = 0; t < series.length; t++) {
+      filter.step(series[t]);
+      for (int i = 0; i < states.length; i++) {
+        states[i][t] = filter.mean()[i];
+      }
+    }
+    return states;
+  }
+
+  private void fill(double[][] states, int origin, double[] means) {
     for (int h = 0; h < means.length; h++) {
       double sum = offsets[h];
       double[] weight = weights[h];
-      for (int i = 0; i < weight.length; i++) {
-        sum += weight[i] * state[i];
+      for (int i = 0; i < states.length; i++) {
+        sum += weight[i] * states[i][origin];
       }
       means[h] = sum;
     }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RollingForecastTest {
@@ -31,6 +33,29 @@ class RollingForecastTest {
         assertThat(means[row][h])
             .isCloseTo(expected[HORIZONS[h] - 1], within(1e-6 * (1 + Math.abs(means[row][h]))));
       }
+    }
+  }
+
+  /** The expected means are from the general Kalman filter. */
+  @ParameterizedTest
+  @CsvSource({"1,1,-1", "1,1,0.7", "0,1,-0.4", "1,0,0.3", "0,0,-1", "1,1,", "0,1,", "1,0,", "0,0,"})
+  void smallOrdersForecastAsTheGeneralFilterAroundGaps(int p, int d, @Nullable Double theta) {
+    double[] none = {};
+    double[] ma = theta == null ? none : new double[] {theta};
+    SarimaxModel model =
+        new SarimaxModel(
+            new SarimaxOrder(p, d, ma.length, SeasonalOrder.NONE, true),
+            new SarimaxParameters(
+                0.2, none, p == 0 ? none : new double[] {0.6}, ma, none, none, 3));
+    double[] y = KalmanFilterTest.randomWalk(80, 0.3);
+    y[0] = Double.NaN;
+
+    double[][] means = new RollingForecast(model, new int[] {1, 2, 3}).means(y, Golden.NONE, 0, 1);
+
+    for (int origin = 0; origin < y.length; origin++) {
+      SarimaxState known = model.filter(Arrays.copyOf(y, origin + 1), Golden.NONE);
+      assertThat(means[origin])
+          .containsExactly(known.forecast(3, Golden.NONE).mean(), within(1e-6));
     }
   }
 
