@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-swarm test-swarm bench-swarm picture check test bundle sbom release docs format bench bench-files bench-applications bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help demo demo-swarm test-swarm bench-swarm picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -71,6 +71,15 @@ bench-applications: ## find how many applications one optimizer plans every ten 
 	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Applications
+
+bench-against: ## compare the time of a request with that of another built checkout: OTHER=dir
+	@test -x "$(OTHER)/optimizer/target/quarkus-app/optimizer" || { echo "OTHER must name a checkout in which mvn package has run" >&2; exit 2; }
+	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
+	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Bench --against "$(OTHER)"
+
+bench-full: ## measure 10,000 applications that all have boosted trees and a service level
+	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
+	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.FullLoad 10000 736m
 
 bench-plan: ## measure plans by exact and by milp, and the memory of 100,000 of them
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true

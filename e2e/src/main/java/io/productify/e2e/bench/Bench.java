@@ -40,11 +40,16 @@ public final class Bench {
   /**
    * Measures.
    *
-   * @param arguments parts to leave out: {@code plugin}, {@code optimizer} or {@code many}
+   * @param arguments parts to leave out: {@code plugin}, {@code optimizer} or {@code many}; or
+   *     {@code --against} and another checkout that is built
    */
   public static void main(String[] arguments) throws Exception {
     Bench bench = new Bench(Parts.fromSystemProperties());
     print("machine", machine());
+    if (arguments.length == 2 && arguments[0].equals("--against")) {
+      bench.against(Path.of(arguments[1]));
+      return;
+    }
     List<String> leftOut = List.of(arguments);
     if (!leftOut.contains("optimizer")) {
       bench.optimizerOnRecordedWindows();
@@ -86,18 +91,30 @@ public final class Bench {
             Timings.of(2000, 2000, round -> send(request)));
       }
       comparePromise(optimizer);
-      compareTrees(optimizer);
     }
   }
 
-  /**
-   * The first fit of an application orders its trees. That fit serves for 300 s without them, but a
-   * later fit for another group has them.
-   */
-  private void compareTrees(OptimizerService optimizer) throws Exception {
-    HttpRequest without = request(optimizer, "young", "exact");
-    HttpRequest with = request(optimizer, new GroupId("shop", "later"), "exact", 0);
-    Timings[] both = Timings.inTurns(4000, round -> send(without), round -> send(with));
+  /** Compares this build with that of another checkout, in turns. */
+  private void against(Path checkout) throws Exception {
+    try (Scene theirs = new Scene(new Parts(checkout, parts.work()), "bench-other");
+        Scene ours = new Scene(parts, "bench-this");
+        InstantPrometheus prometheus = new InstantPrometheus()) {
+      OptimizerService other = optimizerOn(theirs, prometheus.address());
+      OptimizerService optimizer = optimizerOn(ours, prometheus.address());
+      // The first fit orders the trees, and serves for 300 s without them. The fit of a second
+      // group has them.
+      for (String group : List.of("before-trees", "with-trees")) {
+        HttpRequest before = request(other, new GroupId("shop", group), "exact", 0);
+        HttpRequest after = request(optimizer, new GroupId("shop", group), "exact", 0);
+        Timings[] both = Timings.inTurns(5000, round -> send(before), round -> send(after));
+        print("POST /optimize, " + group + ", the other build", both[0]);
+        print("POST /optimize, " + group + ", this build", both[1]);
+      }
+      requireTrees(http, optimizer);
+    }
+  }
+
+  static void requireTrees(HttpClient http, OptimizerService optimizer) throws Exception {
     HttpRequest models =
         HttpRequest.newBuilder(URI.create(optimizer.address() + "/models"))
             .header("Authorization", "Bearer " + TOKEN)
@@ -105,8 +122,6 @@ public final class Bench {
     if (!http.send(models, HttpResponse.BodyHandlers.ofString()).body().contains("boosted trees")) {
       throw new IllegalStateException("no fit has trees");
     }
-    print("the same, exact, without trees", both[0]);
-    print("the same, exact, with trees", both[1]);
   }
 
   /** Measures in turns, because the optimizer still gets faster. */
@@ -175,7 +190,7 @@ public final class Bench {
     return request(optimizer, new GroupId(app, "web"), engine, 0);
   }
 
-  private static HttpRequest request(
+  static HttpRequest request(
       OptimizerService optimizer, GroupId target, String engine, double serviceLevel) {
     String body =
         """

@@ -12,7 +12,7 @@ import java.util.Arrays;
 record TreeMember(TreeModel model, Forecast.Cycle cycle) implements Member {
 
   /** Most other members make the same mistakes, and would outvote the trees by their number. */
-  private static final double VOTES = 20;
+  private static final double VOTES = 40;
 
   @Override
   public String name() {

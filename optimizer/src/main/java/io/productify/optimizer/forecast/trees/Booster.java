@@ -28,6 +28,9 @@ final class Booster {
 
   private static final double ERROR_UNITS = 1 << 20;
 
+  /** The best split of pure noise gains about this much. */
+  private static final double LEAST_GAIN = 6 * ERROR_UNITS * ERROR_UNITS;
+
   private final int[][] columns;
   private final double[] targets;
   private final double[] predicted;
@@ -118,7 +121,7 @@ final class Booster {
     List<Leaf> leaves = new ArrayList<>(List.of(leaf(all, histogram(all), 0)));
     for (int split = 0; split < Forest.LEAVES - 1; split++) {
       Leaf best = leaves.stream().max(Comparator.comparingDouble(Leaf::gain)).orElseThrow();
-      if (best.gain() == 0) {
+      if (best.gain() <= LEAST_GAIN) {
         break;
       }
       forest.features()[first + split] = (byte) offered[best.place() / BINS];

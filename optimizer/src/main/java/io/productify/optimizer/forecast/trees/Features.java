@@ -16,18 +16,22 @@ import org.apache.commons.math3.util.MathArrays;
  */
 final class Features {
   /** The first features are changes of the load, which a linear model can add up. */
-  static final int CHANGES = 29;
+  static final int CHANGES = 31;
 
   /** The feature that holds the horizon. */
   static final int HORIZON = CHANGES;
 
   static final int COUNT = CHANGES + 14;
 
+  /** The features read the usual day up to so many points around the predicted one. */
+  static final int BROAD_POINTS = 45;
+
   private static final int[] LAGS = {1, 2, 3, 4, 6};
   private static final int[] MEMORIES = {6, 12, 60};
   private static final int RECENT_POINTS = 12;
   private static final int SHORT_LEVEL = 12;
   private static final int LONG_LEVEL = 61;
+  private static final int BROAD_LEVEL = 200;
   private static final int NEAR_POINTS = 3;
   private static final int WIDE_POINTS = 12;
   private static final int HOUR_SECONDS = 3600;
@@ -72,19 +76,29 @@ final class Features {
    *
    * @param near its trailing mean over a few points
    * @param wide its trailing mean over more points
+   * @param broad its trailing mean over so many points that even a noisy load is smooth
    * @param shortGap distance of the load from it in the last points
    * @param longGap the same over more points
+   * @param broadGap the same over still more points
    */
   private record Day(
-      double[] usual, double[] near, double[] wide, double[] shortGap, double[] longGap) {
+      double[] usual,
+      double[] near,
+      double[] wide,
+      double[] broad,
+      double[] shortGap,
+      double[] longGap,
+      double[] broadGap) {
     static Day of(double[] usual, double[] roots) {
       double[] gap = MathArrays.ebeSubtract(roots, Arrays.copyOf(usual, roots.length));
       return new Day(
           usual,
           Trailing.mean(usual, 2 * NEAR_POINTS + 1),
           Trailing.mean(usual, 2 * WIDE_POINTS + 1),
+          Trailing.mean(usual, 2 * BROAD_POINTS + 1),
           Trailing.mean(gap, SHORT_LEVEL),
-          Trailing.fading(gap, 1, LONG_LEVEL));
+          Trailing.fading(gap, 1, LONG_LEVEL),
+          Trailing.fading(gap, 1, BROAD_LEVEL));
     }
   }
 
@@ -94,7 +108,7 @@ final class Features {
    */
   Features(LoadWindow window, UsualDay usual, LocalCalendar calendar, int windowPoints) {
     int step = window.grid().stepSeconds();
-    int points = window.length() + TreeModel.LONGEST_HORIZON + WIDE_POINTS;
+    int points = window.length() + TreeModel.LONGEST_HORIZON + BROAD_POINTS;
     TimeGrid grid = new TimeGrid(window.grid().startEpochSecond(), step, points);
     roots = filled(window.requestsPerSecond().clone());
     double[] moves = new double[roots.length];
@@ -230,6 +244,7 @@ final class Features {
       row[at++] = toUsual;
       row[at++] = toUsual + gap;
       row[at++] = toUsual + day.longGap()[origin];
+      row[at++] = day.broad()[due + BROAD_POINTS] - roots[origin] + day.broadGap()[origin];
       row[at++] = smooth;
       row[at++] = day.wide()[due + WIDE_POINTS] - day.wide()[origin + WIDE_POINTS];
       // A day with less load than usual also changes less.

@@ -25,7 +25,7 @@ record LinearChange(float[] coefficients, double error) {
   private static final double LASSO = 1;
 
   /** The coefficients shrink by this share if the model is no better than the newest sample. */
-  private static final double LEFT_TO_TREES = 0.4;
+  private static final double LEFT_TO_TREES = 0.25;
 
   /** Errors below this share of the usual one have equal weights. */
   private static final double SMALL_ERROR = 0.3;

@@ -32,7 +32,7 @@ public final class TreeModel {
    * With longer steps the features would span a day, and the usual day would tell a fit its
    * answers.
    */
-  public static final int LONGEST_STEP_SECONDS = 1200;
+  public static final int LONGEST_STEP_SECONDS = 900;
 
   /** Horizons with a linear model; those between them are interpolated. */
   private static final int[] HORIZONS = {1, 2, 4, 8, 16, 28, LONGEST_HORIZON};
@@ -89,8 +89,8 @@ public final class TreeModel {
   public static Optional<TreeModel> fit(
       LoadWindow history, LocalCalendar calendar, int windowPoints) {
     TimeGrid grid = history.grid();
-    UsualDay usual =
-        UsualDay.of(history, calendar, LIFETIME_SECONDS + LONGEST_HORIZON * grid.stepSeconds());
+    int ahead = (LONGEST_HORIZON + Features.BROAD_POINTS) * grid.stepSeconds();
+    UsualDay usual = UsualDay.of(history, calendar, LIFETIME_SECONDS + ahead);
     Features features = new Features(history, usual, calendar, windowPoints);
     double[] newer = newerAndHigher(features, grid.length());
     List<LinearChange> linear = new ArrayList<>();

@@ -192,7 +192,7 @@ class TreeCacheTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1200, 1", "1440, 0"})
+  @CsvSource({"900, 1", "960, 0"})
   void stepsOfMoreThanTwentyMinutesGetNoTrees(int stepSeconds, int fits) {
     step = stepSeconds;
     List<Runnable> waiting = new ArrayList<>();

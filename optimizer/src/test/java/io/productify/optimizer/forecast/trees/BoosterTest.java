@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The expected numbers are from LightGBM 4.7.0 on the same rows, with {@code objective=huber
- * alpha=1 num_leaves=16 min_data_in_leaf=20 boost_from_average=false}. It grew each tree on the
- * errors so far, and each leaf added 0.15 of its median error.
+ * alpha=1 num_leaves=16 min_data_in_leaf=20 min_gain_to_split=6 boost_from_average=false}. It grew
+ * each tree on the errors so far, and each leaf added 0.15 of its median error.
  */
 class BoosterTest {
 
@@ -50,12 +53,24 @@ class BoosterTest {
     Map.of(0, -0.7109, 5, 0.2085, 100, 1.0591, 1000, -0.2926, 2000, 0.9174, 3000, -0.1381)
         .forEach(
             (row, value) -> assertThat(predicted[row]).isCloseTo(value, withinPercentage(4.3)));
-    assertThat(meanError(predicted)).isCloseTo(3.7168, within(0.01));
+    assertThat(meanError(predicted)).isCloseTo(3.7164, within(0.01));
   }
 
   @Test
   void fiftyTreesHaveTheErrorOfLightGbmWithinOnePercent() {
-    assertThat(meanError(predicted(1, 50))).isCloseTo(1.8352, within(0.018));
+    assertThat(meanError(predicted(1, 50))).isCloseTo(1.9234, within(0.019));
+  }
+
+  /** Halves of 1,500 rows with errors of -e and e gain 3,000 e^2, which is 6 at e = 0.0447. */
+  @ParameterizedTest
+  @CsvSource({"0.044, 1", "0.046, 2"})
+  void aSplitMustGainMoreThanNoiseWould(double error, int leaves) {
+    int[][] halves = {codes(i -> i % 2)};
+    Booster sample = new Booster(halves, column(i -> i % 2 == 0 ? error : -error));
+
+    double[] predicted = Booster.fit(List.of(sample), 1, tree -> new int[] {0}).predict(halves);
+
+    assertThat(Arrays.stream(predicted).distinct()).hasSize(leaves);
   }
 
   @Test
