@@ -192,7 +192,12 @@ public final class EnsembleFitter {
     members.add(new TrailingMean("yesterday at this level", Cycle.DAY, 5, LoadView::yesterday));
     members.add(new TrailingMean("last week at this level", Cycle.WEEK, 5, LoadView::lastWeek));
     if (coefficient > 0) {
-      members.add(new TrailingMean("profile at this level", cycle, 20, profilePattern));
+      members.add(
+          new TrailingMean(
+              "profile at this level",
+              cycle,
+              20,
+              (view, index) -> coefficient * view.profile()[index]));
     }
     return members;
   }

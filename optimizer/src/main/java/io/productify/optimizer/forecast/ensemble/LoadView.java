@@ -8,8 +8,7 @@ import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.forecast.season.SeasonalProfile;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
-import java.util.List;
-import java.util.function.LongToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +37,7 @@ final class LoadView {
   private final Scale scale;
   private final double[] scaled;
   private final double[] profile;
-  private final double[] yesterday;
-  private final double[] lastWeek;
+  private final SameTime sameTime;
 
   private final LoadHistory history;
   private final LocalCalendar calendar;
@@ -62,26 +60,14 @@ final class LoadView {
             task.past().calendar().cursor(), grid.startEpochSecond(), grid.stepSeconds(), points);
     this.history = task.past().history();
     this.calendar = task.past().calendar();
-    SameTime sameTime = new SameTime(window, task.past());
-    this.yesterday = lookUp(sameTime::yesterday, points);
-    this.lastWeek = lookUp(sameTime::lastWeek, points);
+    this.sameTime = new SameTime(window, task.past());
   }
 
-  private double[] lookUp(LongToDoubleFunction rateAt, int points) {
-    double[] values = new double[points];
-    for (int i = 0; i < points; i++) {
-      values[i] = scale.of(rateAt.applyAsDouble(window.grid().epochSecondAt(i)));
-    }
-    return values;
-  }
-
-  /** Returns the highest rate in the view, requests per second, at least 0. */
+  /** Returns the highest rate in the window, requests per second, at least 0. */
   double highest() {
     double highest = 0;
-    for (double[] values : List.of(scaled, yesterday, lastWeek)) {
-      for (double value : values) {
-        highest = value > highest && Double.isFinite(value) ? value : highest;
-      }
+    for (double value : scaled) {
+      highest = value > highest ? value : highest;
     }
     return scale.rate(highest);
   }
@@ -103,8 +89,11 @@ final class LoadView {
    */
   double[] ceilings(int steps) {
     double[][] known =
-        Stream.of(scaled, yesterday, lastWeek)
-            .map(values -> Arrays.stream(values).map(scale::rate).toArray())
+        Stream.of(
+                Arrays.stream(scaled),
+                IntStream.range(0, profile.length).mapToDouble(this::yesterday),
+                IntStream.range(0, profile.length).mapToDouble(this::lastWeek))
+            .map(values -> values.map(scale::rate).toArray())
             .toArray(double[][]::new);
     double highest = everHighest();
     int longest = Math.max(1, length() / 2);
@@ -154,11 +143,9 @@ final class LoadView {
         window.grid().startEpochSecond(), window.grid().stepSeconds(), profile.length);
   }
 
-  /** Returns square roots of rates on the scale. */
-  double[] fromRoots(double[] roots) {
-    return scale == Scale.SQRT
-        ? roots
-        : Arrays.stream(roots).map(root -> scale.of(root * root)).toArray();
+  /** Returns the square root of a rate on the scale. */
+  double fromRoot(double root) {
+    return scale == Scale.SQRT ? root : scale.of(root * root);
   }
 
   Scale scale() {
@@ -184,13 +171,13 @@ final class LoadView {
   }
 
   /** Returns the rate of the day before on the scale, {@code NaN} where it is not known. */
-  double[] yesterday() {
-    return yesterday;
+  double yesterday(int index) {
+    return scale.of(sameTime.yesterday(window.grid().epochSecondAt(index)));
   }
 
   /** Returns the rate of the week before on the scale, {@code NaN} where it is not known. */
-  double[] lastWeek() {
-    return lastWeek;
+  double lastWeek(int index) {
+    return scale.of(sameTime.lastWeek(window.grid().epochSecondAt(index)));
   }
 
   /**

@@ -2,7 +2,7 @@ package io.productify.optimizer.forecast.ensemble;
 
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.Vectors;
-import java.util.function.Function;
+import java.util.Arrays;
 
 /**
  * Forecasts that the load stays at its recent mean, on top of a known pattern.
@@ -16,39 +16,49 @@ import java.util.function.Function;
  * @param name of the model
  * @param cycle that the pattern follows
  * @param points that the mean is taken of; 0 for the pattern itself
- * @param pattern known in advance: one value for each index of the view
+ * @param pattern known in advance
  */
-record TrailingMean(
-    String name, Forecast.Cycle cycle, int points, Function<LoadView, double[]> pattern)
+record TrailingMean(String name, Forecast.Cycle cycle, int points, Pattern pattern)
     implements Member {
+
+  /** A value for each index of a view. A forecast from the last point reads only a few of them. */
+  @FunctionalInterface
+  interface Pattern {
+    double at(LoadView view, int index);
+  }
 
   /** Returns a trailing mean without a pattern. */
   static TrailingMean of(String name, int points) {
-    return new TrailingMean(name, Forecast.Cycle.NONE, points, LoadView::noPattern);
+    return new TrailingMean(name, Forecast.Cycle.NONE, points, (view, index) -> 0);
   }
 
   @Override
   public double[][] forecasts(LoadView view, Origins origins) {
-    double[] known = pattern.apply(view);
+    double[] known = new double[origins.count() + origins.longest()];
+    Arrays.setAll(known, row -> pattern.at(view, origins.first() + row));
     double[] levels = new double[origins.count()];
     for (int row = 0; points > 0 && row < levels.length; row++) {
-      int origin = origins.first() + row;
-      boolean unchanged = row > 0 && Double.isNaN(view.scaled()[origin] - known[origin]);
-      levels[row] = unchanged ? levels[row - 1] : level(view.scaled(), known, origin);
+      boolean unchanged =
+          row > 0 && Double.isNaN(view.scaled()[origins.first() + row] - known[row]);
+      levels[row] = unchanged ? levels[row - 1] : level(view, known, origins.first(), row);
     }
-    double[][] forecasts = origins.due(known);
+    double[][] forecasts = new Origins(0, origins.count(), origins.horizons()).due(known);
     for (double[] atHorizon : forecasts) {
       Vectors.add(atHorizon, 1, levels);
     }
     return forecasts;
   }
 
-  /** Returns the mean of the newest differences up to a point; {@code NaN} without any. */
-  private double level(double[] load, double[] known, int origin) {
+  /**
+   * Returns the mean of the newest differences up to an origin; {@code NaN} without any.
+   *
+   * @param known the pattern from the first origin on
+   */
+  private double level(LoadView view, double[] known, int first, int row) {
     double sum = 0;
     int count = 0;
-    for (int i = origin; i >= 0 && count < points; i--) {
-      double difference = load[i] - known[i];
+    for (int i = first + row; i >= 0 && count < points; i--) {
+      double difference = view.scaled()[i] - (i < first ? pattern.at(view, i) : known[i - first]);
       if (!Double.isNaN(difference)) {
         sum += difference;
         count++;

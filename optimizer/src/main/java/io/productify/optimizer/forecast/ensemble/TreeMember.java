@@ -29,8 +29,14 @@ record TreeMember(TreeModel model, Forecast.Cycle cycle) implements Member {
     double[][] roots =
         model.forecasts(view.window(), view.calendar(), origins.first(), origins.horizons());
     return Arrays.stream(roots)
-        .map(row -> view.fromRoots(Arrays.copyOf(row, origins.count())))
+        .map(row -> onScale(view, row, origins.count()))
         .toArray(double[][]::new);
+  }
+
+  private static double[] onScale(LoadView view, double[] roots, int count) {
+    double[] scaled = new double[count];
+    Arrays.setAll(scaled, origin -> view.fromRoot(roots[origin]));
+    return scaled;
   }
 
   /** Returns the member that repeats the usual day of this model. */
@@ -39,6 +45,6 @@ record TreeMember(TreeModel model, Forecast.Cycle cycle) implements Member {
         TimeOfDay.USUAL_DAY,
         Forecast.Cycle.DAY,
         5,
-        view -> view.fromRoots(model.usual(view.grid())));
+        (view, index) -> view.fromRoot(model.usualAt(view.window().grid().epochSecondAt(index))));
   }
 }

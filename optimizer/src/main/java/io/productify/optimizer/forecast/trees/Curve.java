@@ -52,13 +52,22 @@ final class Curve {
     double[] values = new double[points.length()];
     int at = grid.nearestIndex(points.startEpochSecond()) - 1;
     for (int i = 0; i < values.length; at++) {
-      int level = at >= 0 && at < levels.length ? Byte.toUnsignedInt(levels[at]) : MISSING;
-      double value = level == MISSING ? Double.NaN : lowest[at / BLOCK] + level * units[at / BLOCK];
+      double value = value(at);
       long end = grid.epochSecondAt(at);
       while (i < values.length && points.epochSecondAt(i) <= end) {
         values[i++] = value;
       }
     }
     return values;
+  }
+
+  /** Returns the value of the step that contains a time. */
+  double at(long epochSecond) {
+    return value((int) -Math.floorDiv(grid.startEpochSecond() - epochSecond, grid.stepSeconds()));
+  }
+
+  private double value(int index) {
+    int level = index >= 0 && index < levels.length ? Byte.toUnsignedInt(levels[index]) : MISSING;
+    return level == MISSING ? Double.NaN : lowest[index / BLOCK] + level * units[index / BLOCK];
   }
 }

@@ -141,6 +141,11 @@ public final class TreeModel {
     return usual.alike().on(points);
   }
 
+  /** Returns the usual root at a time, {@code NaN} if it is not known. */
+  public double usualAt(long epochSecond) {
+    return usual.alike().at(epochSecond);
+  }
+
   /** Returns how far earlier days were from {@link #usual}, {@code NaN} without two such days. */
   public double[] scatter(TimeGrid points) {
     return usual.scatter().on(points);

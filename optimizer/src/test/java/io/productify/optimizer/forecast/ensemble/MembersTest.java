@@ -66,7 +66,8 @@ class MembersTest {
     // Differences to the course 0, 10, 20 .. are 1, 2, 3: their mean of 2 is 2.5.
     LoadView view = Views.plain(2, 1, 12, 23);
     Member mean =
-        new TrailingMean("level", Forecast.Cycle.DAY, 2, any -> new double[] {0, 10, 20, 30, NAN});
+        new TrailingMean(
+            "level", Forecast.Cycle.DAY, 2, (any, i) -> new double[] {0, 10, 20, 30, NAN}[i]);
     assertThat(from(mean, view, 2, 1, 2)).containsExactly(32.5, NAN);
   }
 
@@ -74,7 +75,8 @@ class MembersTest {
   void withoutPointsTheForecastIsThePatternItself() {
     LoadView view = Views.plain(2, 1, 2, 3);
     Member before =
-        new TrailingMean("before", Forecast.Cycle.DAY, 0, any -> new double[] {9, 8, 7, 6, NAN});
+        new TrailingMean(
+            "before", Forecast.Cycle.DAY, 0, (any, i) -> new double[] {9, 8, 7, 6, NAN}[i]);
     assertThat(from(before, view, 0, 1, 2)).containsExactly(8, 7);
     assertThat(from(before, view, 2, 1, 2)).containsExactly(6, NAN);
   }
