@@ -45,26 +45,29 @@ final class ErrorBook {
     private static final int FIRST_JUDGED = 20;
 
     private final int steps;
-    private final long[] due;
-    private final float[] forecast;
-    private final float[] scale;
+
+    /**
+     * A ring with two numbers for each waiting step: the forecast, or {@code NaN}, and the usual
+     * error at the time when it was made.
+     */
+    private final float[] waiting;
+
+    private long lastDue;
     private double now;
     private double usual;
     private int judged;
 
     Horizon(int steps) {
       this.steps = steps;
-      this.due = new long[steps];
-      this.forecast = new float[steps];
-      this.scale = new float[steps];
-      Arrays.fill(due, Long.MIN_VALUE);
+      this.waiting = new float[2 * steps];
+      Arrays.fill(waiting, Float.NaN);
     }
 
     void start(double error) {
       now = error;
       usual = error;
       judged = FIRST_JUDGED;
-      Arrays.fill(due, Long.MIN_VALUE);
+      Arrays.fill(waiting, Float.NaN);
     }
 
     /** Returns the usual error of this time: half of the way from the long mean to the newest. */
@@ -73,16 +76,26 @@ final class ErrorBook {
     }
 
     void remember(long step, double root) {
-      int slot = (int) Math.floorMod(step, (long) steps);
-      due[slot] = step;
-      forecast[slot] = (float) root;
-      scale[slot] = (float) scale();
+      for (long skipped = Math.max(lastDue + 1, step - steps + 1); skipped < step; skipped++) {
+        waiting[slot(skipped)] = Float.NaN;
+      }
+      lastDue = step;
+      waiting[slot(step)] = (float) root;
+      waiting[slot(step) + 1] = (float) scale();
     }
 
     /** Returns the error of a step's forecast, {@code NaN} if there was none. */
     double error(long step, double root) {
-      int slot = (int) Math.floorMod(step, (long) steps);
-      return due[slot] == step ? root - forecast[slot] : Double.NaN;
+      return step <= lastDue && step > lastDue - steps ? root - waiting[slot(step)] : Double.NaN;
+    }
+
+    /** Returns the usual error at the time when a step was forecast. */
+    double scaleFor(long step) {
+      return waiting[slot(step) + 1];
+    }
+
+    private int slot(long step) {
+      return 2 * Math.floorMod(step, steps);
     }
 
     void learn(double error) {
@@ -128,7 +141,7 @@ final class ErrorBook {
     for (Horizon horizon : horizons) {
       double error = horizon.error(step, root);
       if (Double.isFinite(error)) {
-        double scale = horizon.scale[(int) Math.floorMod(step, (long) horizon.steps)];
+        double scale = horizon.scaleFor(step);
         count(scale > 0 ? error / scale : Math.signum(error));
         horizon.learn(error);
       }

@@ -48,7 +48,10 @@ final class HeadroomLearner {
   private final ServedLoad served = new ServedLoad(budget);
   private Jumps jumps = new Jumps();
   private RecentHighs highs = new RecentHighs(Outlook.ROWS, 1);
-  private Optional<Outlook> before = Optional.empty();
+
+  /** The packed outlook of the last request. */
+  private Optional<float[]> before = Optional.empty();
+
   private int stepSeconds;
   private volatile long newestEpochSecond;
   private long knownSinceEpochSecond = Long.MAX_VALUE;
@@ -242,16 +245,19 @@ final class HeadroomLearner {
     double[] rates = window.requestsPerSecond();
     double usual = Outlook.usual(window);
     records.fade(end);
-    boolean followed = passed <= task.answerSteps() + MOST_PLAYED;
+    Optional<Outlook> followed =
+        passed <= task.answerSteps() + MOST_PLAYED
+            ? before.map(Outlook::unpacked)
+            : Optional.empty();
     for (int i = (int) Math.max(0, rates.length - passed); i < rates.length; i++) {
       long at = window.grid().epochSecondAt(i);
       if (Double.isFinite(rates[i])) {
         jumps.observe(window, i, peaks.highest());
         came(at, rates[i], usual);
       }
-      if (followed && before.isPresent()) {
+      if (followed.isPresent()) {
         int step = (int) (passed - (rates.length - i));
-        records.play(task, before.get(), step, jumps.excuses(task, at) ? Double.NaN : rates[i]);
+        records.play(task, followed.get(), step, jumps.excuses(task, at) ? Double.NaN : rates[i]);
       }
     }
     newestEpochSecond = end;
@@ -261,7 +267,7 @@ final class HeadroomLearner {
     for (int row = 0; row < Outlook.ROWS; row++) {
       highs.observe(row, end, outlook.row(row)[task.startupSteps()]);
     }
-    before = Optional.of(held(outlook, task));
+    before = Optional.of(held(outlook, task).packed());
   }
 
   /**

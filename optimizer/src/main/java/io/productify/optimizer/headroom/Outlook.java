@@ -178,6 +178,41 @@ record Outlook(double[][] earlier, double[][] forecasts, double[] jumps, double 
     return row < earlier.length ? earlier[row] : forecasts[row - earlier.length];
   }
 
+  /**
+   * Returns all numbers in one array, which takes a third of the memory. They are rounded down, so
+   * that a load of exactly one replica does not become two.
+   */
+  float[] packed() {
+    float[] packed = new float[(ROWS + 1) * steps() + 1];
+    int at = 0;
+    for (int row = 0; row <= ROWS; row++) {
+      for (double value : row < ROWS ? row(row) : jumps) {
+        packed[at++] = roundedDown(value);
+      }
+    }
+    packed[at] = roundedDown(peak);
+    return packed;
+  }
+
+  private static float roundedDown(double value) {
+    float nearest = (float) value;
+    return nearest > value ? Math.nextDown(nearest) : nearest;
+  }
+
+  /** Returns the outlook that was {@link #packed}. */
+  static Outlook unpacked(float[] packed) {
+    int steps = packed.length / (ROWS + 1);
+    double[][] rows = new double[ROWS + 1][steps];
+    for (int at = 0; at < packed.length - 1; at++) {
+      rows[at / steps][at % steps] = packed[at];
+    }
+    return new Outlook(
+        Arrays.copyOf(rows, BASES.length),
+        Arrays.copyOfRange(rows, BASES.length, ROWS),
+        rows[ROWS],
+        packed[packed.length - 1]);
+  }
+
   /** Returns the number of steps. */
   int steps() {
     return forecasts[0].length;

@@ -3,8 +3,8 @@ package io.productify.optimizer.headroom;
 import java.util.Arrays;
 
 /**
- * The record of each headroom rule of one application: the replicas that it would have run, and the
- * load that these could not have served. Not thread-safe.
+ * The record of each headroom rule of one application: the spare capacity of the replicas that it
+ * would have run, and the load that these could not have served. Not thread-safe.
  *
  * <p>Replicas that a rule orders serve after the startup delay; replicas that it removes stop at
  * once. So the replicas of a step are the fewest that the rule wanted from the startup delay before
@@ -21,8 +21,14 @@ final class RuleRecords {
   private static final double MISSED_PRICE = 3.0;
 
   private static final HeadroomRule[] RULES = HeadroomRule.ALL.toArray(HeadroomRule[]::new);
-  private final double[] spent = new double[RULES.length];
-  private final double[] missed = new double[RULES.length];
+
+  /**
+   * Capacity less load, summed over the steps. The load is the same for all rules; without it, a
+   * float is exact enough to compare them.
+   */
+  private final float[] spare = new float[RULES.length];
+
+  private final float[] missed = new float[RULES.length];
   private double load;
 
   /**
@@ -44,14 +50,14 @@ final class RuleRecords {
   private void weigh(double weight) {
     load *= weight;
     for (int rule = 0; rule < RULES.length; rule++) {
-      spent[rule] *= weight;
-      missed[rule] *= weight;
+      spare[rule] *= (float) weight;
+      missed[rule] *= (float) weight;
     }
   }
 
   /** Saves the records, or takes over the saved ones. */
   void exchange(SavedState state) {
-    state.all(spent);
+    state.all(spare);
     state.all(missed);
     load = state.number(load);
   }
@@ -86,8 +92,8 @@ final class RuleRecords {
       wanted[newest][rule] = ordered;
       if (Double.isFinite(came)) {
         double served = running(rule, delay);
-        spent[rule] += served;
-        missed[rule] += Math.max(0, reachable - served);
+        spare[rule] += (float) (served - reachable);
+        missed[rule] += (float) Math.max(0, reachable - served);
       }
     }
   }
@@ -135,7 +141,7 @@ final class RuleRecords {
     int best = 0;
     double lowest = Double.POSITIVE_INFINITY;
     for (int rule = 0; rule < RULES.length; rule++) {
-      double price = spent[rule] + MISSED_PRICE / share * Math.max(0, missed[rule] - share * load);
+      double price = spare[rule] + MISSED_PRICE / share * Math.max(0, missed[rule] - share * load);
       if (price < lowest) {
         lowest = price;
         best = rule;

@@ -43,6 +43,17 @@ class ErrorBookTest {
     assertThat(book.quantiles(PROBABILITIES)[3]).isGreaterThan(0);
   }
 
+  /** Steps 6 and 8 share a place among the forecasts of two steps ahead. */
+  @Test
+  void aStepWithoutAForecastIsNotComparedWithAnOlderOne() {
+    ErrorBook book = new ErrorBook();
+    book.start(new double[] {100, 100});
+    book.remember(5, new double[] {100, 100});
+    book.remember(8, new double[] {900, 900});
+    book.observe(8, 900);
+    assertThat(book.quantiles(PROBABILITIES)).containsOnly(0);
+  }
+
   @Test
   void errorsAreUnknownAtFirst() {
     assertThat(new ErrorBook().quantiles(PROBABILITIES)).containsOnly(0);

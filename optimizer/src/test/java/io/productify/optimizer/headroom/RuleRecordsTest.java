@@ -95,6 +95,21 @@ class RuleRecordsTest {
     assertThat(records.choose(99.9).factor()).isGreaterThanOrEqualTo(2);
   }
 
+  /** The nearest float to 0.1 is above it, and would need a second replica of 0.1 requests/s. */
+  @Test
+  void aPackedOutlookAsksForTheSameLoadsAndNeverForMore() {
+    Outlook outlook = seeing(0.1, 3);
+    outlook.forecasts()[4][1] = 0.3;
+    outlook.jumps()[2] = 0.7;
+    Outlook unpacked = Outlook.unpacked(outlook.packed());
+    for (HeadroomRule rule : HeadroomRule.ALL) {
+      for (int step = 0; step < 3; step++) {
+        double need = outlook.need(rule, step);
+        assertThat(unpacked.need(rule, step)).isBetween(need * (1 - 1e-6), need);
+      }
+    }
+  }
+
   @Test
   void noRuleAsksForLessThanALoadThatIsThereAndIsForecastToStay() {
     assertThat(HeadroomRule.ALL).allMatch(rule -> seeing(200, 1).need(rule, 0) >= 200);

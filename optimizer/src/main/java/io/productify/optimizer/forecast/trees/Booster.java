@@ -67,7 +67,7 @@ final class Booster {
     this.edges = Arrays.stream(columns).map(Booster::edges).toArray(int[][]::new);
     this.bins = new byte[columns.length][targets.length];
     this.summands = new long[targets.length];
-    byte[] binOfCode = new byte[1 << Short.SIZE];
+    byte[] binOfCode = new byte[2 * Forest.LARGEST_CODE + 1];
     for (int feature = 0; feature < columns.length; feature++) {
       place(feature, binOfCode);
     }
@@ -80,14 +80,15 @@ final class Booster {
    * @param featuresOf gives the features that a tree may test, at least one
    */
   static Forest fit(List<Booster> samples, int trees, IntFunction<int[]> featuresOf) {
-    Forest forest = Forest.empty(trees);
+    List<Forest> grown = new ArrayList<>();
     for (int tree = 0; tree < trees && !samples.isEmpty(); tree++) {
       Booster sample = samples.get(tree % samples.size());
-      forest.add(sample.columns, Math.max(0, tree - samples.size()), tree, sample.predicted);
+      Forest.sumOf(grown.subList(Math.max(0, tree - samples.size()), tree))
+          .add(sample.columns, sample.predicted);
       sample.offered = featuresOf.apply(tree);
-      sample.grow(forest, tree * Forest.LEAVES);
+      grown.add(sample.grow());
     }
-    return forest;
+    return Forest.sumOf(grown);
   }
 
   private static int[] edges(int[] column) {
@@ -100,18 +101,18 @@ final class Booster {
   private void place(int feature, byte[] binOfCode) {
     int from = 0;
     for (int bin = 0; bin <= edges[feature].length; bin++) {
-      int highest = bin < edges[feature].length ? edges[feature][bin] : Short.MAX_VALUE;
-      int until = highest + 1 - Short.MIN_VALUE;
+      int highest = bin < edges[feature].length ? edges[feature][bin] : Forest.LARGEST_CODE;
+      int until = highest + 1 + Forest.LARGEST_CODE;
       Arrays.fill(binOfCode, from, until, (byte) bin);
       from = until;
     }
     for (int row = 0; row < targets.length; row++) {
-      bins[feature][row] = binOfCode[columns[feature][row] - Short.MIN_VALUE];
+      bins[feature][row] = binOfCode[columns[feature][row] + Forest.LARGEST_CODE];
     }
   }
 
-  /** Writes one tree into the forest, from its first place on. */
-  private void grow(Forest forest, int first) {
+  /** Returns one more tree. */
+  private Forest grow() {
     int[] all = new int[targets.length];
     for (int row = 0; row < all.length; row++) {
       all[row] = row;
@@ -119,34 +120,51 @@ final class Booster {
       summands[row] = ((long) (error * ERROR_UNITS) << Short.SIZE) + 1;
     }
     List<Leaf> leaves = new ArrayList<>(List.of(leaf(all, histogram(all), 0)));
-    for (int split = 0; split < Forest.LEAVES - 1; split++) {
+    List<Leaf> parents = new ArrayList<>();
+    while (leaves.size() < Forest.LEAVES) {
       Leaf best = leaves.stream().max(Comparator.comparingDouble(Leaf::gain)).orElseThrow();
       if (best.gain() <= LEAST_GAIN) {
         break;
       }
-      forest.features()[first + split] = (byte) offered[best.place() / BINS];
-      forest.thresholds()[first + split] = (short) threshold(best);
       int at = leaves.indexOf(best);
-      leaves.addAll(at, halves(leaves.remove(at), split));
+      leaves.addAll(at, halves(leaves.remove(at), parents.size()));
+      parents.add(best);
     }
-    for (int at = 0; at < leaves.size(); at++) {
-      Leaf leaf = leaves.get(at);
-      forest.values()[first + at] = Forest.leafCode(LEARNING_RATE * medianError(leaf.rows()));
-      for (int split = 0; split < leaves.size() - 1; split++) {
-        if (((leaf.leftOf() >> split) & 1) == 1) {
-          forest.addLeft(first + split, at);
-        }
-      }
-    }
+    return tree(leaves, parents);
   }
 
-  private int threshold(Leaf leaf) {
-    return edges[offered[leaf.place() / BINS]][leaf.place() % BINS];
+  /**
+   * Encodes a tree.
+   *
+   * @param leaves from left to right
+   * @param parents the leaves that were split, in the order of their splits
+   */
+  private Forest tree(List<Leaf> leaves, List<Leaf> parents) {
+    int[] nodes = new int[leaves.size()];
+    Arrays.setAll(nodes, at -> Forest.leaf(LEARNING_RATE * medianError(leaves.get(at).rows())));
+    for (int split = 0; split < parents.size(); split++) {
+      int bit = 1 << split;
+      int[] left =
+          IntStream.range(0, nodes.length)
+              .filter(at -> (leaves.get(at).leftOf() & bit) != 0)
+              .toArray();
+      Leaf parent = parents.get(split);
+      nodes[left[left.length - 1]] |= Forest.split(feature(parent), threshold(parent), left.length);
+    }
+    return new Forest(nodes);
+  }
+
+  private int feature(Leaf leaf) {
+    return offered[leaf.place() / BINS];
+  }
+
+  private short threshold(Leaf leaf) {
+    return (short) edges[feature(leaf)][leaf.place() % BINS];
   }
 
   /** Splits a leaf. Only the smaller half is counted; the larger one has the rest. */
   private List<Leaf> halves(Leaf leaf, int split) {
-    int[] column = columns[offered[leaf.place() / BINS]];
+    int[] column = columns[feature(leaf)];
     int threshold = threshold(leaf);
     int[] left = leaf.rows();
     int[] right = new int[left.length];
@@ -171,12 +189,19 @@ final class Booster {
         leaf(right, lefts < rights ? larger : smaller, leaf.leftOf()));
   }
 
+  /**
+   * Counts two features in each pass. Neighbouring rows often share a bin, and each addition to it
+   * waits for the one before.
+   */
   private long[] histogram(int[] rows) {
-    long[] histogram = new long[offered.length * BINS];
-    for (int k = 0; k < offered.length; k++) {
-      byte[] binOfRow = bins[offered[k]];
+    long[] histogram = new long[(offered.length + 1) * BINS];
+    for (int k = 0; k < offered.length; k += 2) {
+      byte[] first = bins[offered[k]];
+      byte[] second = bins[offered[(k + 1) % offered.length]];
       for (int row : rows) {
-        histogram[k * BINS + binOfRow[row]] += summands[row];
+        long summand = summands[row];
+        histogram[k * BINS + first[row]] += summand;
+        histogram[(k + 1) * BINS + second[row]] += summand;
       }
     }
     return histogram;

@@ -1,26 +1,40 @@
 package io.productify.optimizer.forecast.trees;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.util.FastMath;
 
 /**
- * A sum of regression trees, in five bytes a leaf.
+ * A sum of regression trees, in four bytes a leaf.
  *
  * <p>The leaves of a tree are numbered from left to right. A row above the threshold of a split
  * cannot end in the leaves to the left of that split, and it ends in the first leaf that no split
  * excludes (Lucchese et al. 2015, QuickScorer). So the processor tests many rows at once, without
- * branches. Each tree has {@value #LEAVES} places in every array; an unused split excludes nothing.
+ * branches.
  *
- * @param features column that each split tests
- * @param thresholds of each split, as a {@link #code}
- * @param leftLeaves of each split: the first one in the lower four bits, their number in the upper
- *     ones
- * @param values of each leaf, as a {@link #leafCode}
+ * @param nodes each {@link #leaf}, joined by a bitwise or with the {@link #split} between it and
+ *     the next leaf. A leaf without a split ends its tree
  */
-record Forest(byte[] features, short[] thresholds, byte[] leftLeaves, byte[] values) {
+record Forest(int[] nodes) {
 
+  /** The most leaves of a tree. */
   static final int LEAVES = 16;
+
+  /** No {@link #code} is further from zero. */
+  static final int LARGEST_CODE = (1 << 13) - 1;
+
+  /**
+   * From its lowest bit, a node has 8 bits of value, 4 of left leaves, 6 of feature, 14 of code.
+   */
+  private static final int LEFT_BIT = 8;
+
+  private static final int FEATURE_BIT = 12;
+  private static final int THRESHOLD_BIT = 18;
+  private static final int MOST_FEATURES = 1 << (THRESHOLD_BIT - FEATURE_BIT);
+
+  /** The upper half of the bits of the largest float whose code is 0. */
+  private static final int ZERO = Float.floatToRawIntBits(0x1p-32f) >>> 16;
 
   private static final double LEAF_UNIT = 0.01;
   private static final double LEAF_STEP = 1.0 / 12;
@@ -29,29 +43,41 @@ record Forest(byte[] features, short[] thresholds, byte[] leftLeaves, byte[] val
           .mapToDouble(code -> LEAF_UNIT * FastMath.sinh((byte) code * LEAF_STEP))
           .toArray();
 
-  /** Returns trees that predict zero, for {@link Booster} to fill. */
-  static Forest empty(int trees) {
-    int places = trees * LEAVES;
-    return new Forest(new byte[places], new short[places], new byte[places], new byte[places]);
+  /** Returns the trees of several forests as one. */
+  static Forest sumOf(List<Forest> forests) {
+    return new Forest(
+        forests.stream().flatMapToInt(forest -> Arrays.stream(forest.nodes)).toArray());
+  }
+
+  /** Returns a leaf. Its value is rounded by about 4 %, and its size is at most 197. */
+  static int leaf(double value) {
+    long size = Math.round(FastMath.asinh(Math.abs(value) / LEAF_UNIT) / LEAF_STEP);
+    return Byte.toUnsignedInt((byte) ((value < 0 ? -1 : 1) * Math.min(Byte.MAX_VALUE, size)));
   }
 
   /**
-   * Rounds the value of a leaf by about 4 %, up to a size of 197. The next trees correct the rest.
+   * Returns a split.
+   *
+   * @param feature the column that it tests
+   * @param threshold the highest {@link #code} on its left side
+   * @param leftLeaves the number of leaves on that side, at least 1
    */
-  static byte leafCode(double value) {
-    long size = Math.round(FastMath.asinh(Math.abs(value) / LEAF_UNIT) / LEAF_STEP);
-    return (byte) ((value < 0 ? -1 : 1) * Math.min(Byte.MAX_VALUE, size));
+  static int split(int feature, short threshold, int leftLeaves) {
+    if (feature >= MOST_FEATURES) {
+      throw new IllegalArgumentException(
+          "a feature must be below " + MOST_FEATURES + ", was " + feature);
+    }
+    return (threshold << THRESHOLD_BIT) | (feature << FEATURE_BIT) | (leftLeaves << LEFT_BIT);
   }
 
-  /** Adds a leaf to the left side of a split; the leaves come in their order. */
-  void addLeft(int split, int leaf) {
-    leftLeaves[split] = (byte) (LEAVES + (leftLeaves[split] == 0 ? leaf : leftLeaves[split]));
-  }
-
-  /** Rounds a number by at most 0.4 % to 16 bits. A larger number never has a smaller code. */
+  /**
+   * Rounds a number to 14 bits: by at most 0.4 % if its size is 1e-9 to 1e9. A larger number never
+   * has a smaller code.
+   */
   static short code(double value) {
     int bits = Float.floatToRawIntBits((float) value);
-    int size = ((bits & Integer.MAX_VALUE) + 0x8000) >>> 16;
+    int rounded = ((bits & Integer.MAX_VALUE) + 0x8000) >>> 16;
+    int size = Math.max(0, Math.min(LARGEST_CODE, rounded - ZERO));
     int sign = bits >> 31;
     return (short) ((size ^ sign) - sign);
   }
@@ -63,27 +89,27 @@ record Forest(byte[] features, short[] thresholds, byte[] leftLeaves, byte[] val
    */
   double[] predict(int[][] columns) {
     double[] sums = new double[columns[0].length];
-    add(columns, 0, values.length / LEAVES, sums);
+    add(columns, sums);
     return sums;
   }
 
-  /** Adds the predictions of some trees to the sum of each row. */
-  void add(int[][] columns, int fromTree, int untilTree, double[] sums) {
+  /** Adds the prediction for each row to its sum. */
+  void add(int[][] columns, double[] sums) {
     int[] excluded = new int[sums.length];
-    double[] leaves = new double[LEAVES];
-    for (int tree = fromTree; tree < untilTree; tree++) {
-      Arrays.fill(excluded, 0);
-      for (int leaf = 0; leaf < LEAVES; leaf++) {
-        int at = tree * LEAVES + leaf;
-        leaves[leaf] = LEAF_VALUES[Byte.toUnsignedInt(values[at])];
-        int left = Byte.toUnsignedInt(leftLeaves[at]);
-        if (left != 0) {
-          int bits = ((1 << (left / LEAVES)) - 1) << (left % LEAVES);
-          exclude(columns[features[at]], thresholds[at], bits, excluded);
+    double[] values = new double[LEAVES];
+    int leaves = 0;
+    for (int node : nodes) {
+      values[leaves++] = LEAF_VALUES[Byte.toUnsignedInt((byte) node)];
+      int left = (node >> LEFT_BIT) & (LEAVES - 1);
+      if (left > 0) {
+        int[] column = columns[(node >> FEATURE_BIT) & (MOST_FEATURES - 1)];
+        exclude(column, node >> THRESHOLD_BIT, ((1 << left) - 1) << (leaves - left), excluded);
+      } else {
+        for (int row = 0; row < sums.length; row++) {
+          sums[row] += values[Integer.numberOfTrailingZeros(~excluded[row])];
         }
-      }
-      for (int row = 0; row < sums.length; row++) {
-        sums[row] += leaves[Integer.numberOfTrailingZeros(~excluded[row])];
+        Arrays.fill(excluded, 0);
+        leaves = 0;
       }
     }
   }

@@ -47,7 +47,6 @@ record LinearChange(float[] coefficients, double error) {
       improve(solved, columns, changes, weights);
       errors = changes.clone();
       for (int feature = 0; feature < columns.length; feature++) {
-
         Vectors.add(errors, -solved[feature], columns[feature]);
       }
     }

@@ -16,12 +16,14 @@ import java.util.stream.IntStream;
  * load of its own day. Working days are alike, and so are the two days of the weekend.
  *
  * @param alike mean of the days that are alike, without their highest and lowest quarter
- * @param weekday the same for the days with this weekday
- * @param scatter mean distance of the days that are alike from {@code alike}; it needs two days
+ * @param weekday the same for the days with this weekday, as means of five minutes
+ * @param scatter mean distance of the days that are alike from {@code alike}, as means of five
+ *     minutes; it needs two days
  */
 record UsualDay(Curve alike, Curve weekday, Curve scatter) {
 
   private static final int MINUTE_SECONDS = 60;
+  private static final int COARSE_SECONDS = 300;
   private static final int ALIKE_DAYS = 30;
   private static final int WEEKS = 8;
   private static final int DAYS_PER_WEEK = 7;
@@ -43,7 +45,22 @@ record UsualDay(Curve alike, Curve weekday, Curve scatter) {
       curves[2][i] = scatter(alike, curves[0][i]);
     }
     return new UsualDay(
-        new Curve(grid, curves[0]), new Curve(grid, curves[1]), new Curve(grid, curves[2]));
+        new Curve(grid, curves[0]), coarse(grid, curves[1]), coarse(grid, curves[2]));
+  }
+
+  /** Returns the means of the known values in each five minutes, in a fifth of the memory. */
+  private static Curve coarse(TimeGrid grid, double[] values) {
+    int joined = Math.max(1, COARSE_SECONDS / grid.stepSeconds());
+    double[] means = new double[(values.length + joined - 1) / joined];
+    Arrays.setAll(
+        means,
+        i ->
+            Arrays.stream(values, i * joined, Math.min(values.length, (i + 1) * joined))
+                .filter(Double::isFinite)
+                .average()
+                .orElse(Double.NaN));
+    int step = joined * grid.stepSeconds();
+    return new Curve(new TimeGrid(grid.epochSecondAt(joined - 1), step, means.length), means);
   }
 
   /** Returns the part from a time on. */

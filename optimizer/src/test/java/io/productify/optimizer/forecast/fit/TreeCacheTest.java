@@ -193,7 +193,7 @@ class TreeCacheTest {
 
   @ParameterizedTest
   @CsvSource({"900, 1", "960, 0"})
-  void stepsOfMoreThanTwentyMinutesGetNoTrees(int stepSeconds, int fits) {
+  void stepsOfMoreThanFifteenMinutesGetNoTrees(int stepSeconds, int fits) {
     step = stepSeconds;
     List<Runnable> waiting = new ArrayList<>();
     assertThat(cache(waiting::add).treesFor(task(0))).isEmpty();

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The expected numbers are from LightGBM 4.7.0 on the same rows, with {@code objective=huber
@@ -96,7 +97,20 @@ class BoosterTest {
 
   @Test
   void aHugeLeafKeepsItsSign() {
-    assertThat(Forest.leafCode(1e300)).isEqualTo((byte) 127);
-    assertThat(Forest.leafCode(-1e300)).isEqualTo((byte) -127);
+    int[][] oneRow = {{0}};
+    assertThat(new Forest(new int[] {Forest.leaf(1e300)}).predict(oneRow)[0]).isGreaterThan(100);
+    assertThat(new Forest(new int[] {Forest.leaf(-1e300)}).predict(oneRow)[0]).isLessThan(-100);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {-1e9, -1, 0, 1e-9, 1e9})
+  void aRowAtTheThresholdGoesLeftAndOneAboveItRight(double threshold) {
+    short code = Forest.code(threshold);
+    int[][] columns = new int[64][2];
+    columns[63] = new int[] {code, code + 1};
+    Forest tree =
+        new Forest(new int[] {Forest.leaf(-1) | Forest.split(63, code, 1), Forest.leaf(1)});
+
+    assertThat(tree.predict(columns)).containsExactly(new double[] {-1, 1}, within(0.04));
   }
 }

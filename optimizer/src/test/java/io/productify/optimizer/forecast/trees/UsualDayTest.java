@@ -59,6 +59,21 @@ class UsualDayTest {
     assertThat(at(usual.weekday(), 25, 8)).isEqualTo(10);
   }
 
+  /** Each day is busy in the minute that ends at 08:02: the mean of five roots is (30 + 40) / 5. */
+  @Test
+  void onlyTheDaysThatAreAlikeKeepSingleMinutes() {
+    TimeGrid grid = new TimeGrid(60, 60, 9 * 1440);
+    double[] rates = new double[grid.length()];
+    Arrays.setAll(rates, i -> grid.epochSecondAt(i) % 86_400 == 8 * 3600 + 120 ? 900 : 100);
+    UsualDay usual = UsualDay.of(new LoadWindow(grid, rates), LocalCalendar.UTC, 43_200);
+
+    TimeGrid morning = new TimeGrid(9 * 86_400 + 8 * 3600, 60, 7);
+    assertThat(usual.alike().on(morning))
+        .containsExactly(new double[] {10, 10, 30, 10, 10, 10, 10}, within(0.01));
+    assertThat(usual.weekday().on(morning))
+        .containsExactly(new double[] {10, 14, 14, 14, 14, 14, 10}, within(0.01));
+  }
+
   @Test
   void missingSamplesAreNotZero() {
     UsualDay usual =
