@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,20 +52,28 @@ public final class HeadroomBench {
     } finally {
       Reference.reachabilityFence(book);
     }
-    trees();
+    trees("opening hours", HeadroomBench::rates);
+    trees("two periodic jobs", HeadroomBench::twoJobs);
   }
 
-  private static void trees() {
+  private static void trees(String name, Function<TimeGrid, double[]> load) {
     TimeGrid week = TimeGrid.endingAt(NOW, 15, TreeCache.DEFAULT_POINTS);
-    Supplier<TreeModel> fit =
-        () ->
-            TreeModel.fit(new LoadWindow(week, rates(week)), LocalCalendar.UTC, 960).orElseThrow();
+    LoadWindow history = new LoadWindow(week, load.apply(week));
+    Supplier<TreeModel> fit = () -> TreeModel.fit(history, LocalCalendar.UTC, 960).orElseThrow();
     long start = System.nanoTime();
     List<TreeModel> models = new ArrayList<>(Stream.generate(fit).limit(FITS).toList());
-    print("a fit of the trees: %.0f ms", (System.nanoTime() - start) / 1e6 / models.size());
+    print(name + ", a fit of the trees: %.0f ms", (System.nanoTime() - start) / 1e6 / FITS);
     long with = heapBytes();
     models.clear();
-    print("memory of the trees: %.1f kB", (with - heapBytes()) / 1000.0 / FITS);
+    print(name + ", trees and usual day: %.1f kB", (with - heapBytes()) / 1000.0 / FITS);
+    Reference.reachabilityFence(history);
+  }
+
+  /** Returns a load of which the trees can learn much, so that they are large. */
+  private static double[] twoJobs(TimeGrid grid) {
+    return IntStream.range(0, grid.length())
+        .mapToDouble(i -> 100 + (i % 37 < 15 ? 300 : 0) + (i % 101 < 40 ? 500 : 0))
+        .toArray();
   }
 
   private static double medianMillis(HeadroomBook book, Instant now) {

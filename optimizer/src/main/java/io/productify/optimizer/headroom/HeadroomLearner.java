@@ -50,7 +50,7 @@ final class HeadroomLearner {
   private RecentHighs highs = new RecentHighs(Outlook.ROWS, 1);
 
   /** The packed outlook of the last request. */
-  private Optional<float[]> before = Optional.empty();
+  private Optional<float[]> lastOutlook = Optional.empty();
 
   private int stepSeconds;
   private volatile long newestEpochSecond;
@@ -157,7 +157,7 @@ final class HeadroomLearner {
     }
     served.book(task, peaks.highest());
     if (task.certain()) {
-      learn(task);
+      lastOutlook = learn(task, lastOutlook.map(Outlook::unpacked)).map(Outlook::packed);
     }
   }
 
@@ -214,6 +214,7 @@ final class HeadroomLearner {
     restart(load, Math.max(untilEpochSecond, load.grid().startEpochSecond()));
     PastForecasts forecasts = new PastForecasts(rates, step, startup + 1);
     int points = Jumps.pointsNeeded(step);
+    Optional<Outlook> outlook = Optional.empty();
     for (int i = 0; i < rates.length - 1; i++) {
       double[] medians = forecasts.at(i);
       int from = Math.max(0, i + 1 - points);
@@ -221,43 +222,44 @@ final class HeadroomLearner {
       // No rule is judged by a load that was not measured.
       newest[i - from] = load.requestsPerSecond()[i];
       TimeGrid grid = new TimeGrid(load.grid().epochSecondAt(from), step, newest.length);
-      learn(task.at(new LoadWindow(grid, newest), medians, startup));
+      outlook = learn(task.at(new LoadWindow(grid, newest), medians, startup), outlook);
     }
+    lastOutlook = outlook.map(Outlook::packed);
   }
 
   /** Begins with another series: what waits for its steps is dropped, the records stay. */
   private void restart(LoadWindow load, long sinceEpochSecond) {
     errors.start(load.requestsPerSecond());
-    before = Optional.empty();
     stepSeconds = load.grid().stepSeconds();
     highs = new RecentHighs(Outlook.ROWS, stepSeconds);
     newestEpochSecond = sinceEpochSecond;
   }
 
-  /** Learns from the steps that have passed, and remembers the outlook for the next ones. */
-  private void learn(HeadroomTask task) {
+  /**
+   * Learns from the steps that have passed, and returns the outlook for the next ones.
+   *
+   * @param before the outlook that planned the steps that have passed
+   */
+  private Optional<Outlook> learn(HeadroomTask task, Optional<Outlook> before) {
     LoadWindow window = task.window();
     long end = window.grid().endEpochSecond();
     long passed = (end - newestEpochSecond) / stepSeconds;
     if (passed <= 0) {
-      return;
+      return before;
     }
     double[] rates = window.requestsPerSecond();
     double usual = Outlook.usual(window);
     records.fade(end);
-    Optional<Outlook> followed =
-        passed <= task.answerSteps() + MOST_PLAYED
-            ? before.map(Outlook::unpacked)
-            : Optional.empty();
+    boolean followed = passed <= task.answerSteps() + MOST_PLAYED;
     for (int i = (int) Math.max(0, rates.length - passed); i < rates.length; i++) {
       long at = window.grid().epochSecondAt(i);
       if (Double.isFinite(rates[i])) {
         jumps.observe(window, i, peaks.highest());
         came(at, rates[i], usual);
       }
-      if (followed.isPresent()) {
+      if (followed && before.isPresent()) {
         int step = (int) (passed - (rates.length - i));
-        records.play(task, followed.get(), step, jumps.excuses(task, at) ? Double.NaN : rates[i]);
+        records.play(task, before.get(), step, jumps.excuses(task, at) ? Double.NaN : rates[i]);
       }
     }
     newestEpochSecond = end;
@@ -267,7 +269,7 @@ final class HeadroomLearner {
     for (int row = 0; row < Outlook.ROWS; row++) {
       highs.observe(row, end, outlook.row(row)[task.startupSteps()]);
     }
-    before = Optional.of(held(outlook, task).packed());
+    return Optional.of(held(outlook, task));
   }
 
   /**
