@@ -60,12 +60,14 @@ public final class SwarmBench {
             Double.parseDouble(
                 value(Http.get(swarm.daemon() + "/metrics"), "swarmctl_cycle_seconds"));
       }
-      Arrays.sort(seconds);
+      Arrays.sort(seconds, 1, CYCLES);
       String status = Files.readString(Path.of("/proc/" + daemon.pid() + "/status"));
       System.out.printf(
           Locale.ROOT,
-          "up in %d ms; cycle: median %.2f s, longest %.2f s; resident %s, of which its own %s%n",
+          "up in %d ms; first cycle %.2f s; later ones: median %.2f s, longest %.2f s;"
+              + " resident %s, of which its own %s%n",
           upMillis,
+          seconds[0],
           seconds[CYCLES / 2],
           seconds[CYCLES - 1],
           value(status, "VmHWM:"),
