@@ -33,7 +33,8 @@ public final class Docker {
 
   private final URI host;
   private final Duration limit;
-  private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+  private final ScheduledThreadPoolExecutor timer =
+      new ScheduledThreadPoolExecutor(1, Docker::daemonThread);
 
   /** The engine's own newest version: an older one drops the fields that it does not know. */
   private volatile String version = "";
@@ -46,6 +47,13 @@ public final class Docker {
     this.host = URI.create(host);
     this.limit = limit;
     timer.setRemoveOnCancelPolicy(true);
+  }
+
+  /** The timer must not keep a program alive that has failed. */
+  private static Thread daemonThread(Runnable work) {
+    Thread thread = new Thread(work, "docker-timer");
+    thread.setDaemon(true);
+    return thread;
   }
 
   /**
