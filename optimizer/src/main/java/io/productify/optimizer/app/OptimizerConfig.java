@@ -129,7 +129,7 @@ public interface OptimizerConfig {
   @WithDefault("240")
   int trainingWindowMinutes();
 
-  /** Seconds between two complete reads of this window; other reads fetch only its end. */
+  /** Most seconds between two complete reads of this window; other reads fetch only its end. */
   @WithDefault("600")
   int fullRefreshSeconds();
 

@@ -21,8 +21,16 @@ public interface MetricsSource {
    * @param target the application and its task
    * @param currentReplicas running replicas, at least 0; with 0 there are no allocation metrics
    * @param now end of the window
+   * @param withAllocation false if the caller knows the size of a replica
    */
-  public record MetricsQuery(ScalingTarget target, int currentReplicas, Instant now) {}
+  public record MetricsQuery(
+      ScalingTarget target, int currentReplicas, Instant now, boolean withAllocation) {
+
+    /** Creates a query for both. */
+    public MetricsQuery(ScalingTarget target, int currentReplicas, Instant now) {
+      this(target, currentReplicas, now, true);
+    }
+  }
 
   /**
    * The answer to a {@link MetricsQuery}, before {@link ReadingRules} check it.

@@ -182,7 +182,12 @@ public record Observation(
   CompletionStage<Observed> load(Evaluation evaluation) {
     PlanRequest request = evaluation.request();
     Instant now = evaluation.stamp().now();
-    MetricsQuery query = new MetricsQuery(request.target(), request.counts().current(), now);
+    MetricsQuery query =
+        new MetricsQuery(
+            request.target(),
+            request.counts().current(),
+            now,
+            request.reported().allocation().isEmpty());
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<LoadHistory> history = sources.histories().history(request.target(), now);
     CompletionStage<Objectives> objectives =

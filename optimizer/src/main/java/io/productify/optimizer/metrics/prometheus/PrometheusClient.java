@@ -36,6 +36,9 @@ final class PrometheusClient implements AutoCloseable {
   /** Shorter than the idle limit of Prometheus (5 minutes) and of common proxies (60 seconds). */
   private static final int KEEP_ALIVE_SECONDS = 30;
 
+  /** To compress an answer of fewer points costs Prometheus as much time as the query. */
+  private static final int FEWEST_COMPRESSED_POINTS = 100;
+
   private final Endpoint endpoint;
   private final WebClient web;
   private final Runnable onAnswer;
@@ -73,19 +76,23 @@ final class PrometheusClient implements AutoCloseable {
             "start", Long.toString(grid.startEpochSecond()),
             "end", Long.toString(grid.endEpochSecond()),
             "step", Integer.toString(grid.stepSeconds()));
-    return ask(asked, true, parameters);
+    return ask(asked, true, grid.length() >= FEWEST_COMPRESSED_POINTS, parameters);
   }
 
   /** Asks for the samples at one moment, with the same failures as {@link #range}. */
   Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
-    return ask(asked, false, Map.of("query", promQl, "time", Long.toString(at.getEpochSecond())));
+    return ask(
+        asked, false, true, Map.of("query", promQl, "time", Long.toString(at.getEpochSecond())));
   }
 
   private Uni<PrometheusAnswer> ask(
-      List<String> asked, boolean range, Map<String, String> parameters) {
+      List<String> asked, boolean range, boolean compressed, Map<String, String> parameters) {
     String path = range ? "/api/v1/query_range" : "/api/v1/query";
     HttpRequest<Buffer> request = web.getAbs(endpoint.url() + path).timeout(endpoint.timeoutMs());
     endpoint.access().get().headers().forEach(request::putHeader);
+    if (!compressed) {
+      request.putHeader("Accept-Encoding", "identity");
+    }
     parameters.forEach(request::addQueryParam);
     Duration limit = Duration.ofMillis(endpoint.timeoutMs());
     return UniHelper.toUni(

@@ -27,7 +27,7 @@ import org.jboss.logging.Logger;
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
  *
- * <p>A reading takes two queries, one for the load and one for the allocations. If one fails, the
+ * <p>A reading takes one query for the load, and usually one for the allocations. If one fails, the
  * reading fails. If one is answered only in part, the window is in doubt. A partial answer for the
  * long history is a failure, because the history is kept for an hour. After each history, {@link
  * DoubleScrapes} checks the application. The stages complete on a Vert.x event loop.
@@ -76,9 +76,13 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
     Uni<MetricsWindow> window = window(target.app(), span.gridEndingAt(query.now()));
+    Uni<PrometheusAnswer> allocations =
+        query.withAllocation()
+            ? allocations(target, query.now())
+            : Uni.createFrom().item(PrometheusAnswer.NONE);
     return Uni.combine()
         .all()
-        .unis(window, allocations(target, query.now()))
+        .unis(window, allocations)
         .collectFailures()
         .with(
             (load, sizes) ->

@@ -20,6 +20,12 @@ final class WindowCache {
   private static final int CAPACITY = 1000;
   private static final int OVERLAP_STEPS = 2;
 
+  /** Overlap while there is no request rate: its first samples may reach the server late. */
+  private static final int OVERLAP_STEPS_WITHOUT_RATE = 40;
+
+  /** A prime that scatters the hash codes of similar names. */
+  private static final long SCATTER = 7919;
+
   /** Requests may overtake each other, and a clock is corrected by a few seconds now and then. */
   private static final int OUT_OF_ORDER_SECONDS = 10;
 
@@ -52,23 +58,32 @@ final class WindowCache {
   /** Returns the part of the grid to read: all of it, or its end. */
   synchronized TimeGrid toRead(String app, TimeGrid whole) {
     Remembered known = windows.get(app);
-    if (known == null || !continues(known, whole)) {
+    if (known == null || !continues(app, known, whole)) {
       return whole;
     }
-    return known
-        .window()
-        .newestSampleEpochSecond(Series.REQUEST_RATE)
-        .map(newest -> whole.nearestIndex(newest) - OVERLAP_STEPS)
-        .filter(first -> first > 0)
-        .map(first -> tail(whole, first))
-        .orElse(whole);
+    MetricsWindow window = known.window();
+    int first =
+        window
+            .newestSampleEpochSecond(Series.REQUEST_RATE)
+            .map(newest -> whole.nearestIndex(newest) - OVERLAP_STEPS)
+            .orElse(
+                whole.nearestIndex(window.grid().endEpochSecond()) - OVERLAP_STEPS_WITHOUT_RATE);
+    return first > 0 ? tail(whole, first) : whole;
   }
 
-  private boolean continues(Remembered known, TimeGrid whole) {
+  private boolean continues(String app, Remembered known, TimeGrid whole) {
     TimeGrid grid = known.window().grid();
     return grid.stepSeconds() == whole.stepSeconds()
         && grid.endEpochSecond() <= whole.endEpochSecond()
-        && whole.endEpochSecond() - known.wholeReadEpochSecond() < fullRefreshSeconds;
+        && whole.endEpochSecond() - known.wholeReadEpochSecond() < refreshSeconds(app);
+  }
+
+  /**
+   * Returns the age at which a window is read whole again: half to all of the configured one.
+   * Applications that began together would otherwise be read together, again and again.
+   */
+  private int refreshSeconds(String app) {
+    return fullRefreshSeconds - Math.floorMod(app.hashCode() * SCATTER, fullRefreshSeconds / 2 + 1);
   }
 
   private static TimeGrid tail(TimeGrid whole, int first) {
@@ -84,8 +99,8 @@ final class WindowCache {
    * Adds newly read samples to the known window, and remembers the result.
    *
    * @return empty if the whole window must be read: because the newest known request rate is not
-   *     among the new samples, so that Prometheus has lost data, or because the known window was in
-   *     doubt and the new samples are not
+   *     among the new samples, so that Prometheus has lost data, because a request rate has begun,
+   *     or because the known window was in doubt and the new samples are not
    */
   synchronized Optional<MetricsWindow> join(String app, MetricsWindow tail, TimeGrid whole) {
     Remembered known = windows.get(app);
@@ -106,7 +121,7 @@ final class WindowCache {
     Optional<Long> newest = known.newestSampleEpochSecond(Series.REQUEST_RATE);
     Optional<double[]> again = tail.column(Series.REQUEST_RATE);
     if (newest.isEmpty() || again.isEmpty()) {
-      return false;
+      return newest.isEmpty() && again.isEmpty();
     }
     int at = tail.grid().nearestIndex(newest.get());
     return at >= 0 && at < again.get().length && !Double.isNaN(again.get()[at]);

@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param scrapeIntervalSeconds time between two scrapes of the application, 1 to 3600 seconds
  * @param trainingWindowMinutes length of the window, 1 to 44640 minutes (31 days)
- * @param fullRefreshSeconds time between two reads of the whole window, 0 to 86400 seconds; in
- *     between only its end is read
+ * @param fullRefreshSeconds longest time between two reads of the whole window, 0 to 86400 seconds;
+ *     in between only its end is read
  */
 public record WindowSettings(
     int scrapeIntervalSeconds, int trainingWindowMinutes, int fullRefreshSeconds) {

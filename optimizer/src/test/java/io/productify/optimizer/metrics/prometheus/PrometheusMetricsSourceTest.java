@@ -172,6 +172,25 @@ class PrometheusMetricsSourceTest {
   }
 
   @Test
+  void asksOnlyForTheLoadIfTheCallerKnowsTheAllocation() {
+    prometheus.load("pfy_total_requests", at(60, "\"8.5\""));
+    try (PrometheusMetricsSource source = source()) {
+      source.read(new MetricsQuery(TARGET, 1, NOW, false)).toCompletableFuture().join();
+    }
+    assertThat(prometheus.requests()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"99, false", "100, true"})
+  void onlyLongAnswersMayBeCompressed(int points, boolean compressed) {
+    try (PrometheusMetricsSource source = source()) {
+      source.rates(TARGET, new TimeGrid(T0, 15, points)).toCompletableFuture().join();
+    }
+    assertThat(historyRequest().getHeader("Accept-Encoding").contains("gzip"))
+        .isEqualTo(compressed);
+  }
+
+  @Test
   void anEmptyAnswerIsAnAbsentSeries() {
     MetricsReading reading = read(source());
     assertThat(reading.window().present()).isEmpty();

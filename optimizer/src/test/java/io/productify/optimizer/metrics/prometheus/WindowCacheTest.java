@@ -6,8 +6,11 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class WindowCacheTest {
@@ -71,20 +74,36 @@ class WindowCacheTest {
   }
 
   @Test
-  void readsTheWholeWindowIfTheRateIsAbsent() {
-    memory.keep("shop", new MetricsWindow(six(1000), Map.of()));
-    assertThat(memory.toRead("shop", six(1000))).isEqualTo(six(1000));
+  void readsFortyStepsBackWhileThereIsNoRate_andTheWholeWhenOneBegins() {
+    memory.keep("shop", new MetricsWindow(new TimeGrid(0, 10, 101), Map.of()));
+    TimeGrid whole = new TimeGrid(10, 10, 101);
+    TimeGrid end = new TimeGrid(600, 10, 42);
+    assertThat(memory.toRead("shop", whole)).isEqualTo(end);
+    MetricsWindow joined =
+        memory.join("shop", new MetricsWindow(end, Map.of()), whole).orElseThrow();
+    assertThat(joined.present()).isEmpty();
+
+    assertThat(memory.join("shop", window(end, new double[42]), whole)).isEmpty();
+    assertThat(memory.toRead("shop", whole)).isEqualTo(whole);
   }
 
   @Test
-  void readsTheWholeFromTimeToTime() {
-    TimeGrid longGrid = new TimeGrid(0, 10, 101);
-    double[] rates = new double[101];
-    memory.keep("shop", window(longGrid, rates));
-    TimeGrid soon = new TimeGrid(590, 10, 101);
-    assertThat(memory.toRead("shop", soon)).isEqualTo(new TimeGrid(980, 10, 62));
-    TimeGrid due = new TimeGrid(600, 10, 101);
-    assertThat(memory.toRead("shop", due)).isEqualTo(due);
+  void applicationsThatBeganTogetherAreReadWholeAtDifferentTimes_afterHalfToAllOfTheLimit() {
+    List<String> apps = IntStream.range(0, 100).mapToObj(number -> "shop" + number).toList();
+    apps.forEach(app -> memory.keep(app, window(new TimeGrid(0, 10, 101), new double[101])));
+    IntToLongFunction dueAfter =
+        seconds -> {
+          TimeGrid whole = new TimeGrid(seconds, 10, 101);
+          return apps.stream().filter(app -> memory.toRead(app, whole).equals(whole)).count();
+        };
+
+    assertThat(dueAfter.applyAsLong(290)).isZero();
+    assertThat(dueAfter.applyAsLong(600)).isEqualTo(100);
+    for (int seconds = 300; seconds <= 600; seconds += 10) {
+      assertThat(dueAfter.applyAsLong(seconds) - dueAfter.applyAsLong(seconds - 10))
+          .as("an even share of a step is 3.3")
+          .isLessThan(10);
+    }
   }
 
   @Test
