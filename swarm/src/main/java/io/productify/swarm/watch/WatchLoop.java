@@ -75,11 +75,13 @@ public final class WatchLoop {
    * Runs a cycle, and returns the swarm as it was at its beginning. Fails if Docker cannot be read.
    */
   public Cluster cycle() {
-    measured = setup.metrics().get();
+    CompletableFuture<Void> measuring =
+        CompletableFuture.runAsync(() -> measured = setup.metrics().get());
     // Noted before the swarm is read, so that no service is judged by a count from before its last
     // scale.
     List<Watched> busy = watched.values().stream().filter(one -> !one.work.isDone()).toList();
     Cluster cluster = setup.docker().cluster();
+    measuring.join();
     Instant now = Instant.now();
     List<Service> enabled = cluster.services().stream().filter(this::isEnabled).toList();
     watched.keySet().retainAll(enabled.stream().map(Service::id).collect(Collectors.toSet()));
