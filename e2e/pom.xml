@@ -155,7 +155,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Tests that need the whole machine; make test leaves them to CI. -->
+            <!-- The soak test needs a core of its own, and the release gets the other; make test leaves both to CI. -->
             <id>alone</id>
             <phase>test</phase>
             <goals>
@@ -164,6 +164,7 @@
             <configuration>
               <groups>alone</groups>
               <skip>${alone.skip}</skip>
+              <forkCount>2</forkCount>
             </configuration>
           </execution>
           <execution>

@@ -59,6 +59,7 @@ class BacktestReportTest {
             "backtest",
             List.of(
                 scene.parts().java(),
+                "-XX:TieredStopAtLevel=1",
                 "-jar",
                 scene.parts().optimizerJar().toString(),
                 "backtest",

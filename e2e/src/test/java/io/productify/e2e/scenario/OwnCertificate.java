@@ -32,6 +32,7 @@ final class OwnCertificate {
           new ProcessBuilder(
                   List.of(
                       Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                      "-J-XX:TieredStopAtLevel=1",
                       "-genkeypair",
                       "-alias",
                       "it",

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * root, and a build with {@code -Pbundle,sbom}.
  */
 @Tag("sbom")
+@Tag("alone")
 class ReleaseTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Parts PARTS = Parts.fromSystemProperties();

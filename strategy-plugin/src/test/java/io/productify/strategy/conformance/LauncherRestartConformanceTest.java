@@ -152,7 +152,7 @@ class LauncherRestartConformanceTest {
     Path store = directory.resolve("store");
     Path pem = directory.resolve("ca.pem");
     String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    String key = "-keystore " + store + " -storepass changeit -alias ca";
+    String key = "-J-XX:TieredStopAtLevel=1 -keystore " + store + " -storepass changeit -alias ca";
     Launched.run(keytool + " -genkeypair -keyalg EC -dname CN=ca " + key);
     Launched.run(keytool + " -exportcert -rfc -file " + pem + " " + key);
     return pem;

@@ -36,6 +36,7 @@ public record Certificates(Path store, Path certFile, Path keyFile) {
         new ProcessBuilder(
                 List.of(
                     keytool.toString(),
+                    "-J-XX:TieredStopAtLevel=1",
                     "-genkeypair",
                     "-alias",
                     "it",

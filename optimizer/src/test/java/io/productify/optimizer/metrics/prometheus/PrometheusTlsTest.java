@@ -65,7 +65,8 @@ class PrometheusTlsTest {
     String executable = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
     List<String> command =
         Stream.concat(
-                Stream.of(executable, "-storepass", PASSWORD), Stream.of(arguments.split(" ")))
+                Stream.of(executable, "-J-XX:TieredStopAtLevel=1", "-storepass", PASSWORD),
+                Stream.of(arguments.split(" ")))
             .toList();
     Process process =
         new ProcessBuilder(command)
