@@ -36,7 +36,7 @@ final class PrometheusClient implements AutoCloseable {
   /** Shorter than the idle limit of Prometheus (5 minutes) and of common proxies (60 seconds). */
   private static final int KEEP_ALIVE_SECONDS = 30;
 
-  /** To compress an answer of fewer points costs Prometheus as much time as the query. */
+  /** To compress a shorter answer costs Prometheus a third more time, and saves few bytes. */
   private static final int FEWEST_COMPRESSED_POINTS = 100;
 
   private final Endpoint endpoint;
