@@ -51,7 +51,7 @@ final class EvaluationLog {
   void failed(CheckIdentity identity, String failure) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("check", identity.check().name());
-    fields.put("app", identity.application().metricAppName());
+    fields.put("app", identity.application().name());
     fields.put("failure", failure);
     log.log(Level.WARN, "no fresh plan", fields);
   }

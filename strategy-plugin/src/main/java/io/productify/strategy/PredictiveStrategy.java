@@ -20,8 +20,10 @@ import io.productify.strategy.plan.StepPlan.PlanStep;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
+import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -143,10 +145,16 @@ final class PredictiveStrategy {
 
   // The agent drops its own policy id from an external plugin's answer.
   private static Map<String, Object> namesOf(CheckIdentity identity) {
-    return Map.of(
-        "check", identity.check().name(),
-        "app", identity.application().metricAppName(),
-        "group", identity.application().group(),
-        "task", identity.application().task());
+    Application application = identity.application();
+    Map<String, Object> names = new HashMap<>();
+    names.put("load", application.load());
+    names.put("namespace", application.namespace());
+    names.put("job", application.job());
+    names.values().removeIf(""::equals);
+    names.put("check", identity.check().name());
+    names.put("app", application.name());
+    names.put("group", application.group());
+    names.put("task", application.task());
+    return names;
   }
 }

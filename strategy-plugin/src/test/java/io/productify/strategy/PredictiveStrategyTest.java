@@ -213,6 +213,7 @@ class PredictiveStrategyTest {
   void givesTheMetaThatTheReferenceListsAndNothingElse() throws Exception {
     Map<String, String> steady = new TreeMap<>(BLOCK);
     steady.put("scale_down_stabilization", "5m");
+    steady.putAll(Map.of("load", "http:shop", "namespace", "default", "job", "shop"));
     List<CompletableFuture<Answer>> answers = new ArrayList<>();
     answers.add(evaluate(steady, 12, samples(42)));
     sent.get(0)

@@ -23,7 +23,7 @@ final class Failures {
   private static final Failed CLOSED =
       new Failed(Kind.CLOSED, "optimizer closed the connection without an answer");
   private static final int DEEPEST = 10;
-  private static final int LONGEST_DETAIL = 200;
+  private static final int LONGEST_DETAIL = 700;
   private static final Map<String, String> WORDS_BY_CODE =
       Map.of(
           "unknown_engine", "optimizer does not know the engine",
@@ -45,12 +45,12 @@ final class Failures {
     }
     ErrorBody error = ResponseJson.readError(body);
     String words = WORDS_BY_CODE.get(error.code());
+    String detail = PlainText.shortened(PlainText.oneLine(error.detail()), LONGEST_DETAIL);
+    String said = error.code() + (detail.isEmpty() ? "" : ": " + detail);
     if (words != null) {
-      String detail = PlainText.shortened(PlainText.oneLine(error.detail()), LONGEST_DETAIL);
-      String said = error.code() + (detail.isEmpty() ? "" : ": " + detail);
       return new Failed(kind, words + " (" + status + " " + said + ")");
     }
-    String shown = error.code().isBlank() ? "" : " (" + error.code() + ")";
+    String shown = error.code().isBlank() ? "" : " (" + said + ")";
     return new Failed(kind, "optimizer answered " + status + shown);
   }
 

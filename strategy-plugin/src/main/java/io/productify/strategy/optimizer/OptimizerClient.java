@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * The HTTP client of the optimizer. An attempt takes at most two seconds. A second one follows
@@ -37,6 +38,8 @@ public final class OptimizerClient implements Optimizer {
 
   /** Header with the application, by which a load balancer can choose the optimizer. */
   private static final String APPLICATION = "Productify-Application";
+
+  private static final Pattern NOT_IN_A_NAME = Pattern.compile("[^A-Za-z0-9_.:-]");
 
   private static final int SHORTEST_SECRET = 8;
 
@@ -136,10 +139,10 @@ public final class OptimizerClient implements Optimizer {
     return builder.build();
   }
 
-  // The parser has checked both names: they contain only characters allowed in a header.
+  // The parser has checked the group. The name in a load may be any text.
   private static String application(Application application) {
     String group = application.group().isEmpty() ? "-" : application.group();
-    return group + "/" + application.metricAppName();
+    return group + "/" + NOT_IN_A_NAME.matcher(application.name()).replaceAll("_");
   }
 
   // Another server at this address may repeat the request in its answer, which goes to the log and

@@ -56,10 +56,20 @@ final class RequestJson {
     json.name("name").value(name.isEmpty() ? NO_NAME : name);
     json.name("source").value(label(check.source()));
     json.name("group").value(application.group());
-    json.name("metric_app_name").value(application.metricAppName());
+    writeIfSet(json, "metric_app_name", application.metricAppName());
     json.name("task").value(application.task());
     json.name("query").value(PlainText.cut(check.query(), LONGEST_QUERY));
+    writeIfSet(json, "load", application.load());
+    writeIfSet(json, "load_matchers", application.loadMatchers());
+    writeIfSet(json, "namespace", application.namespace());
+    writeIfSet(json, "job", application.job());
     json.endObject();
+  }
+
+  private static void writeIfSet(JsonWriter json, String name, String value) throws IOException {
+    if (!value.isEmpty()) {
+      json.name(name).value(value);
+    }
   }
 
   private static String label(String text) {

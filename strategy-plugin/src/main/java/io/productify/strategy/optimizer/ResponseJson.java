@@ -82,9 +82,11 @@ final class ResponseJson {
             first(answer, "violations") instanceof JsonObject said ? said : new JsonObject();
         yield (text(violation, "field") + " " + text(violation, "message")).strip();
       }
-      case "metrics_unavailable" -> text(first(answer, "series"));
-      case "malformed_json", "missing_histogram" -> text(answer, "message");
-      default -> "";
+      case "metrics_unavailable" ->
+          text(answer, "message").isBlank()
+              ? text(first(answer, "series"))
+              : text(answer, "message");
+      default -> text(answer, "message");
     };
   }
 

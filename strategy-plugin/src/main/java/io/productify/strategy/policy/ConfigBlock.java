@@ -46,6 +46,16 @@ final class ConfigBlock {
     return value;
   }
 
+  /** Returns the value if it is one line of at most {@code longest} characters. */
+  Optional<String> line(String key, int longest) {
+    Optional<String> value = text(key);
+    if (value.filter(v -> v.length() > longest || !PlainText.stripped(v).equals(v)).isPresent()) {
+      reject(key, "must be at most " + longest + " characters, without control characters");
+      return Optional.empty();
+    }
+    return value;
+  }
+
   /** Returns the whole number if it lies in the range. */
   OptionalInt wholeNumber(String key, int least, int most) {
     Optional<String> value = text(key);

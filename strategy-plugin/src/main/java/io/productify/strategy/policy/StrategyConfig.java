@@ -178,18 +178,43 @@ public record StrategyConfig(
         Pattern.compile("taskgroup_[^/]+/([A-Za-z0-9_.:-]{1,256})/.+@[^@]+");
 
     /**
-     * The application to scale.
+     * The application to scale. A text that is not set is empty.
      *
-     * @param metricAppName the {@code app} label of its metrics
-     * @param group its Nomad task group; empty if unknown
-     * @param task its Nomad task; empty leaves the choice to the optimizer
+     * @param metricAppName the {@code app} label of its metrics; required without {@code load}
+     * @param group its Nomad task group
+     * @param task its Nomad task
+     * @param load its load: {@code SOURCE:NAME} or {@code query}
+     * @param loadMatchers label matchers that narrow the load
+     * @param namespace its Nomad namespace
+     * @param job its Nomad job
      */
-    public record Application(String metricAppName, String group, String task) {
+    public record Application(
+        String metricAppName,
+        String group,
+        String task,
+        String load,
+        String loadMatchers,
+        String namespace,
+        String job) {
 
       public Application {
-        if (metricAppName.isEmpty()) {
-          throw new IllegalArgumentException("metricAppName must not be empty");
+        if (metricAppName.isEmpty() && load.isEmpty()) {
+          throw new IllegalArgumentException("metricAppName and load must not both be empty");
         }
+      }
+
+      /** Creates an application with the optimizer's default load. */
+      public Application(String metricAppName, String group, String task) {
+        this(metricAppName, group, task, "", "", "", "");
+      }
+
+      /** Returns the name for log and meta: {@code metricAppName}, else the name in the load. */
+      public String name() {
+        return metricAppName.isEmpty() ? load.substring(load.indexOf(':') + 1) : metricAppName;
+      }
+
+      private Application in(String otherGroup) {
+        return new Application(metricAppName, otherGroup, task, load, loadMatchers, namespace, job);
       }
     }
 
@@ -199,9 +224,7 @@ public record StrategyConfig(
       if (!application.group().isEmpty() || !expanded.matches()) {
         return new CheckIdentity(check, application);
       }
-      Application resolved =
-          new Application(application.metricAppName(), expanded.group(1), application.task());
-      return new CheckIdentity(check, resolved);
+      return new CheckIdentity(check, application.in(expanded.group(1)));
     }
   }
 }

@@ -37,6 +37,9 @@ public final class StrategyConfigParser {
   private static final Duration LONGEST_WINDOW = Duration.ofDays(1);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]{1,256}");
   private static final String NAME_RULE = "must be 1 to 256 of the characters A-Z a-z 0-9 _ . : -";
+  private static final int LONGEST_LOAD = 512;
+  private static final int LONGEST_MATCHERS = 1024;
+  private static final int LONGEST_NOMAD_NAME = 256;
   private static final Pattern OVERRIDE_NAME = Pattern.compile("[a-z0-9_]{1,64}");
 
   private final AgentConfig agent;
@@ -73,13 +76,20 @@ public final class StrategyConfigParser {
   private static Optional<Application> application(ConfigBlock block) {
     Optional<String> group = block.matching("group", NAME, NAME_RULE);
     Optional<String> task = block.matching("task", NAME, NAME_RULE);
-    if (block.text("metric_app_name").isEmpty()) {
-      block.mistake("metric_app_name is missing");
+    String name = block.matching("metric_app_name", NAME, NAME_RULE).orElse("");
+    String load = block.line("load", LONGEST_LOAD).orElse("");
+    String matchers = block.line("load_matchers", LONGEST_MATCHERS).orElse("");
+    String namespace = block.line("namespace", LONGEST_NOMAD_NAME).orElse("");
+    String job = block.line("job", LONGEST_NOMAD_NAME).orElse("");
+    if (block.text("metric_app_name").isEmpty() && block.text("load").isEmpty()) {
+      block.mistake(
+          "load or metric_app_name is missing: name the load, such as load = \"traefik:shop@nomad\"");
+    }
+    if (name.isEmpty() && load.isEmpty()) {
       return Optional.empty();
     }
-    return block
-        .matching("metric_app_name", NAME, NAME_RULE)
-        .map(name -> new Application(name, group.orElse(""), task.orElse("")));
+    return Optional.of(
+        new Application(name, group.orElse(""), task.orElse(""), load, matchers, namespace, job));
   }
 
   private static Optional<Rules> rules(ConfigBlock block, Planning planning) {
@@ -169,7 +179,8 @@ public final class StrategyConfigParser {
     }
     List<String> missing =
         Stream.of("min", "max").filter(key -> block.text(key).isEmpty()).toList();
-    if (!missing.isEmpty()) {
+    // Beside a load the limits are optional: the agent applies those of the policy.
+    if (!missing.isEmpty() && block.text("load").isEmpty()) {
       warnings.add(
           String.join(" and ", missing)
               + (missing.size() > 1 ? " are" : " is")

@@ -1,5 +1,6 @@
 package io.productify.strategy.optimizer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.EOFException;
@@ -9,6 +10,7 @@ import java.net.ProtocolException;
 import java.net.SocketException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +18,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FailuresTest {
 
   private static final String NOTHING = "HTTP/1.1 header parser received no bytes";
+
+  @Test
+  void showsTheOptimizersMessageAsOneBoundedLine() {
+    String body =
+        "{\"error\":\"metrics_unavailable\",\"series\":[\"a\"],\"message\":\"no a:\\nset load%s\"}";
+
+    assertThat(Failures.ofStatus(503, body.formatted("").getBytes(UTF_8)).words())
+        .isEqualTo("optimizer has no metrics (503 metrics_unavailable: no a: set load)");
+    assertThat(Failures.ofStatus(503, body.formatted("x".repeat(5000)).getBytes(UTF_8)).words())
+        .hasSizeLessThan(800)
+        .endsWith("...)");
+  }
 
   static Stream<Throwable> cut() {
     return Stream.of(

@@ -200,7 +200,7 @@ class OptimizerClientTest {
   void repeatsWhatTheOptimizerSaysInOneShortLine() throws Exception {
     String body =
         "{\"error\":\"validation_failed\",\"violations\":[{\"field\":\"%s\",\"message\":\"%s\"}]}";
-    String said = "x".repeat(196);
+    String said = "x".repeat(696);
     try (StubOptimizer optimizer =
         StubOptimizer.answering(422, body.formatted("a\\n\\u0085b", said))) {
       assertThat(((Failed) askFor(optimizer, 10)).words())

@@ -12,10 +12,12 @@ import io.productify.strategy.plan.Evaluation.Check;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
+import io.productify.strategy.testing.Checks;
 import io.productify.strategy.testing.Contract;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +77,34 @@ class RequestJsonTest {
                     samples,
                     new Replicas(4, 2))))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void namesTheLoadAndItsJobOnlyIfTheBlockDoes() {
+    Map<String, String> block =
+        block(
+            "http://127.0.0.1",
+            "load",
+            "traefik:shop@nomad",
+            "load_matchers",
+            "env=prod,path!=/\"a\"",
+            "namespace",
+            "staging",
+            "job",
+            "shop/eu west");
+    block.remove("metric_app_name");
+
+    JsonObject named = written(Checks.request("c", block)).getAsJsonObject("check");
+    JsonObject plain =
+        written(Checks.request("c", block("http://127.0.0.1"))).getAsJsonObject("check");
+
+    assertThat(named.get("load").getAsString()).isEqualTo("traefik:shop@nomad");
+    assertThat(named.get("load_matchers").getAsString()).isEqualTo("env=prod,path!=/\"a\"");
+    assertThat(named.get("namespace").getAsString()).isEqualTo("staging");
+    assertThat(named.get("job").getAsString()).isEqualTo("shop/eu west");
+    assertThat(named.has("metric_app_name")).isFalse();
+    assertThat(plain.keySet())
+        .containsExactly("name", "source", "group", "metric_app_name", "task", "query");
   }
 
   @Test

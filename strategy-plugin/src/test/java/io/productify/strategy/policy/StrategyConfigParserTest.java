@@ -85,6 +85,34 @@ class StrategyConfigParserTest {
   }
 
   @Test
+  void aLoadIsEnoughAndGivesNoWarning() throws Exception {
+    StrategyConfig config =
+        parser.parse(
+            Map.of(
+                "optimizer_url", URL,
+                "optimizer_token", "s3cret-token",
+                "load", "traefik:shop@nomad",
+                "service_level", "99.9",
+                "requests_per_second_per_replica", "250"));
+
+    assertThat(config.application().name()).isEqualTo("shop@nomad");
+    assertThat(config.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"load,512", "load_matchers,1024", "namespace,256", "job,256"})
+  void aKeyOfTheApplicationIsOneBoundedLineAndPartOfItsIdentity(String key, int longest)
+      throws Exception {
+    assertThat(parse(key, "x".repeat(longest)).application())
+        .isNotEqualTo(parse(key, "y").application());
+    for (String wrong : List.of("x".repeat(longest + 1), "a\nb")) {
+      assertThatThrownBy(() -> parse(key, wrong))
+          .hasMessageContaining(key + " = ")
+          .hasMessageContaining("at most " + longest + " characters");
+    }
+  }
+
+  @Test
   void namesEveryMistakeAtOnceAndNeverTheToken() {
     Map<String, String> block =
         block(
