@@ -22,12 +22,16 @@ nomad {
   address = "http://127.0.0.1:4646"
 }
 
-# Runs the queries of the checks. A check refers to this name with `source`.
+# Runs the queries of the checks. A check refers to this name with `source`. Do not use the agent's
+# own driver "prometheus": after one refused connection, as in a restart of Prometheus, agent 0.5.0
+# evaluates no policy inside a job again.
 apm "prometheus" {
-  driver = "prometheus"
+  driver = "productify-scaler"
+  args   = ["source"]
 
   config = {
-    address = "http://127.0.0.1:9090"
+    address              = "http://127.0.0.1:9090"
+    nomad_config_inherit = "false"
   }
 }
 
@@ -57,9 +61,10 @@ policy {
   # The directory for policy files. The agent also reads the `scaling` blocks of the jobs.
   dir = "/etc/nomad-autoscaler/policies"
 
-  # Defaults for policies that do not set these values.
+  # Defaults for policies that do not set these values. The cooldown after a scale-down also drops
+  # scale-ups, so it is short.
   default_evaluation_interval = "10s"
-  default_cooldown            = "1m"
+  default_cooldown            = "10s"
 
   source "file" {
     enabled = true

@@ -14,10 +14,12 @@ nomad {
 }
 
 apm "prometheus" {
-  driver = "prometheus"
+  driver = "productify-scaler"
+  args   = ["source"]
 
   config = {
-    address = "http://prometheus:9090"
+    address              = "http://prometheus:9090"
+    nomad_config_inherit = "false"
   }
 }
 
@@ -40,7 +42,7 @@ strategy "productify-scaler" {
 # policies/jobs/predictive.nomad.hcl
 policy {
   default_evaluation_interval = "10s"
-  default_cooldown            = "1m"
+  default_cooldown            = "10s"
 
   source "nomad" {
     enabled = true

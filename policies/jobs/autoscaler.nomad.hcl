@@ -63,9 +63,11 @@ job "productify-autoscaler" {
           }
 
           apm "prometheus" {
-            driver = "prometheus"
+            driver = "productify-scaler"
+            args   = ["source"]
             config = {
-              address = "http://prometheus.example.com:9090"
+              address              = "http://prometheus.example.com:9090"
+              nomad_config_inherit = "false"
             }
           }
 
@@ -97,7 +99,7 @@ job "productify-autoscaler" {
 
       resources {
         cpu    = 300
-        memory = 256
+        memory = 384
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.productify.strategy;
 
+import io.grpc.BindableService;
 import io.productify.strategy.goplugin.HandshakeException;
 import io.productify.strategy.goplugin.HostOffer;
 import io.productify.strategy.goplugin.ParentWatch;
@@ -10,6 +11,7 @@ import io.productify.strategy.goplugin.RestartMemory;
 import io.productify.strategy.optimizer.TlsFiles;
 import io.productify.strategy.policy.AgentConfigParser;
 import io.productify.strategy.policy.InvalidConfigException;
+import io.productify.strategy.source.SourceServices;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.Level;
 import io.productify.strategy.telemetry.LibraryLogs;
@@ -30,7 +32,8 @@ import java.util.concurrent.Executors;
 
 /**
  * The plugin process. It serves until the agent stops it or is gone. After any exit code but 0 the
- * launcher starts it again.
+ * launcher starts it again. It is the strategy, or with the argument {@code source} the source of
+ * metrics.
  */
 public final class Main {
 
@@ -55,7 +58,7 @@ public final class Main {
     }
     AgentLog log = agentLog();
     try {
-      PluginServer server = server(HostOffer.read(System.getenv()), log);
+      PluginServer server = server(HostOffer.read(System.getenv()), List.of(args), log);
       String handshake = server.start();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stopBeforeExit(server)));
       ParentWatch.stopWithOneOf(ancestors(), server);
@@ -97,36 +100,46 @@ public final class Main {
     }
   }
 
-  private static PluginServer server(HostOffer offer, AgentLog log)
+  private static PluginServer server(HostOffer offer, List<String> args, AgentLog log)
       throws HandshakeException, InvalidConfigException {
-    Map<String, String> environment = System.getenv();
-    ExecutorService httpThreads = Executors.newFixedThreadPool(HTTP_THREADS, Main::daemon);
-    BaseService base =
-        new BaseService(
-            System.getProperty(DRIVER_PROPERTY, "productify-scaler"),
-            new AgentConfigParser(environment, TlsFiles::mistakes),
-            httpThreads,
-            log);
-    continueFrom(new RestartMemory(Path.of(required(MEMORY_PROPERTY))), base);
-    EvaluationLog evaluations = new EvaluationLog(log, base.meter());
-    PredictiveStrategy strategy =
-        new PredictiveStrategy(
-            base.settings(), PredictiveStrategy.Memory.ofThisMachine(), evaluations);
+    if (!args.isEmpty() && !args.equals(List.of("source"))) {
+      throw new HandshakeException(
+          "args must be [\"source\"] in an apm block and empty in a strategy block, were " + args);
+    }
+    String driver = System.getProperty(DRIVER_PROPERTY, "productify-scaler");
+    RestartMemory memory = new RestartMemory(Path.of(required(MEMORY_PROPERTY)));
     ExecutorService calls = Executors.newFixedThreadPool(CALL_THREADS, Main::daemon);
+    List<BindableService> services;
+    try {
+      services =
+          args.isEmpty()
+              ? strategy(driver, memory, calls, log)
+              : new SourceServices(driver, memory, httpThreads(), log).start();
+    } catch (IOException e) {
+      throw new HandshakeException("The configuration kept by the launcher cannot be read.", e);
+    }
     return new PluginServer(
         PluginSocket.in(Path.of(required(DIRECTORY_PROPERTY)), offer),
         calls,
         Set.of(StrategyService.RUN),
-        List.of(base, new StrategyService(strategy, calls, evaluations)));
+        services);
   }
 
-  private static void continueFrom(RestartMemory memory, BaseService base)
-      throws HandshakeException, InvalidConfigException {
-    try {
-      base.continueFrom(memory);
-    } catch (IOException e) {
-      throw new HandshakeException("The configuration kept by the launcher cannot be read.", e);
-    }
+  private static List<BindableService> strategy(
+      String driver, RestartMemory memory, ExecutorService calls, AgentLog log)
+      throws IOException, InvalidConfigException {
+    AgentConfigParser parser = new AgentConfigParser(System.getenv(), TlsFiles::mistakes);
+    BaseService base = new BaseService(driver, parser, httpThreads(), log);
+    base.continueFrom(memory);
+    EvaluationLog evaluations = new EvaluationLog(log, base.meter());
+    PredictiveStrategy strategy =
+        new PredictiveStrategy(
+            base.settings(), PredictiveStrategy.Memory.ofThisMachine(), evaluations);
+    return List.of(base, new StrategyService(strategy, calls, evaluations));
+  }
+
+  private static ExecutorService httpThreads() {
+    return Executors.newFixedThreadPool(HTTP_THREADS, Main::daemon);
   }
 
   private static List<Long> ancestors() throws HandshakeException {

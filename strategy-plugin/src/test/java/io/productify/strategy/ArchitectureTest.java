@@ -74,7 +74,8 @@ class ArchitectureTest {
   static final ArchRule ONLY_THE_RIM_TALKS_HTTP =
       noClasses()
           .that()
-          .resideOutsideOfPackages("..strategy.optimizer..", "io.productify.strategy")
+          .resideOutsideOfPackages(
+              "..strategy.optimizer..", "..strategy.source..", "io.productify.strategy")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("java.net.http..");

@@ -95,11 +95,21 @@ public final class AutoscalerAgent {
     return process;
   }
 
-  /** Returns the plugin's launcher. The agent starts it once. */
+  /** Returns the launcher of the strategy. The agent starts it once. */
   public ProcessHandle plugin() {
+    return launcher(false);
+  }
+
+  /** Returns the launcher of the plugin's second process, which runs the queries of the checks. */
+  public ProcessHandle source() {
+    return launcher(true);
+  }
+
+  private ProcessHandle launcher(boolean ofSource) {
     try (Stream<ProcessHandle> children = process.children()) {
       return children
           .filter(ProcessHandle::isAlive)
+          .filter(child -> child.info().commandLine().orElse("").endsWith(" source") == ofSource)
           .findFirst()
           .orElseThrow(() -> new IllegalStateException("the agent runs no plugin"));
     }

@@ -259,7 +259,7 @@ class CompositionTest {
 
     for (JsonNode root : List.of(composed, example)) {
       assertThat(Hcl.block(root, "apm", "prometheus").path("driver").asText())
-          .isEqualTo("prometheus");
+          .isEqualTo("productify-scaler");
       assertThat(Hcl.block(root, "strategy", "productify-scaler").path("driver").asText())
           .isEqualTo("productify-scaler");
     }

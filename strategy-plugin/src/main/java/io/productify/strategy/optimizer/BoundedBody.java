@@ -11,13 +11,13 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a response's body, up to 1 MB. */
-final class BoundedBody implements BodySubscriber<byte[]> {
+public final class BoundedBody implements BodySubscriber<byte[]> {
 
   /** More than the longest possible plan. */
   static final int MOST_BYTES = 1024 * 1024;
 
   /** A body of more than {@link #MOST_BYTES}. */
-  static final class TooLargeException extends IOException {
+  public static final class TooLargeException extends IOException {
     TooLargeException() {
       super("the body has more than " + MOST_BYTES + " bytes");
     }

@@ -118,7 +118,7 @@ public final class AgentConfigParser {
     return new Tls(caFile, cert.flatMap(file -> key.map(secret -> new Tls.Client(file, secret))));
   }
 
-  private static Optional<Path> readableFile(ConfigBlock block, String key) {
+  static Optional<Path> readableFile(ConfigBlock block, String key) {
     Optional<String> text = block.text(key);
     try {
       Optional<Path> file = text.map(Path::of);
@@ -137,7 +137,7 @@ public final class AgentConfigParser {
   }
 
   // The agent adds its own nomad_ settings by default, so these are no typing errors.
-  private static List<String> warnings(ConfigBlock block) {
+  static List<String> warnings(ConfigBlock block) {
     List<String> warnings = new ArrayList<>();
     for (String key : block.unreadKeys()) {
       if (!key.startsWith("nomad_")) {

@@ -1,0 +1,163 @@
+package io.productify.strategy.source;
+
+import com.google.protobuf.Timestamp;
+import io.grpc.BindableService;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.productify.strategy.goplugin.RestartMemory;
+import io.productify.strategy.optimizer.RenewedHttpClient;
+import io.productify.strategy.optimizer.TlsFiles;
+import io.productify.strategy.plan.Evaluation.Sample;
+import io.productify.strategy.policy.InvalidConfigException;
+import io.productify.strategy.policy.SourceConfig;
+import io.productify.strategy.telemetry.AgentLog;
+import io.productify.strategy.telemetry.Level;
+import io.productify.strategy.telemetry.PlainText;
+import io.productify.strategy.wire.APMPluginServiceGrpc;
+import io.productify.strategy.wire.BasePluginServiceGrpc;
+import io.productify.strategy.wire.PluginInfoRequest;
+import io.productify.strategy.wire.PluginInfoResponse;
+import io.productify.strategy.wire.PluginType;
+import io.productify.strategy.wire.QueryRequest;
+import io.productify.strategy.wire.QueryResponse;
+import io.productify.strategy.wire.SetConfigRequest;
+import io.productify.strategy.wire.SetConfigResponse;
+import io.productify.strategy.wire.TimestampedMetric;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the agent calls when it has started the plugin as a source. A query that fails is an error
+ * in words that cost only this evaluation; those of the agent's own driver make it drop the
+ * policies of all jobs (docs/decisions/0046).
+ */
+public final class SourceServices {
+
+  private static final int LONGEST_ERROR = 2_000;
+  private static final String CERTIFICATES = "ca_cert must hold certificates in PEM form";
+
+  private final String driver;
+  private final RestartMemory memory;
+  private final Executor httpThreads;
+  private final AgentLog log;
+  private volatile @Nullable PrometheusClient prometheus;
+
+  /** Creates the services; {@code memory} keeps the configuration for the next JVM. */
+  public SourceServices(String driver, RestartMemory memory, Executor httpThreads, AgentLog log) {
+    this.driver = driver;
+    this.memory = memory;
+    this.httpThreads = httpThreads;
+    this.log = log;
+  }
+
+  /** Returns the services, with the configuration of the previous JVM if there was one. */
+  public List<BindableService> start() throws IOException, InvalidConfigException {
+    Optional<byte[]> kept = memory.recall();
+    if (kept.isPresent()) {
+      take(SetConfigRequest.parseFrom(kept.get()));
+    }
+    return List.of(new Base(), new Queries());
+  }
+
+  private void take(SetConfigRequest request) throws InvalidConfigException {
+    SourceConfig config = SourceConfig.parse(request.getConfigMap());
+    if (!TlsFiles.mistakes(config.tls()).isEmpty()) {
+      throw new InvalidConfigException(SourceConfig.WHERE, List.of(CERTIFICATES));
+    }
+    Consumer<String> warn =
+        unused ->
+            log.log(Level.WARN, "the previous certificates stay in use: " + CERTIFICATES, Map.of());
+    prometheus =
+        new PrometheusClient(config, new RenewedHttpClient(config.tls(), httpThreads, warn));
+  }
+
+  private static void fail(StreamObserver<?> call, Status status, String words) {
+    call.onError(
+        status.withDescription(PlainText.forAgent(words, LONGEST_ERROR)).asRuntimeException());
+  }
+
+  private final class Base extends BasePluginServiceGrpc.BasePluginServiceImplBase {
+
+    @Override
+    public void pluginInfo(PluginInfoRequest request, StreamObserver<PluginInfoResponse> call) {
+      call.onNext(
+          PluginInfoResponse.newBuilder()
+              .setName(driver)
+              .setType(PluginType.PLUGIN_TYPE_APM)
+              .build());
+      call.onCompleted();
+    }
+
+    @Override
+    public synchronized void setConfig(
+        SetConfigRequest request, StreamObserver<SetConfigResponse> call) {
+      try {
+        take(request);
+        memory.keep(request.toByteArray());
+      } catch (InvalidConfigException e) {
+        fail(call, Status.INVALID_ARGUMENT, e.words());
+        return;
+      } catch (IOException e) {
+        log.log(Level.ERROR, "the configuration will be lost if the plugin's JVM restarts", e);
+      }
+      call.onNext(SetConfigResponse.getDefaultInstance());
+      call.onCompleted();
+    }
+  }
+
+  private final class Queries extends APMPluginServiceGrpc.APMPluginServiceImplBase {
+
+    @Override
+    public void query(QueryRequest request, StreamObserver<QueryResponse> call) {
+      PrometheusClient client = prometheus;
+      if (client == null) {
+        fail(call, Status.FAILED_PRECONDITION, "the source has no address: reload the agent");
+        return;
+      }
+      Instant from = instant(request.getTimeRange().getFrom());
+      Instant to = instant(request.getTimeRange().getTo());
+      var unused =
+          client
+              .query(request.getQuery(), from, to)
+              .thenApply(SourceServices::response)
+              .whenComplete(
+                  (response, fault) -> {
+                    if (fault == null) {
+                      call.onNext(response);
+                      call.onCompleted();
+                    } else {
+                      fail(call, Status.UNKNOWN, words(fault));
+                    }
+                  });
+    }
+  }
+
+  private String words(Throwable fault) {
+    if (fault.getCause() instanceof QueryFailedException failed) {
+      return String.valueOf(failed.getMessage());
+    }
+    log.log(Level.ERROR, "query failed", fault);
+    return "the plugin failed (see its log)";
+  }
+
+  private static Instant instant(Timestamp time) {
+    return Instant.ofEpochSecond(time.getSeconds(), time.getNanos());
+  }
+
+  private static QueryResponse response(List<Sample> samples) {
+    QueryResponse.Builder response = QueryResponse.newBuilder();
+    for (Sample sample : samples) {
+      response.addTimestampedMetric(
+          TimestampedMetric.newBuilder()
+              .setTimestamp(Timestamp.newBuilder().setSeconds(sample.time().getEpochSecond()))
+              .setValue(sample.value()));
+    }
+    return response.build();
+  }
+}
