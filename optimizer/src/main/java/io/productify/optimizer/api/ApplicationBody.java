@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.baseline.Comparison;
 import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.PlanRequest;
@@ -122,6 +125,23 @@ public record ApplicationBody(
         story.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
   }
 
+  private static Map<String, String> check(DecisionSummary answer) {
+    Identity identity = answer.target().identity();
+    Map<String, String> check = new TreeMap<>();
+    check.put("namespace", identity.namespace());
+    check.put("job", identity.job());
+    check.put("load", identity.load().map(NamedLoad::text).orElse(""));
+    check.put("load_matchers", LabelMatcher.text(identity.matchers()));
+    check.put("query", identity.load().filter(NamedLoad::isQuery).map(NamedLoad::name).orElse(""));
+    check.values().removeIf(String::isEmpty);
+    check.put("name", answer.check().name());
+    check.put("source", answer.check().source());
+    check.put("group", answer.target().group());
+    check.put("metric_app_name", identity.name());
+    check.put("task", answer.target().task());
+    return check;
+  }
+
   private static Map<String, Object> request(DecisionSummary answer, Story story) {
     PlanRequest.Options options = story.options();
     Map<String, Object> overrides = new TreeMap<>(options.policy());
@@ -130,12 +150,7 @@ public record ApplicationBody(
         new TreeMap<>(
             Map.of(
                 "check",
-                Map.of(
-                    "name", answer.check().name(),
-                    "source", answer.check().source(),
-                    "group", answer.target().group(),
-                    "metric_app_name", answer.target().app(),
-                    "task", answer.target().task()),
+                check(answer),
                 "current_replicas",
                 answer.counts().current(),
                 "pending_replicas",

@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.Limits;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public record ApplicationSummary(
     String group,
     String app,
+    @Schema(description = "Missing if the application has only a name, which is then its key.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable IdentityBody identity,
     @Schema(enumeration = {"short", "holding", "growing", "shrinking", "steady", "off"})
         String status,
     @Schema(
@@ -105,6 +109,7 @@ public record ApplicationSummary(
     return new ApplicationSummary(
         state.target().group(),
         state.target().app(),
+        IdentityBody.of(state.target()),
         state.status(now).label(),
         state.trouble(now).map(Trouble::label).orElse(null),
         ReplicasBody.of(state, now),

@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.serving.ServingBook;
 import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Status;
@@ -39,7 +40,7 @@ import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement
 public final class ApplicationsResource {
 
   private static final String STATUS = "^(trouble|short|holding|growing|shrinking|steady|off)$";
-  private static final String AFTER = "^[0-9]{3}/[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@-]*$";
+  private static final String AFTER = "^[0-9]{3}/[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@~-]*$";
   private static final List<Status> WORST_FIRST = List.of(Status.values());
   private static final List<Trouble> TROUBLES = List.of(Trouble.values());
   private static final Duration LISTED_PAST = Duration.ofHours(2);
@@ -129,7 +130,14 @@ public final class ApplicationsResource {
 
   private static Predicate<ServingState> named(String query) {
     List<String> words = List.of(query.toLowerCase(Locale.ROOT).split(" ", -1));
-    return state -> words.stream().allMatch(name(state).toLowerCase(Locale.ROOT)::contains);
+    return state ->
+        words.stream()
+            .allMatch(
+                (name(state)
+                            + " "
+                            + state.target().identity().load().map(NamedLoad::text).orElse(""))
+                        .toLowerCase(Locale.ROOT)
+                    ::contains);
   }
 
   private static String name(ServingState state) {
@@ -169,8 +177,12 @@ public final class ApplicationsResource {
       @Parameter(description = "Task group. An empty one is written as `-`.", example = "web")
           @PathParam("group")
           String group,
-      @Parameter(description = "Application", example = "shop") @PathParam("app") String app) {
-    return book.state(group.equals("-") ? "" : group, app)
+      @Parameter(
+              description = "Key of the application, or its name if no other of the group has it.",
+              example = "shop")
+          @PathParam("app")
+          String app) {
+    return book.find(group.equals("-") ? "" : group, app)
         .filter(ServingState::wasAsked)
         .map(state -> ApplicationBody.of(state, clock.instant()))
         .orElseThrow(NotFoundException::new);

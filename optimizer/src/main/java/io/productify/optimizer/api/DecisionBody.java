@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.planning.DecisionSummary;
@@ -37,6 +38,9 @@ public record DecisionBody(
     String time,
     String group,
     String app,
+    @Schema(description = "Missing if the application has only a name, which is then its key.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable IdentityBody identity,
     String task,
     CheckBody check,
     CountsBody counts,
@@ -207,6 +211,7 @@ public record DecisionBody(
         decision.stamp().now().toString(),
         decision.target().group(),
         decision.target().app(),
+        IdentityBody.of(decision.target()),
         decision.target().task(),
         new CheckBody(decision.check().name(), decision.check().source()),
         CountsBody.of(decision),

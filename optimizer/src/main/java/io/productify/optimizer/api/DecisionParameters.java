@@ -16,8 +16,11 @@ final class DecisionParameters {
   /** Pattern of {@code after}: milliseconds since 1970, a slash and the id of a decision. */
   static final String AFTER = "^[0-9]{1,14}/[A-Za-z0-9_.:-]+$";
 
+  /** Pattern of a group, and of the key or name of an application. */
+  static final String KEY = "^[A-Za-z0-9_.:@~-]*$";
+
   private static final Pattern PLACE = Pattern.compile(AFTER);
-  private static final Pattern NAME = Pattern.compile(OptimizeRequest.NAME);
+  private static final Pattern NAME = Pattern.compile(KEY);
 
   private final MultivaluedMap<String, String> given;
   private final List<Violation> violations = new ArrayList<>();

@@ -37,12 +37,12 @@ public final class DecisionsResource {
       name = "group",
       in = ParameterIn.QUERY,
       description = "Only decisions for this Nomad task group.",
-      schema = @Schema(type = SchemaType.STRING, pattern = OptimizeRequest.NAME))
+      schema = @Schema(type = SchemaType.STRING, pattern = DecisionParameters.KEY))
   @Parameter(
       name = "app",
       in = ParameterIn.QUERY,
       description = "Only decisions for this application.",
-      schema = @Schema(type = SchemaType.STRING, pattern = OptimizeRequest.NAME))
+      schema = @Schema(type = SchemaType.STRING, pattern = DecisionParameters.KEY))
   @Parameter(
       name = "from",
       in = ParameterIn.QUERY,

@@ -44,7 +44,9 @@ final class ErrorDocument {
         .addProperty("error", code)
         .addProperty(
             "message",
-            schema(SchemaType.STRING, "malformed_json, missing_histogram: reason of the error."))
+            schema(
+                SchemaType.STRING,
+                "malformed_json, missing_histogram, metrics_unavailable: cause and remedy."))
         .addProperty(
             "violations",
             schema(SchemaType.ARRAY, "validation_failed: every wrong field.").items(violation))

@@ -7,9 +7,11 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.policy.PolicyBook;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
 import jakarta.validation.Valid;
@@ -116,9 +118,14 @@ public record OptimizeRequest(
    * @param name its name
    * @param source the APM that it queries
    * @param group Nomad task group; empty if unknown
-   * @param metricAppName value of the application label in the load series
+   * @param metricAppName name of the application; without {@code load} it is required, and is the
+   *     value of the application label in the default series
    * @param task Nomad task; named like the application if empty
    * @param query its query
+   * @param load {@code SOURCE:NAME}, or {@code query} for the result of its query
+   * @param loadMatchers conditions on the labels of the load, separated by commas
+   * @param namespace Nomad namespace
+   * @param job Nomad job
    */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record Check(
@@ -132,13 +139,24 @@ public record OptimizeRequest(
           @Nullable String source,
       @Size(max = 256, message = LENGTH_256) @Pattern(regexp = NAME, message = NAME_RULE)
           @Nullable String group,
-      @NotNull(message = REQUIRED)
-          @Size(min = 1, max = 256, message = "must be 1 to 256 characters")
+      @Size(max = 256, message = "must be 1 to 256 characters")
           @Pattern(regexp = NAME, message = NAME_RULE)
           @Nullable String metricAppName,
       @Size(max = 256, message = LENGTH_256) @Pattern(regexp = NAME, message = NAME_RULE)
           @Nullable String task,
-      @Size(max = 4096, message = "must be at most 4096 characters") @Nullable String query) {}
+      @Size(max = 4096, message = "must be at most 4096 characters") @Nullable String query,
+      @Size(max = 512, message = "must be at most 512 characters")
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String load,
+      @Size(max = 1024, message = "must be at most 1024 characters")
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String loadMatchers,
+      @Size(max = 256, message = LENGTH_256)
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String namespace,
+      @Size(max = 256, message = LENGTH_256)
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String job) {}
 
   /**
    * One sample of the query of the check.
@@ -174,7 +192,10 @@ public record OptimizeRequest(
    * @param violations those of the annotated fields; this method adds all others
    * @throws ApiException if there is any violation
    */
-  PlanRequest toPlanRequest(List<Violation> violations) {
+  PlanRequest toPlanRequest(List<Violation> violations, LoadSources sources) {
+    Optional<Identity> identity =
+        Optional.ofNullable(check)
+            .flatMap(sent -> new IdentityReader(sent, violations).read(sources));
     addLimitViolation(violations);
     Optional<SignalReading> measured =
         Optional.ofNullable(signals).map(sent -> sent.reading(violations));
@@ -185,15 +206,15 @@ public record OptimizeRequest(
       parameters = parameters(violations);
       samples = samples(violations);
     }
+    if (check != null && allocation == null && parameters.containsKey(Parameter.LATENCY_MS)) {
+      new IdentityReader(check, violations).requireReplicas("overrides.latency_ms");
+    }
     if (!violations.isEmpty()) {
       throw ApiException.validationFailed(violations);
     }
     Check asking = Objects.requireNonNull(check);
     return new PlanRequest(
-        ScalingTarget.of(
-            orEmpty(asking.group),
-            Objects.requireNonNull(asking.metricAppName),
-            orEmpty(asking.task)),
+        ScalingTarget.of(orEmpty(asking.group), identity.orElseThrow(), orEmpty(asking.task)),
         new PlanRequest.Check(
             Objects.requireNonNull(asking.name),
             Objects.requireNonNull(asking.source),

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record Page(int limit, Optional<ScalingTarget> after) {
 
   /** Pattern of {@code after}: a group, which may be empty, a slash and an application. */
-  static final String AFTER = "^[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@-]*$";
+  static final String AFTER = "^[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@~-]*$";
 
   private static final int DEFAULT_LIMIT = 100;
   private static final int LARGEST_LIMIT = 1000;

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import io.productify.optimizer.api.OptimizeResource.Outcomes;
+import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.PlanRequest;
 import io.smallrye.mutiny.Uni;
@@ -75,9 +76,12 @@ final class RequestReader {
   private final RequestGuard.Tokens tokens;
   private final Validator validator;
   private final Outcomes outcomes;
+  private final LoadSources sources;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
-  RequestReader(RequestGuard.Tokens tokens, Validator validator, Outcomes outcomes) {
+  RequestReader(
+      RequestGuard.Tokens tokens, Validator validator, Outcomes outcomes, LoadSources sources) {
+    this.sources = sources;
     this.tokens = tokens;
     this.validator = validator;
     this.outcomes = outcomes;
@@ -135,7 +139,7 @@ final class RequestReader {
       throw ApiException.of(ErrorCode.PAYLOAD_TOO_LARGE);
     }
     OptimizeRequest request = parse(body, OptimizeRequest.class);
-    PlanRequest valid = request.toPlanRequest(violations(request));
+    PlanRequest valid = request.toPlanRequest(violations(request), sources);
     int sent = request.metrics() == null ? 0 : request.metrics().size();
     outcomes.countDroppedSamples(sent - valid.check().samples().samples().size());
     return valid;

@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.forecast.Forecast;
@@ -38,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 public record ServingBody(
     String group,
     String app,
+    @Schema(description = "Missing if the application has only a name, which is then its key.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable IdentityBody identity,
     String task,
     @Nullable String engine,
     @Schema(enumeration = {"request", "canary", "configuration"}) @Nullable String route,
@@ -211,6 +215,7 @@ public record ServingBody(
     return new ServingBody(
         state.target().group(),
         state.target().app(),
+        IdentityBody.of(state.target()),
         state.target().task(),
         answer.map(last -> last.method().route().engine()).orElse(null),
         answer.map(last -> last.method().route().origin().label()).orElse(null),

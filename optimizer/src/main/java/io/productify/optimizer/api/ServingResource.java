@@ -83,8 +83,12 @@ public final class ServingResource {
       @Parameter(description = "Nomad task group. An empty one is written as `-`.", example = "web")
           @PathParam("group")
           String group,
-      @Parameter(description = "Application", example = "shop") @PathParam("app") String app) {
-    return book.state(group.equals(NO_GROUP) ? "" : group, app)
+      @Parameter(
+              description = "Key of the application, or its name if no other of the group has it.",
+              example = "shop")
+          @PathParam("app")
+          String app) {
+    return book.find(group.equals(NO_GROUP) ? "" : group, app)
         .map(state -> ServingBody.of(state, clock.instant()))
         .orElseThrow(NotFoundException::new);
   }

@@ -8,6 +8,7 @@ import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.serving.ServingState;
 import java.util.List;
 import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,9 @@ public record ServingsResponse(
   public record ServedBody(
       String group,
       String app,
+      @Schema(description = "Missing if the application has only a name, which is then its key.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable IdentityBody identity,
       @Nullable String engine,
       String regime,
       @Nullable Double driftScore,
@@ -47,6 +51,7 @@ public record ServingsResponse(
       return new ServedBody(
           state.target().group(),
           state.target().app(),
+          IdentityBody.of(state.target()),
           answer.map(last -> last.method().route().engine()).orElse(null),
           state.regime().label(),
           OptimizeResponse.orNull(state.quality().driftScore()),

@@ -157,7 +157,8 @@ class DecisionWiring {
     return new LastKnown.Keeper() {
       @Override
       public void allocation(ScalingTarget target, Allocation allocation) {
-        log.remember(new Fact.ReplicaSize(target.group(), target.task(), allocation));
+        log.remember(
+            new Fact.ReplicaSize(target.group(), target.sizeOwner(), target.task(), allocation));
       }
 
       @Override
@@ -249,7 +250,7 @@ class DecisionWiring {
 
     void take(Fact fact) {
       if (fact instanceof Fact.ReplicaSize size) {
-        lastKnown.restoreAllocation(size.group(), size.task(), size.allocation());
+        lastKnown.restoreAllocation(size.group(), size.owner(), size.task(), size.allocation());
       } else if (fact instanceof Fact.ResponseTime response) {
         lastKnown.restoreResponseTime(response.app(), response.seconds());
       } else if (fact instanceof Fact.AskedCount count) {

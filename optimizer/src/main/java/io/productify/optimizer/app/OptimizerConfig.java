@@ -179,7 +179,20 @@ public interface OptimizerConfig {
   @WithDefault("300")
   int stalenessSeconds();
 
-  /** Label that names the application. */
+  /**
+   * YAML file with further <a href="load.md#your-own-source">load sources</a>; one with the name of
+   * a shipped source replaces it.
+   */
+  Optional<Path> loadSourcesFile();
+
+  /**
+   * Whether a policy may name its own query as its load. Every holder of the token can then read
+   * sums of all series in Prometheus.
+   */
+  @WithDefault("true")
+  boolean loadQuery();
+
+  /** Label that names the application in the default series. */
   @WithDefault("app")
   String appLabel();
 

@@ -2,8 +2,10 @@ package io.productify.optimizer.app;
 
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.metrics.prometheus.Access;
 import io.productify.optimizer.metrics.prometheus.Endpoint;
+import io.productify.optimizer.metrics.prometheus.LoadSourceFile;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.SeriesSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
@@ -68,7 +70,14 @@ public final class PrometheusWiring {
         config.appLabel(),
         config.labelMatchers().orElse(List.of()),
         given(config.series()),
-        config.appAliases());
+        config.appAliases(),
+        loadSources(config));
+  }
+
+  static LoadSources loadSources(OptimizerConfig config) {
+    return new LoadSources(
+        config.loadSourcesFile().map(LoadSourceFile::shippedAnd).orElse(LoadSourceFile.SHIPPED),
+        config.loadQuery());
   }
 
   public static SignalSettings signals(OptimizerConfig config) {

@@ -19,6 +19,7 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusObjectives;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
@@ -79,6 +80,12 @@ class Wiring {
   @Singleton
   RequestGuard.Tokens tokens() {
     return new RequestGuard.Tokens(Secrets.tokens(config));
+  }
+
+  @Produces
+  @Singleton
+  LoadSources loadSources() {
+    return PrometheusWiring.loadSources(config);
   }
 
   @Produces

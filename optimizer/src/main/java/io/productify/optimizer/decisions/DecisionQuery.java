@@ -10,7 +10,7 @@ import java.util.Optional;
  * A query for decisions, newest first. An empty condition matches every decision.
  *
  * @param group Nomad task group
- * @param app application
+ * @param app key of an application, or a name that several may have
  * @param span time of the decisions
  * @param direction in which the plan moves the count
  * @param after the last decision of the previous page; empty for the first page

@@ -22,13 +22,15 @@ public sealed interface Fact {
    * The last known size of a replica.
    *
    * @param group Nomad task group, may be empty
+   * @param owner see {@link ScalingTarget#sizeOwner}
    * @param task Nomad task
    * @param allocation CPU and memory of one replica
    */
-  record ReplicaSize(String group, String task, Allocation allocation) implements Fact {
+  record ReplicaSize(String group, String owner, String task, Allocation allocation)
+      implements Fact {
     @Override
     public Object key() {
-      return List.of("size", group, task);
+      return List.of("size", group, owner, task);
     }
   }
 

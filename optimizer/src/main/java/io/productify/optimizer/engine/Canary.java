@@ -71,7 +71,7 @@ public record Canary(String engine, double percent, Set<String> always, Set<Stri
 
   private static boolean lists(Set<String> entries, ScalingTarget target) {
     String group = target.group().isEmpty() ? "-" : target.group();
-    return entries.contains(target.app()) || entries.contains(group + "/" + target.app());
+    return entries.contains(target.name()) || entries.contains(group + "/" + target.name());
   }
 
   /** Returns the place of an application, 0 to below 100. */

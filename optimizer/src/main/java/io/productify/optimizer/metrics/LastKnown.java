@@ -55,9 +55,9 @@ public final class LastKnown {
         double latencySeconds, ScalingTarget target, double requestsPerSecond) {}
   }
 
-  private record TaskKey(String group, String task) {
+  private record TaskKey(String group, String owner, String task) {
     static TaskKey of(ScalingTarget target) {
-      return new TaskKey(target.group(), target.task());
+      return new TaskKey(target.group(), target.sizeOwner(), target.task());
     }
   }
 
@@ -93,7 +93,9 @@ public final class LastKnown {
 
   /** Remembers the values of a reading; values that it does not hold stay as they were. */
   public synchronized void remember(ScalingTarget target, MetricsReading reading) {
-    reading.allocation().ifPresent(allocation -> remember(target, allocation));
+    if (reading.sizeDoubt().isEmpty()) {
+      reading.allocation().ifPresent(allocation -> remember(target, allocation));
+    }
     remember(target.app(), reading.window());
   }
 
@@ -114,9 +116,14 @@ public final class LastKnown {
     }
   }
 
-  /** Restores an allocation that was saved before a restart, or by another instance. */
-  public synchronized void restoreAllocation(String group, String task, Allocation allocation) {
-    allocations.put(new TaskKey(group, task), allocation);
+  /**
+   * Restores an allocation that was saved before a restart, or by another instance.
+   *
+   * @param owner see {@link ScalingTarget#sizeOwner}
+   */
+  public synchronized void restoreAllocation(
+      String group, String owner, String task, Allocation allocation) {
+    allocations.put(new TaskKey(group, owner, task), allocation);
   }
 
   /**
@@ -188,8 +195,8 @@ public final class LastKnown {
   }
 
   /**
-   * Returns the allocation to plan with: the one in the reading or, while no replica runs, the last
-   * known one or the fallback.
+   * Returns the allocation to plan with: the one in the reading or, while no replica runs or the
+   * capacity is given, the last known one or the fallback.
    *
    * @throws MetricsUnavailableException if replicas run and no allocation was read
    */
@@ -197,7 +204,7 @@ public final class LastKnown {
     if (reading.allocation().isPresent()) {
       return reading.allocation().get();
     }
-    if (query.currentReplicas() > 0) {
+    if (query.currentReplicas() > 0 && query.size() == MetricsSource.Size.REQUIRED) {
       throw new MetricsUnavailableException(
           "no allocation series while replicas run",
           List.of(MetricNames.ALLOCS_CPU_ALLOCATED, MetricNames.ALLOCS_MEMORY_ALLOCATED));

@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -21,22 +22,56 @@ public interface MetricsSource {
    * @param target the application and its task
    * @param currentReplicas running replicas, at least 0; with 0 there are no allocation metrics
    * @param now end of the window
-   * @param withAllocation false if the caller knows the size of a replica
+   * @param size whether the size of a replica must be read
    */
-  public record MetricsQuery(
-      ScalingTarget target, int currentReplicas, Instant now, boolean withAllocation) {
+  public record MetricsQuery(ScalingTarget target, int currentReplicas, Instant now, Size size) {
 
     /** Creates a query for both. */
     public MetricsQuery(ScalingTarget target, int currentReplicas, Instant now) {
-      this(target, currentReplicas, now, true);
+      this(target, currentReplicas, now, Size.REQUIRED);
     }
   }
+
+  /** The need of a plan for the size of a replica. */
+  public enum Size {
+    /** The capacity of a replica follows from it. */
+    REQUIRED,
+    /** The capacity is given, so the size only prices a replica. */
+    OPTIONAL,
+    /** The caller has sent it. */
+    REPORTED
+  }
+
+  /**
+   * The search for a load that has no newest sample.
+   *
+   * @param series names of the series that were looked for, at least 1
+   * @param remedy how they were selected, and the key that mends it
+   */
+  public record Search(List<String> series, String remedy) {}
 
   /**
    * The answer to a {@link MetricsQuery}, before {@link ReadingRules} check it.
    *
    * @param window load series; a series without samples is absent
    * @param allocation size of one replica; empty if there are no allocation metrics
+   * @param sizeDoubt why this size may be that of another job; empty if there is no doubt
+   * @param search empty if the load has a newest sample, or the source has no more to say
    */
-  public record MetricsReading(MetricsWindow window, Optional<Allocation> allocation) {}
+  public record MetricsReading(
+      MetricsWindow window,
+      Optional<Allocation> allocation,
+      Optional<String> sizeDoubt,
+      Optional<Search> search) {
+
+    /** Creates a reading without remarks. */
+    public MetricsReading(MetricsWindow window, Optional<Allocation> allocation) {
+      this(window, allocation, Optional.empty(), Optional.empty());
+    }
+
+    /** Returns this reading with other values. */
+    public MetricsReading with(MetricsWindow otherWindow, Optional<Allocation> otherAllocation) {
+      return new MetricsReading(otherWindow, otherAllocation, sizeDoubt, search);
+    }
+  }
 }

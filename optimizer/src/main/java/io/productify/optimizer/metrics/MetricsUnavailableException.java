@@ -10,7 +10,7 @@ public final class MetricsUnavailableException extends RuntimeException {
   private final transient List<String> series;
 
   /**
-   * @param message description of the fault, for the log
+   * @param message description of the fault, for the log and the caller
    * @param series names of the series that are missing, at least one
    */
   public MetricsUnavailableException(String message, List<String> series) {

@@ -32,8 +32,12 @@ public record PluginSamples(String checkQuery, List<Sample> samples) {
    *
    * @param requestRateMetric name under which Prometheus holds the counter of requests
    */
-  public MetricsWindow joinedTo(MetricsWindow window, String requestRateMetric) {
-    boolean measuresRate = !requestRateMetric.isEmpty() && checkQuery.contains(requestRateMetric);
+  public MetricsWindow joinedTo(MetricsWindow window, Identity identity, String requestRateMetric) {
+    // The query of a policy that narrows or names its load may measure another one.
+    boolean measuresRate =
+        identity.isQualified()
+            ? identity.loadOrDefault().isQuery()
+            : !requestRateMetric.isEmpty() && checkQuery.contains(requestRateMetric);
     return measuresRate
         ? window
             .newestSampleEpochSecond(Series.REQUEST_RATE)

@@ -2,6 +2,8 @@ package io.productify.optimizer.metrics;
 
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsSource.Search;
+import io.productify.optimizer.metrics.MetricsSource.Size;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,9 +13,10 @@ import java.util.Set;
 /**
  * Checks that a reading is complete and fresh before a plan is made from it.
  *
- * <p>The request rate must be fresh and, while replicas run, the allocation must be known: a
- * missing series never counts as zero. While no replica runs, nothing counts requests. The
- * activator's pending requests must then be fresh instead, and the request rate is zero.
+ * <p>The request rate must be fresh and, while replicas run and no capacity is given, the
+ * allocation must be known: a missing series never counts as zero. While no replica runs, nothing
+ * counts requests. The activator's pending requests must then be fresh instead, and the request
+ * rate is zero.
  */
 public final class ReadingRules {
 
@@ -56,20 +59,26 @@ public final class ReadingRules {
     boolean restsAtZero =
         query.currentReplicas() == 0 && isFresh(Series.ACTIVATOR_PENDING_REQUESTS, query, window);
     List<String> missing = new ArrayList<>();
+    List<String> remedies = new ArrayList<>();
     if (!rateAnswers && !restsAtZero) {
-      missing.add(requestRateMetric);
+      missing.addAll(reading.search().map(Search::series).orElse(List.of(requestRateMetric)));
+      reading.search().map(Search::remedy).ifPresent(remedies::add);
     }
-    if (query.currentReplicas() > 0 && reading.allocation().isEmpty()) {
+    if (query.currentReplicas() > 0
+        && query.size() == Size.REQUIRED
+        && reading.allocation().isEmpty()) {
       missing.add(MetricNames.ALLOCS_CPU_ALLOCATED);
       missing.add(MetricNames.ALLOCS_MEMORY_ALLOCATED);
+      remedies.add(
+          "for the capacity of a replica set requests_per_second_per_replica in the policy, or job, group and task as in Nomad's series");
     }
     if (!missing.isEmpty()) {
-      throw new MetricsUnavailableException(
-          "no sample, or none in the last " + stalenessSeconds + " s, of " + missing, missing);
+      remedies.add(0, "no sample, or none in the last " + stalenessSeconds + " s, of " + missing);
+      throw new MetricsUnavailableException(String.join("; ", remedies), missing);
     }
     MetricsWindow fresh = withoutStaleLevels(query, window);
     MetricsWindow admitted = rateAnswers ? withoutOddRates(query, fresh) : atRest(fresh);
-    return admitted == window ? reading : new MetricsReading(admitted, reading.allocation());
+    return admitted == window ? reading : reading.with(admitted, reading.allocation());
   }
 
   /**

@@ -1,16 +1,63 @@
 package io.productify.optimizer.metrics;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
- * A Nomad task to scale, its task group, and the application whose load it serves.
+ * A Nomad task to scale, its task group, and the application whose load it serves. Two targets are
+ * equal if group, key and task are, so that stored state needs only these three.
  *
  * @param group Nomad task group; empty when unknown
- * @param app value of the application label in the load series
- * @param task Nomad task; never empty, see {@link #of}
+ * @param app key of the application, see {@link Identity#key}
+ * @param task Nomad task; empty for all tasks of the job or group
+ * @param identity name, namespace, job and load of the application
  */
-public record ScalingTarget(String group, String app, String task) {
+public record ScalingTarget(String group, String app, String task, Identity identity) {
+
+  /** Creates the target of an application that has only a name. */
+  public ScalingTarget(String group, String app, String task) {
+    this(group, app, task, Identity.named(app));
+  }
 
   /** Returns a target whose task is named after the application where none is given. */
   public static ScalingTarget of(String group, String app, String task) {
-    return new ScalingTarget(group, app, task.isEmpty() ? app : task);
+    return of(group, Identity.named(app), task);
+  }
+
+  /**
+   * Returns a target whose task is named after the application where none is given, unless its
+   * policy names a job, or a load and a group: then all their tasks count.
+   */
+  public static ScalingTarget of(String group, Identity identity, String task) {
+    boolean selected =
+        !identity.job().isEmpty() || (identity.load().isPresent() && !group.isEmpty());
+    return new ScalingTarget(
+        group, identity.key(), task.isEmpty() && !selected ? identity.name() : task, identity);
+  }
+
+  /** Returns the name by which the configuration knows the application. */
+  public String name() {
+    return identity.name();
+  }
+
+  /**
+   * Returns the key under which the size of a replica is kept beside group and task: empty for an
+   * application that has only a name, which shares it with the others of that group and task.
+   */
+  public String sizeOwner() {
+    return identity.isQualified() ? app : "";
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ScalingTarget target
+        && group.equals(target.group)
+        && app.equals(target.app)
+        && task.equals(target.task);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(group, app, task);
   }
 }

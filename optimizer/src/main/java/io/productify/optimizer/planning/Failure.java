@@ -28,7 +28,8 @@ public record Failure(ErrorCode code, String explanation, Map<String, Object> de
           ErrorCode.METRICS_UNAVAILABLE,
           "metrics unavailable: %s (%s)"
               .formatted(unavailable.getMessage(), String.join(", ", unavailable.series())),
-          Map.of("series", unavailable.series()));
+          Map.of(
+              "series", unavailable.series(), "message", String.valueOf(unavailable.getMessage())));
     }
     if (cause instanceof UnknownEngineException unknown) {
       return new Failure(

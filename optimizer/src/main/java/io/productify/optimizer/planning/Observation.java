@@ -15,6 +15,7 @@ import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Objectives;
@@ -145,7 +146,7 @@ public record Observation(
   /** Applies the limits of calendar and schedule, and restores a count that a deploy has reset. */
   private Evaluation limited(Evaluation asked) {
     PlanRequest request = asked.request();
-    LocalCalendar calendar = sources.calendars().apply(request.target().app());
+    LocalCalendar calendar = sources.calendars().apply(request.target().name());
     Limits limits =
         calendar.events().isEmpty() && asked.parameters().schedule().isEmpty()
             ? Limits.NONE
@@ -183,11 +184,7 @@ public record Observation(
     PlanRequest request = evaluation.request();
     Instant now = evaluation.stamp().now();
     MetricsQuery query =
-        new MetricsQuery(
-            request.target(),
-            request.counts().current(),
-            now,
-            request.reported().allocation().isEmpty());
+        new MetricsQuery(request.target(), request.counts().current(), now, size(evaluation));
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<LoadHistory> history = sources.histories().history(request.target(), now);
     CompletionStage<Objectives> objectives =
@@ -204,6 +201,15 @@ public record Observation(
                                 objectives, (past, own) -> observed(read, past, answers, own))));
   }
 
+  private static Size size(Evaluation evaluation) {
+    if (evaluation.request().reported().allocation().isPresent()) {
+      return Size.REPORTED;
+    }
+    return evaluation.parameters().capacityPerReplica(1).isPresent()
+        ? Size.OPTIONAL
+        : Size.REQUIRED;
+  }
+
   /**
    * A complete reading.
    *
@@ -218,11 +224,13 @@ public record Observation(
   private Admitted admitted(Evaluation evaluation, MetricsQuery query, MetricsReading reading) {
     PlanRequest request = evaluation.request();
     MetricsWindow joined =
-        request.check().samples().joinedTo(reading.window(), defaults.requestRateMetric());
+        request
+            .check()
+            .samples()
+            .joinedTo(reading.window(), request.target().identity(), defaults.requestRateMetric());
     MetricsReading admitted =
         rules.admit(
-            query,
-            new MetricsReading(joined, request.reported().allocation().or(reading::allocation)));
+            query, reading.with(joined, request.reported().allocation().or(reading::allocation)));
     if (joined.doubt().isEmpty()) {
       lastKnown.remember(request.target(), admitted);
     }
@@ -253,8 +261,14 @@ public record Observation(
       Admitted read, LoadHistory history, Answers.Finding answers, Objectives objectives) {
     MetricsWindow window = read.reading().window();
     double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
+    // A latency is learned from the number of allocations, also where the capacity is given.
+    Optional<String> sizeDoubt =
+        read.reading()
+            .sizeDoubt()
+            .filter(
+                why -> read.query().size() == Size.REQUIRED || objectives.capacity().isPresent());
     ForecastTask.Past past =
-        new ForecastTask.Past(history, sources.calendars().apply(read.query().target().app()));
+        new ForecastTask.Past(history, sources.calendars().apply(read.query().target().name()));
     return new Observed(
         new Observed.Load(
             window.grid(),
@@ -268,7 +282,7 @@ public record Observation(
         read.present(),
         answers,
         objectives,
-        window.doubt().or(() -> negativeSeries(window)).or(objectives::doubt));
+        window.doubt().or(() -> negativeSeries(window)).or(() -> sizeDoubt).or(objectives::doubt));
   }
 
   private static Optional<String> negativeSeries(MetricsWindow window) {

@@ -190,6 +190,20 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
     return known(group, app).map(Application::state);
   }
 
+  /** Returns the state of the application with a key, else of the only one with such a name. */
+  public Optional<ServingState> find(String group, String keyOrName) {
+    return state(group, keyOrName)
+        .or(
+            () -> {
+              List<ServingState> named =
+                  states().stream()
+                      .filter(state -> state.target().group().equals(group))
+                      .filter(state -> state.target().name().equals(keyOrName))
+                      .toList();
+              return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+            });
+  }
+
   /** Returns the state of every application, by group and name. */
   public List<ServingState> states() {
     List<Application> all;

@@ -157,13 +157,13 @@ class LastKnownTest {
   void anAllocationOfAnotherInstanceCountsUntilAnotherIsRead() {
     List<String> told = new ArrayList<>();
     LastKnown kept = new LastKnown(LastKnown.DEFAULT_FALLBACK, 2, keeper(told));
-    kept.restoreAllocation(TARGET.group(), TARGET.task(), SIZE);
+    kept.restoreAllocation(TARGET.group(), "", TARGET.task(), SIZE);
     assertThat(kept.allocationFor(query(0, END), window().withoutAllocation())).isEqualTo(SIZE);
     assertThat(told).isEmpty();
     Allocation newer = new Allocation(1, 2);
     kept.remember(TARGET, window().with(newer));
     assertThat(kept.allocation(TARGET)).hasValue(newer);
-    kept.restoreAllocation(TARGET.group(), TARGET.task(), SIZE);
+    kept.restoreAllocation(TARGET.group(), "", TARGET.task(), SIZE);
     assertThat(kept.allocation(TARGET)).hasValue(SIZE);
   }
 

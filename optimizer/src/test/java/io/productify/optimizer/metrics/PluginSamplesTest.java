@@ -20,7 +20,8 @@ class PluginSamplesTest {
       window().endingWith(Series.REQUEST_RATE, 4, 5, NONE, NONE, NONE).build();
 
   private static MetricsWindow join(String query, MetricsWindow window, Sample... samples) {
-    return new PluginSamples(query, List.of(samples)).joinedTo(window, "pfy_total_requests");
+    return new PluginSamples(query, List.of(samples))
+        .joinedTo(window, Identity.named("shop"), "pfy_total_requests");
   }
 
   private double[] rate(Sample... samples) {
@@ -67,7 +68,9 @@ class PluginSamplesTest {
 
   @Test
   void anUnnamedMetricIsInNoQuery() {
-    assertThat(new PluginSamples(QUERY, List.of(new Sample(END, 8))).joinedTo(window, ""))
+    assertThat(
+            new PluginSamples(QUERY, List.of(new Sample(END, 8)))
+                .joinedTo(window, Identity.named("shop"), ""))
         .isSameAs(window);
   }
 

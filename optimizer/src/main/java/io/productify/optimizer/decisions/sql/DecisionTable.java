@@ -3,8 +3,11 @@ package io.productify.optimizer.decisions.sql;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
@@ -78,6 +81,11 @@ final class DecisionTable {
           new Column("task_group", d -> d.target().group()),
           new Column("app", d -> d.target().app()),
           new Column("task", d -> d.target().task()),
+          identity("app_name", Identity::name),
+          identity("namespace", Identity::namespace),
+          identity("job", Identity::job),
+          identity("named_load", identity -> identity.load().map(NamedLoad::text).orElse("")),
+          identity("load_matchers", identity -> LabelMatcher.text(identity.matchers())),
           new Column("check_name", d -> d.check().name()),
           new Column("check_source", d -> d.check().source()),
           new Column("engine", d -> d.method().route().engine()),
@@ -128,6 +136,11 @@ final class DecisionTable {
           List.of("at_millis", "outcome", "planned", "failure", "millis"));
 
   private DecisionTable() {}
+
+  private static Column identity(String name, Function<Identity, String> value) {
+    return new Column(
+        name, d -> d.target().identity().isQualified() ? value.apply(d.target().identity()) : null);
+  }
 
   private static Column answer(
       String name, Function<DecisionSummary.Answer, @Nullable Object> value) {
@@ -233,7 +246,7 @@ final class DecisionTable {
   static DecisionSummary read(ResultSet row) throws SQLException {
     return new DecisionSummary(
         new DecisionStamp(row.getString("id"), Instant.ofEpochMilli(row.getLong("at_millis"))),
-        new ScalingTarget(row.getString("task_group"), row.getString("app"), row.getString("task")),
+        target(row),
         new Check(
             row.getString("check_name"),
             row.getString("check_source"),
@@ -253,6 +266,24 @@ final class DecisionTable {
         row.getString("reason"),
         Cells.optionalText(row, "error").flatMap(ErrorCode::of),
         List.of());
+  }
+
+  /** The log does not keep the text of a query. */
+  private static ScalingTarget target(ResultSet row) throws SQLException {
+    String app = row.getString("app");
+    Identity identity =
+        row.getString("app_name") == null
+            ? Identity.named(app)
+            : new Identity(
+                row.getString("app_name"),
+                row.getString("namespace"),
+                row.getString("job"),
+                Optional.of(row.getString("named_load"))
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> text.split(":", 2))
+                    .map(parts -> new NamedLoad(parts[0], parts.length > 1 ? parts[1] : "")),
+                LabelMatcher.parseAll(row.getString("load_matchers")));
+    return new ScalingTarget(row.getString("task_group"), app, row.getString("task"), identity);
   }
 
   private static DecisionSummary.Method method(ResultSet row) throws SQLException {

@@ -90,7 +90,7 @@ final class LastKnownTable {
 
   private static void bind(PreparedStatement statement, Fact fact) throws SQLException {
     if (fact instanceof Fact.ReplicaSize size) {
-      bindKey(statement, 1, key(SIZE, new ScalingTarget(size.group(), "", size.task())));
+      bindKey(statement, 1, key(SIZE, new ScalingTarget(size.group(), size.owner(), size.task())));
       bindValues(statement, size.allocation().cpuMhz(), size.allocation().memoryBytes());
     } else if (fact instanceof Fact.ResponseTime response) {
       bindKey(statement, 1, key(RESPONSE, new ScalingTarget("", response.app(), "")));
@@ -153,7 +153,7 @@ final class LastKnownTable {
       throws SQLException {
     List<List<String>> keys =
         List.of(
-            key(SIZE, new ScalingTarget(target.group(), "", target.task())),
+            key(SIZE, new ScalingTarget(target.group(), target.sizeOwner(), target.task())),
             key(RESPONSE, new ScalingTarget("", target.app(), "")),
             key(ASKED, target),
             key(ACTED, target),
@@ -201,7 +201,10 @@ final class LastKnownTable {
     return switch (row.getString("kind")) {
       case SIZE ->
           new Fact.ReplicaSize(
-              group, task, new Allocation(row.getDouble("cpu_mhz"), row.getDouble("memory_bytes")));
+              group,
+              app,
+              task,
+              new Allocation(row.getDouble("cpu_mhz"), row.getDouble("memory_bytes")));
       case RESPONSE -> new Fact.ResponseTime(app, row.getDouble("response_seconds"));
       case ACTED ->
           new Fact.Acted(

@@ -17,7 +17,7 @@ import java.util.List;
 final class Schema {
 
   /** Number of the newest file. */
-  static final int VERSION = 7;
+  static final int VERSION = 8;
 
   /** Key of the lock that lets only one instance create tables at a time. */
   private static final long LOCK = 7_265_113_004L;

@@ -36,7 +36,7 @@ public final class SqlDecisionLog implements DecisionLog {
   public DecisionQuery.Page find(DecisionQuery query) {
     Map<String, List<Object>> conditions = new LinkedHashMap<>();
     query.group().ifPresent(group -> conditions.put("task_group = ?", List.of(group)));
-    query.app().ifPresent(app -> conditions.put("app = ?", List.of(app)));
+    query.app().ifPresent(app -> conditions.put("(app = ? or app_name = ?)", List.of(app, app)));
     query.direction().ifPresent(to -> conditions.put("direction = ?", List.of(to.label())));
     DecisionQuery.Span span = query.span();
     span.from().ifPresent(at -> conditions.put("at_millis >= ?", List.of(at.toEpochMilli())));

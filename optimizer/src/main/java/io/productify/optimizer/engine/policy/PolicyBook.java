@@ -75,8 +75,8 @@ public record PolicyBook(
 
   private Optional<String> assigned(ScalingTarget target) {
     String group = target.group().isEmpty() ? "-" : target.group();
-    return Optional.ofNullable(applications.get(group + "/" + target.app()))
-        .or(() -> Optional.ofNullable(applications.get(target.app())));
+    return Optional.ofNullable(applications.get(group + "/" + target.name()))
+        .or(() -> Optional.ofNullable(applications.get(target.name())));
   }
 
   /** Puts the legal values of one source into a policy, and warns of each other one. */

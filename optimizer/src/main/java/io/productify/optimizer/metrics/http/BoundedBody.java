@@ -64,8 +64,20 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
    */
   public static <T> Future<T> read(
       HttpRequest<?> request, Duration limit, Function<HttpResponse<Buffer>, T> reader) {
+    return read(body -> request.as(body).send(), limit, reader);
+  }
+
+  /**
+   * Reads like the other method.
+   *
+   * @param sending sends a request whose answer the given codec reads
+   */
+  public static <T> Future<T> read(
+      Function<BodyCodec<Buffer>, Future<HttpResponse<Buffer>>> sending,
+      Duration limit,
+      Function<HttpResponse<Buffer>, T> reader) {
     BoundedBody body = new BoundedBody();
-    Future<HttpResponse<Buffer>> answer = request.as(body).send();
+    Future<HttpResponse<Buffer>> answer = sending.apply(body);
     return Future.all(answer, body.whole.future())
         .map(both -> answer.result())
         .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,8 +48,7 @@ final class DoubleScrapes {
   private static final long PATIENCE_MILLIS = 60_000;
 
   private final PrometheusClient client;
-  private final PromQl promQl;
-  private final String counter;
+  private final SeriesSettings series;
   private final int scrapeSeconds;
 
   /** One query at a time, since no request waits for the answer. */
@@ -108,21 +108,26 @@ final class DoubleScrapes {
 
   DoubleScrapes(PrometheusClient client, PrometheusSettings settings) {
     this.client = client;
-    this.promQl = new PromQl(settings.series());
-    this.counter = settings.series().requestCounter();
+    this.series = settings.series();
     this.scrapeSeconds = settings.window().scrapeIntervalSeconds();
   }
 
   /** Checks an application in the background, and logs a warning once for each cause. */
   void check(ScalingTarget target, Instant at) {
-    String selector = promQl.ofApp(counter, target.app());
+    LoadQueries load = LoadQueries.of(series, target, client.dialect());
+    Optional<String> counters = load.ofCounters(UnaryOperator.identity());
+    if (counters.isEmpty()) {
+      return;
+    }
+    int span = Math.max(RATE_SECONDS, 2 * scrapeSeconds);
     Map<String, String> queries = new LinkedHashMap<>();
-    queries.put(COUNT, selector);
-    queries.put(
-        RATE, "rate(%s[%ds])".formatted(selector, Math.max(RATE_SECONDS, 2 * scrapeSeconds)));
-    queries.put(REPLICAS, replicas(target));
+    queries.put(COUNT, counters.get());
+    queries.put(RATE, load.ofCounters(each -> "rate(%s[%ds])".formatted(each, span)).orElseThrow());
+    if (!load.isCountedByProxy()) {
+      queries.put(REPLICAS, replicas(target));
+    }
     queue
-        .run(() -> client.instant(List.of(counter), PromQl.together(queries), at))
+        .run(() -> client.instant(load.counterNames(), PromQl.together(queries), at))
         .onFailure()
         .recoverWithItem(PrometheusAnswer.NONE)
         .subscribe()
@@ -131,8 +136,10 @@ final class DoubleScrapes {
 
   /** Returns the query of the replicas in all groups, which may share an application's name. */
   static String replicas(ScalingTarget target) {
-    ScalingTarget ofAllGroups = new ScalingTarget("", target.app(), target.task());
-    return "count(%s)".formatted(PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, ofAllGroups));
+    ScalingTarget ofAllGroups =
+        new ScalingTarget("", target.app(), target.task(), target.identity());
+    return "count(%s)"
+        .formatted(new NomadSeries(ofAllGroups).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
   }
 
   private void warn(ScalingTarget target, String matcher) {

@@ -1,9 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
-import io.productify.optimizer.metrics.MetricNames;
-import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.Series;
-import java.util.LinkedHashMap;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.Selector;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,11 +21,10 @@ final class PromQl {
   private static final Pattern MATCHER =
       Pattern.compile("\\s*(" + LABEL_NAME + ")\\s*(=~|!~|!=|=)\\s*(.*?)\\s*", Pattern.DOTALL);
 
-  private final SeriesSettings series;
+  /** The end of a metric that a native histogram holds within itself. */
+  private static final Pattern HISTOGRAM_PART = Pattern.compile("(.+)_(sum|count)");
 
-  PromQl(SeriesSettings series) {
-    this.series = series;
-  }
+  private PromQl() {}
 
   /**
    * Joins queries into one, because Prometheus answers ten joined queries in the time of two.
@@ -43,73 +40,59 @@ final class PromQl {
         .collect(Collectors.joining(" or "));
   }
 
-  /** Returns a query for each metric of an application's load, by metric name. */
-  Map<String, String> load(String app, int rateWindowSeconds) {
-    Map<String, String> queries = new LinkedHashMap<>();
-    Series.allMetrics()
-        .forEach(
-            metric -> queries.put(series.nameOf(metric), load(metric, app, rateWindowSeconds)));
-    return queries;
+  /** Writes a selector. Every value in it stays text. */
+  static String selector(Selector series) {
+    String matchers =
+        series.matchers().stream().map(PromQl::matcher).collect(Collectors.joining(","));
+    return METRIC_NAME.matcher(series.metric()).matches()
+        ? series.metric() + "{" + matchers + "}"
+        : "{__name__=" + quoted(series.metric()) + (matchers.isEmpty() ? "" : ",") + matchers + "}";
+  }
+
+  private static String matcher(LabelMatcher matcher) {
+    String label = matcher.hasDottedLabel() ? quoted(matcher.label()) : matcher.label();
+    return label + matcher.operator() + quoted(matcher.value());
   }
 
   /**
-   * Returns one number for an application: the sum of a gauge or of a rate, or the quotient of two
-   * such sums.
+   * Returns the rate of each series of a counter. Sum and count of a histogram are also read from a
+   * native one; a series that exists in both forms counts once.
    */
-  String total(Series load, String app, int rateWindowSeconds) {
-    return load.metrics().stream()
-        .map(metric -> "sum(%s)".formatted(load(metric, app, rateWindowSeconds)))
-        .collect(Collectors.joining(" / "));
+  static String rate(Selector counter, int spanSeconds, Dialect dialect) {
+    Matcher part = HISTOGRAM_PART.matcher(counter.metric());
+    if (!dialect.nativeHistograms() || !part.matches()) {
+      return rate(counter, spanSeconds);
+    }
+    Selector histogram = new Selector(part.group(1), counter.matchers());
+    return "%s or histogram_%s(%s)"
+        .formatted(rate(counter, spanSeconds), part.group(2), rate(histogram, spanSeconds));
+  }
+
+  private static String rate(Selector series, int spanSeconds) {
+    return "rate(%s[%ds])".formatted(selector(series), spanSeconds);
+  }
+
+  /** Returns the 95th percentile of a histogram, classic or else native. */
+  static String latency(Selector buckets, int spanSeconds, Dialect dialect) {
+    String classic =
+        "histogram_quantile(0.95, sum by (le) (%s))".formatted(rate(buckets, spanSeconds));
+    String name = buckets.metric().replaceFirst("_bucket$", "");
+    if (!dialect.nativeHistograms() || name.equals(buckets.metric())) {
+      return classic;
+    }
+    // The quantiles of a summary have this name too, and would make Prometheus warn.
+    return "%1$s or histogram_quantile(0.95, sum(%2$s and histogram_count(%2$s)))"
+        .formatted(classic, rate(new Selector(name, buckets.matchers()), spanSeconds));
   }
 
   /**
-   * Returns the value of a gauge, or the rate of a counter, summed by application.
+   * Returns the mean seconds between two samples of a selector in the last hour.
    *
-   * @param rateWindowSeconds span of a rate, at least two scrapes
+   * @param resolutionSeconds seconds between two looks at the series
    */
-  String load(Series.Metric metric, String app, int rateWindowSeconds) {
-    String selector = ofApp(series.nameOf(metric), app);
-    String value =
-        metric.counter() ? "rate(%s[%ds])".formatted(selector, rateWindowSeconds) : selector;
-    return "sum by (" + series.appLabel() + ") (" + value + ")";
-  }
-
-  /**
-   * Returns the mean seconds between two samples of the counter of requests in the last hour.
-   *
-   * @param resolutionSeconds seconds between two looks at the counter
-   */
-  String secondsBetweenSamples(String app, int resolutionSeconds) {
-    String times =
-        "timestamp(%s)[1h:%ds]".formatted(ofApp(series.requestCounter(), app), resolutionSeconds);
+  static String secondsBetweenSamples(String selector, int resolutionSeconds) {
+    String times = "timestamp(%s)[1h:%ds]".formatted(selector, resolutionSeconds);
     return "min((max_over_time(%1$s) - min_over_time(%1$s)) / changes(%1$s))".formatted(times);
-  }
-
-  /** Returns the selector of a metric of an application. */
-  String ofApp(String metric, String app) {
-    return metric + "{" + appMatcher(series.appLabel(), app) + furtherMatchers() + "}";
-  }
-
-  /** Returns the condition that a label names an application, or one of its aliases. */
-  String appMatcher(String label, String app) {
-    String alternatives =
-        series.labelValuesOf(app).stream().map(PromQl::literal).collect(Collectors.joining("|"));
-    return label + "=~" + quoted(alternatives);
-  }
-
-  private String furtherMatchers() {
-    return series.matchers().stream()
-        .map(text -> "," + matcher(text))
-        .collect(Collectors.joining());
-  }
-
-  /** Returns the selector of an allocation metric, of every group if the group is unknown. */
-  static String allocation(String metric, ScalingTarget target) {
-    String group =
-        target.group().isEmpty()
-            ? ""
-            : MetricNames.TASK_GROUP_LABEL + "=" + quoted(target.group()) + ",";
-    return metric + "{" + group + MetricNames.TASK_LABEL + "=" + quoted(target.task()) + "}";
   }
 
   /** Refuses a configured name that no metric can have. */
@@ -129,10 +112,10 @@ final class PromQl {
   }
 
   /**
-   * Writes a configured condition on a label, such as {@code label=value}; quotes around the value
+   * Reads a configured condition on a label, such as {@code label=value}; quotes around the value
    * are optional.
    */
-  static String matcher(String text) {
+  static LabelMatcher configured(String text) {
     Matcher given = MATCHER.matcher(text);
     if (!given.matches()) {
       throw new IllegalArgumentException(
@@ -142,9 +125,8 @@ final class PromQl {
     }
     String value = given.group(3);
     boolean hasQuotes = value.length() >= 2 && value.startsWith("\"") && value.endsWith("\"");
-    return given.group(1)
-        + given.group(2)
-        + quoted(hasQuotes ? value.substring(1, value.length() - 1) : value);
+    return new LabelMatcher(
+        given.group(1), given.group(2), hasQuotes ? value.substring(1, value.length() - 1) : value);
   }
 
   /** Escapes a text so that a regular expression matches exactly that text. */

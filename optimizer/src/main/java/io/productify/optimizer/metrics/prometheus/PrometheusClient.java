@@ -7,6 +7,7 @@ import io.smallrye.mutiny.CompositeException;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.vertx.UniHelper;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.web.client.HttpRequest;
@@ -14,13 +15,19 @@ import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
 import io.vertx.mutiny.core.Vertx;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -39,12 +46,21 @@ final class PrometheusClient implements AutoCloseable {
   /** To compress a shorter answer costs Prometheus a third more time, and saves few bytes. */
   private static final int FEWEST_COMPRESSED_POINTS = 100;
 
+  /** Proxies refuse an address above 8 kB, and escaping may double a query. */
+  private static final int LONGEST_QUERY_IN_ADDRESS = 3000;
+
+  /** Time after which the newest dialect is tried again, because a store may be upgraded. */
+  private static final Duration DIALECT_LIFETIME = Duration.ofHours(1);
+
+  private final Vertx vertx;
+  private final AtomicReference<Dialect> dialect = new AtomicReference<>(Dialect.NEWEST);
   private final Endpoint endpoint;
   private final WebClient web;
   private final Runnable onAnswer;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusClient.class));
 
   PrometheusClient(Vertx vertx, Endpoint endpoint, Runnable onAnswer) {
+    this.vertx = vertx;
     this.endpoint = endpoint;
     this.onAnswer = onAnswer;
     WebClientOptions options =
@@ -61,6 +77,27 @@ final class PrometheusClient implements AutoCloseable {
         .ifPresent(
             file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
     this.web = WebClient.create(vertx.getDelegate(), options);
+  }
+
+  /** Returns the dialect that the store is known or assumed to understand. */
+  Dialect dialect() {
+    return Objects.requireNonNull(dialect.get());
+  }
+
+  /** Runs queries, and runs them again if the store turns out to lack a part of their dialect. */
+  <T> Uni<T> inDialect(Function<Dialect, Uni<T>> queries) {
+    Dialect assumed = dialect();
+    return queries
+        .apply(assumed)
+        .onFailure(failure -> !dialect().equals(assumed))
+        .recoverWithUni(() -> inDialect(queries));
+  }
+
+  private void learnDialect(String refusal) {
+    Dialect before = dialect.getAndUpdate(known -> known.without(refusal));
+    if (Dialect.NEWEST.equals(before) && !Dialect.NEWEST.equals(dialect())) {
+      vertx.setTimer(DIALECT_LIFETIME.toMillis(), timer -> dialect.set(Dialect.NEWEST));
+    }
   }
 
   /**
@@ -88,17 +125,41 @@ final class PrometheusClient implements AutoCloseable {
   private Uni<PrometheusAnswer> ask(
       List<String> asked, boolean range, boolean compressed, Map<String, String> parameters) {
     String path = range ? "/api/v1/query_range" : "/api/v1/query";
-    HttpRequest<Buffer> request = web.getAbs(endpoint.url() + path).timeout(endpoint.timeoutMs());
+    boolean inAddress = parameters.getOrDefault("query", "").length() <= LONGEST_QUERY_IN_ADDRESS;
+    HttpRequest<Buffer> request =
+        web.requestAbs(inAddress ? HttpMethod.GET : HttpMethod.POST, endpoint.url() + path)
+            .timeout(endpoint.timeoutMs());
     endpoint.access().get().headers().forEach(request::putHeader);
     if (!compressed) {
       request.putHeader("Accept-Encoding", "identity");
     }
-    parameters.forEach(request::addQueryParam);
+    if (inAddress) {
+      parameters.forEach(request::addQueryParam);
+    } else {
+      request.putHeader("Content-Type", "application/x-www-form-urlencoded");
+    }
     Duration limit = Duration.ofMillis(endpoint.timeoutMs());
     return UniHelper.toUni(
-            BoundedBody.read(request, limit, response -> answerOf(asked, range, response)))
+            BoundedBody.read(
+                body ->
+                    inAddress
+                        ? request.as(body).send()
+                        : request.as(body).sendBuffer(form(parameters)),
+                limit,
+                response -> answerOf(asked, range, response)))
         .onFailure(cause -> !(cause instanceof MetricsUnavailableException))
         .transform(cause -> unanswered(asked, cause));
+  }
+
+  private static Buffer form(Map<String, String> parameters) {
+    return Buffer.buffer(
+        parameters.entrySet().stream()
+            .map(
+                each ->
+                    each.getKey()
+                        + "="
+                        + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&")));
   }
 
   private MetricsUnavailableException unanswered(List<String> asked, Throwable cause) {
@@ -114,6 +175,9 @@ final class PrometheusClient implements AutoCloseable {
 
   private PrometheusAnswer answerOf(
       List<String> asked, boolean range, HttpResponse<Buffer> response) {
+    if (response.statusCode() == 400 || response.statusCode() == 422) {
+      learnDialect(String.valueOf(response.bodyAsString()));
+    }
     if (response.statusCode() != 200) {
       throw unusable(asked, meaningOf(response.statusCode()));
     }
@@ -131,6 +195,9 @@ final class PrometheusClient implements AutoCloseable {
   private static String meaningOf(int status) {
     if (status >= 300 && status < 400) {
       return "it redirects (" + status + "), as a login page does";
+    }
+    if (status == 400) {
+      return "status 400, the query or a regular expression in it is invalid there";
     }
     return status == 401 || status == 403
         ? "it refuses our credentials (" + status + ")"

@@ -8,6 +8,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -82,7 +83,8 @@ public final class PrometheusObjectives implements Objectives.Source {
         latencySeconds.isPresent()
             ? learned(target, latencySeconds.getAsDouble(), now)
             : CompletableFuture.completedStage(Optional.of(Learned.NOTHING));
-    return learned.thenCombine(budgetLeft(target.app(), now), this::objectives);
+    return learned.thenCombine(
+        budgetLeft(target.name(), now), (found, left) -> objectives(target, found, left));
   }
 
   private CompletionStage<Optional<Learned>> learned(
@@ -119,9 +121,15 @@ public final class PrometheusObjectives implements Objectives.Source {
             .thenApply(left -> left.orElse(OptionalDouble.empty()));
   }
 
-  private Objectives objectives(Optional<Learned> learned, OptionalDouble budgetLeft) {
+  private Objectives objectives(
+      ScalingTarget target, Optional<Learned> learned, OptionalDouble budgetLeft) {
     if (learned.filter(Learned::lacksHistogram).isPresent()) {
-      throw new Objectives.MissingHistogramException(names.missingHistogram());
+      NamedLoad load = target.identity().loadOrDefault();
+      throw new Objectives.MissingHistogramException(
+          load.source().equals(NamedLoad.DEFAULT)
+              ? names.missingHistogram()
+              : "the load %s has no buckets in Prometheus: export them, or remove latency_ms"
+                  .formatted(load.text()));
     }
     return new Objectives(
         learned.flatMap(Learned::capacity),

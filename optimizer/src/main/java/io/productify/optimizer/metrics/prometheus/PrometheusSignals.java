@@ -23,6 +23,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,13 +52,15 @@ public final class PrometheusSignals
           Signal.AVERAGE_LIMIT_MEMORY,
           Signal.MAX_LIMIT_MEMORY);
 
+  private static final String MEASURED_AT = "measured_at";
+  private static final String JOBS = "jobs";
   private static final double SECONDS_PER_MILLI = 1e-3;
   private static final double SHARE_PER_PERCENT = 1e-2;
 
   static final String ACTIVE = "node_status=\"ready\",node_scheduling_eligibility=\"eligible\"";
 
   private final SignalSettings settings;
-  private final SignalQueries queries;
+  private final PrometheusSettings prometheus;
   private final PrometheusClient client;
   private final Duration soon;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
@@ -66,48 +69,75 @@ public final class PrometheusSignals
   public PrometheusSignals(
       Vertx vertx, PrometheusSettings prometheus, SignalSettings settings, Runnable onAnswer) {
     this.settings = settings;
-    this.queries = new SignalQueries(prometheus, settings);
+    this.prometheus = prometheus;
     this.client = new PrometheusClient(vertx, prometheus.endpoint(), onAnswer);
     this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
 
+  private SignalQueries queries(Dialect dialect) {
+    return new SignalQueries(prometheus, settings, dialect);
+  }
+
   @Override
   public CompletionStage<SignalReading> read(ScalingTarget target, Instant now) {
+    Dialect assumed = client.dialect();
+    return reading(queries(assumed), target, now)
+        .flatMap(
+            first ->
+                client.dialect().equals(assumed)
+                    ? Uni.createFrom().item(first)
+                    : reading(queries(client.dialect()), target, now))
+        .subscribeAsCompletionStage();
+  }
+
+  private Uni<SignalReading> reading(SignalQueries queries, ScalingTarget target, Instant now) {
     Map<Signal, String> asked = queries.of(target);
     List<Uni<PrometheusAnswer>> calls =
         asked.entrySet().stream()
             .map(query -> find(query.getKey().label(), query.getValue(), now))
             .toList();
-    Uni<PrometheusAnswer> measured =
-        queries
-            .newestSample(target)
-            .map(query -> find("time of the allocations", query, now))
-            .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE));
+    Map<String, String> about = new LinkedHashMap<>();
+    queries.newestSample(target).ifPresent(query -> about.put(MEASURED_AT, query));
+    about.put(JOBS, queries.jobs(target));
     Uni<List<PrometheusAnswer>> all = Uni.join().all(calls).andCollectFailures();
     return Uni.combine()
         .all()
-        .unis(all, measured)
+        .unis(all, find("time of the allocations", PromQl.together(about), now))
         .with(
-            (found, at) -> {
-              double seconds = value(at);
+            (found, allocations) -> {
+              double seconds = value(allocations.series(MEASURED_AT));
               long measuredAt = Double.isNaN(seconds) ? now.getEpochSecond() : (long) seconds;
-              return reading(List.copyOf(asked.keySet()), found, measuredAt, now);
-            })
-        .subscribeAsCompletionStage();
+              SignalReading reading = reading(List.copyOf(asked.keySet()), found, measuredAt, now);
+              return value(allocations.series(JOBS)) > 1 ? ofSeveralJobs(target, reading) : reading;
+            });
+  }
+
+  /** Signals of several jobs are partial: a mean may be that of an idle namesake. */
+  private SignalReading ofSeveralJobs(ScalingTarget target, SignalReading reading) {
+    log.warn(
+        "jobs " + target.app(),
+        "%s: Nomad's series are those of several jobs, so no replica is removed. Set namespace and job in the policy."
+            .formatted(target.app()));
+    Set<Signal> partial = EnumSet.copyOf(OF_ALLOCATIONS);
+    partial.addAll(reading.partial());
+    return new SignalReading(reading.newest(), partial);
   }
 
   /** One query, with a third of the usual time limit, because a plan waits for the answer. */
   @Override
   public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
+    SignalQueries queries = queries(client.dialect());
+    String ofOneJob =
+        OF_ALLOCATIONS.contains(signal) ? " unless %s > 1".formatted(queries.jobs(target)) : "";
     return Optional.ofNullable(queries.of(target).get(signal))
-        .map(query -> find(signal.label(), query, now))
+        .map(query -> find(signal.label(), query + ofOneJob, now))
         .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
         .ifNoItem()
         .after(soon)
         .recoverWithItem(PrometheusAnswer.NONE)
         .map(
             answer -> {
-              double value = value(answer);
+              double value = value(answer.series());
               return answer.whole() && value >= 0
                   ? OptionalDouble.of(value)
                   : OptionalDouble.empty();
@@ -124,7 +154,7 @@ public final class PrometheusSignals
     Set<Signal> partial = EnumSet.noneOf(Signal.class);
     for (int i = 0; i < signals.size(); i++) {
       Signal signal = signals.get(i);
-      double value = value(answers.get(i));
+      double value = value(answers.get(i).series());
       if (value >= 0) {
         long time = OF_ALLOCATIONS.contains(signal) ? measuredAt : now.getEpochSecond();
         samples.put(signal, new SignalReading.Sample(value, time));
@@ -136,9 +166,9 @@ public final class PrometheusSignals
     return new SignalReading(samples, partial);
   }
 
-  /** Returns the first value of an answer; {@code NaN} if there is none. */
-  private static double value(PrometheusAnswer answer) {
-    return PrometheusAnswer.finite(answer.series()).findFirst().orElse(Double.NaN);
+  /** Returns the first value of some series; {@code NaN} if there is none. */
+  private static double value(List<SampleSeries> series) {
+    return PrometheusAnswer.finite(series).findFirst().orElse(Double.NaN);
   }
 
   private Uni<PrometheusAnswer> find(String name, String query, Instant now) {
@@ -159,12 +189,15 @@ public final class PrometheusSignals
    * @param grid at most 11,000 points, the limit of Prometheus
    */
   public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
-    return history(queries.usage(target), grid).subscribeAsCompletionStage();
+    return client
+        .inDialect(dialect -> history(queries(dialect).usage(target), grid))
+        .subscribeAsCompletionStage();
   }
 
   /** Reads the rate of one replica and its latency; fails like {@link #usage}. */
   public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
-    return history(queries.latencies(target, grid.stepSeconds()), grid)
+    return client
+        .inDialect(dialect -> history(queries(dialect).latencies(target, grid.stepSeconds()), grid))
         .onFailure()
         .invoke(
             failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
@@ -173,7 +206,7 @@ public final class PrometheusSignals
 
   /** Reads the error budget that a team records itself; empty if there is none, or no answer. */
   CompletionStage<OptionalDouble> errorBudgetLeft(String app, Instant now) {
-    return find("error budget", queries.errorBudgetLeft(app), now)
+    return find("error budget", queries(client.dialect()).errorBudgetLeft(app), now)
         .map(answer -> PrometheusAnswer.finite(answer.series()).findFirst())
         .subscribeAsCompletionStage();
   }

@@ -1,7 +1,11 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSources;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,16 +19,27 @@ import java.util.stream.Collectors;
  * @param matchers conditions added to every application query, such as {@code env=prod}
  * @param names metric names that differ from the default ones, by {@link Series.Metric#key}
  * @param appAliases for an application, further label values that mean the same application
+ * @param sources the other sources that a policy may name
  */
 public record SeriesSettings(
     String appLabel,
     List<String> matchers,
     Map<String, String> names,
-    Map<String, List<String>> appAliases) {
+    Map<String, List<String>> appAliases,
+    LoadSources sources) {
+
+  /** Creates settings with the shipped sources. */
+  public SeriesSettings(
+      String appLabel,
+      List<String> matchers,
+      Map<String, String> names,
+      Map<String, List<String>> appAliases) {
+    this(appLabel, matchers, names, appAliases, new LoadSources(LoadSourceFile.SHIPPED, true));
+  }
 
   public SeriesSettings {
     PromQl.requireLabelName("optimizer.app-label", appLabel);
-    matchers.forEach(PromQl::matcher);
+    matchers.forEach(PromQl::configured);
     names.forEach((key, name) -> PromQl.requireMetricName("optimizer.series." + key, name));
     matchers = List.copyOf(matchers);
     names = Map.copyOf(names);
@@ -49,11 +64,33 @@ public record SeriesSettings(
     return nameOf(Series.REQUEST_RATE.metrics().get(0));
   }
 
-  /** Returns every label value that means the application, its own first. */
-  Set<String> labelValuesOf(String app) {
+  /** Returns the condition that a label holds a name, or one of its aliases. */
+  LabelMatcher named(String label, String name) {
     Set<String> values = new LinkedHashSet<>();
-    values.add(app);
-    values.addAll(appAliases.getOrDefault(app, List.of()));
-    return values;
+    values.add(name);
+    values.addAll(appAliases.getOrDefault(name, List.of()));
+    return new LabelMatcher(
+        label, "=~", values.stream().map(PromQl::literal).collect(Collectors.joining("|")));
+  }
+
+  /**
+   * Returns all conditions on the load of an application, that on its name first.
+   *
+   * @param perReplica whether the series are those of its replicas: if they have a namespace, it is
+   *     then the application's, and not that of a proxy
+   */
+  List<LabelMatcher> matchersOf(Identity identity, String nameLabel, boolean perReplica) {
+    List<LabelMatcher> all = new ArrayList<>();
+    all.add(named(nameLabel, identity.loadOrDefault().name()));
+    matchers.forEach(text -> all.add(PromQl.configured(text)));
+    all.addAll(identity.matchers());
+    if (perReplica
+        && !identity.namespace().isEmpty()
+        && all.stream().noneMatch(matcher -> matcher.label().equals(NomadSeries.NAMESPACE))) {
+      all.add(
+          new LabelMatcher(
+              NomadSeries.NAMESPACE, "=~", PromQl.literal(identity.namespace()) + "|"));
+    }
+    return all;
   }
 }

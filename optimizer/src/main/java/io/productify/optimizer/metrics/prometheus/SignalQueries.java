@@ -2,12 +2,15 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.metrics.load.Selector;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes the query for each signal, and for each column of a usage history.
@@ -38,13 +41,13 @@ final class SignalQueries {
 
   private final SignalSettings settings;
   private final SeriesSettings series;
-  private final PromQl promQl;
+  private final Dialect dialect;
   private final int rateWindowSeconds;
 
-  SignalQueries(PrometheusSettings prometheus, SignalSettings settings) {
+  SignalQueries(PrometheusSettings prometheus, SignalSettings settings, Dialect dialect) {
     this.settings = settings;
     this.series = prometheus.series();
-    this.promQl = new PromQl(series);
+    this.dialect = dialect;
     this.rateWindowSeconds = prometheus.window().rateWindowSeconds();
   }
 
@@ -74,44 +77,69 @@ final class SignalQueries {
         .flatMap(sum -> summary(SignalSeries.QUEUED, target).map(more -> sum + " + " + more))
         .ifPresent(query -> queries.put(Usage.ASKED, query));
     // The counter itself, because a rate needs a second scrape.
-    String requests = promQl.ofApp(series.requestCounter(), target.app());
-    queries.put(
-        Usage.SERVING,
-        "count(sum by (%s) (%s) > 0)".formatted(MetricNames.INSTANCE_LABEL, requests));
+    instances(target, " > 0").ifPresent(query -> queries.put(Usage.SERVING, query));
     return queries;
+  }
+
+  private LoadQueries load(ScalingTarget target) {
+    return LoadQueries.of(series, target, dialect);
+  }
+
+  /** Returns a metric that the application exports beside the default series. */
+  private Selector own(String metric, ScalingTarget target) {
+    return new DefaultSeriesQueries(series, target.identity(), dialect).selector(metric);
+  }
+
+  /** Counts the replicas whose counter of requests meets a condition; empty behind a proxy. */
+  private Optional<String> instances(ScalingTarget target, String condition) {
+    return Optional.of(load(target))
+        .filter(load -> !load.isCountedByProxy())
+        .flatMap(
+            load ->
+                load.ofCounters(
+                    requests ->
+                        "count(sum by (%s) (%s)%s)"
+                            .formatted(MetricNames.INSTANCE_LABEL, requests, condition)));
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
   Map<Usage, String> latencies(ScalingTarget target, int stepSeconds) {
     int span = Math.max(stepSeconds, rateWindowSeconds);
     String scrapes =
-        "count_over_time(%s[%ds])"
-            .formatted(PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, target), span);
-    String requests = promQl.ofApp(series.requestCounter(), target.app());
+        new NomadSeries(target)
+            .ofTask(
+                MetricNames.ALLOCS_CPU_ALLOCATED,
+                tasks -> "count_over_time(%s[%ds])".formatted(tasks, span));
+    String allocations =
+        target.task().isEmpty() ? "max by (alloc_id) (%s)".formatted(scrapes) : scrapes;
     // The higher of two counts, because a Nomad client that is not scraped hides its allocations.
-    Map<String, String> counts =
-        Map.of(
-            "allocations",
-            "sum(%1$s) / max(%1$s)".formatted(scrapes),
-            "instances",
-            "count(sum by (%s) (%s))".formatted(MetricNames.INSTANCE_LABEL, requests));
+    Map<String, String> counts = new LinkedHashMap<>();
+    counts.put("allocations", "sum(%1$s) / max(%1$s)".formatted(allocations));
+    instances(target, "").ifPresent(query -> counts.put("instances", query));
     String meanReplicas = "(max(%s) and count(%s))".formatted(PromQl.together(counts), scrapes);
-    String buckets =
-        promQl.ofApp(
-            settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target.app());
-    return Map.of(
-        Usage.REPLICA_RATE,
-        promQl.total(Series.REQUEST_RATE, target.app(), span) + " / " + meanReplicas,
-        Usage.LATENCY_SECONDS,
-        "histogram_quantile(0.95, sum by (le) (rate(%s[%ds])))".formatted(buckets, span));
+    LoadQueries load = load(target);
+    Map<Usage, String> queries = new EnumMap<>(Usage.class);
+    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), meanReplicas));
+    if (load instanceof DefaultSeriesQueries) {
+      Selector buckets =
+          own(settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target);
+      queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, span, dialect));
+    }
+    load.latency(span).ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
+    return queries;
   }
 
   /** Returns the query of the lowest error budget among the objectives of an application. */
   String errorBudgetLeft(String app) {
-    return "min(%s{%s})"
+    String metric = settings.nameOf(SignalSeries.ERROR_BUDGET).orElseThrow();
+    return "min(%s)"
         .formatted(
-            settings.nameOf(SignalSeries.ERROR_BUDGET).orElseThrow(),
-            promQl.appMatcher("sloth_service", app));
+            PromQl.selector(new Selector(metric, List.of(series.named("sloth_service", app)))));
+  }
+
+  /** Returns the query of the number of jobs that the target's series of Nomad belong to. */
+  String jobs(ScalingTarget target) {
+    return NomadSeries.countJobs(new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
   }
 
   /** Returns the query of the time at which the allocations were last measured. */
@@ -120,25 +148,29 @@ final class SignalQueries {
   }
 
   private void cpu(Map<Signal, String> queries, ScalingTarget target) {
-    String allocated = PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, target);
+    String allocated = new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED);
     selector(SignalSeries.CPU_TICKS, target)
         .map(ticks -> "100 * %s%s(%s > 0)".formatted(ticks, SAME_ALLOCATION, allocated))
         .ifPresent(
             percent -> {
               both(queries, percent, Signal.AVERAGE_CPU, Signal.MAX_CPU);
-              queries.put(Signal.MEASURED, "count(%s)".formatted(percent));
+              String measured =
+                  target.task().isEmpty() ? "max by (alloc_id) (%s)".formatted(percent) : percent;
+              queries.put(Signal.MEASURED, "count(%s)".formatted(measured));
             });
-    selector(SignalSeries.THROTTLED_PERIODS, target)
+    settings
+        .nameOf(SignalSeries.THROTTLED_PERIODS)
         .map(
-            periods ->
-                "avg(clamp_max(%d * rate(%s[%ds]), 100))"
-                    .formatted(PERCENT_OF_A_PERIOD, periods, rateWindowSeconds))
+            name ->
+                new NomadSeries(target)
+                    .ofTask(name, periods -> "rate(%s[%ds])".formatted(periods, rateWindowSeconds)))
+        .map(rate -> "avg(clamp_max(%d * %s, 100))".formatted(PERCENT_OF_A_PERIOD, rate))
         .ifPresent(query -> queries.put(Signal.THROTTLE, query));
   }
 
   private void memory(Map<Signal, String> queries, ScalingTarget target) {
     Optional<String> usage = selector(SignalSeries.MEMORY_USAGE, target);
-    String limit = PromQl.allocation(MetricNames.ALLOCS_MEMORY_ALLOCATED, target);
+    String limit = new NomadSeries(target).ofTask(MetricNames.ALLOCS_MEMORY_ALLOCATED);
     usage
         .map(
             used ->
@@ -168,12 +200,12 @@ final class SignalQueries {
 
   /** Counts the replicas that fit on the active nodes of the pools in which the group runs. */
   private Optional<String> room(ScalingTarget target) {
-    String group = "{%s=%s}".formatted(MetricNames.TASK_GROUP_LABEL, PromQl.quoted(target.group()));
-    String cpu = MetricNames.ALLOCS_CPU_ALLOCATED + group;
+    NomadSeries nomad = new NomadSeries(target);
+    String cpu = nomad.ofGroup(MetricNames.ALLOCS_CPU_ALLOCATED);
     String fitting = "(%s{" + PrometheusSignals.ACTIVE + "} / scalar(max(sum by (alloc_id) (%s))))";
     return settings
         .nameOf(SignalSeries.FREE_CPU)
-        .filter(name -> !target.group().isEmpty())
+        .filter(name -> nomad.knowsGroup())
         .flatMap(
             freeCpu ->
                 settings
@@ -185,7 +217,7 @@ final class SignalQueries {
                                     fitting.formatted(freeCpu, cpu),
                                     fitting.formatted(
                                         "2^20 * " + freeMemory,
-                                        MetricNames.ALLOCS_MEMORY_ALLOCATED + group),
+                                        nomad.ofGroup(MetricNames.ALLOCS_MEMORY_ALLOCATED)),
                                     freeCpu,
                                     cpu)));
   }
@@ -193,44 +225,48 @@ final class SignalQueries {
   private void group(Map<Signal, String> queries, ScalingTarget target) {
     summary(SignalSeries.QUEUED, target).ifPresent(query -> queries.put(Signal.QUEUED, query));
     summary(SignalSeries.REJECTED, target).ifPresent(query -> queries.put(Signal.REJECTED, query));
-    ofGroup(SignalSeries.FAILED, target)
-        .map(failed -> "sum(clamp_min(delta(%s%s), 0))".formatted(failed, RECENTLY))
+    ofGroup(SignalSeries.FAILED, target, failed -> "delta(%s%s)".formatted(failed, RECENTLY))
+        .map("sum(clamp_min(%s, 0))"::formatted)
         .ifPresent(query -> queries.put(Signal.FAILED, query));
   }
 
   private Optional<String> summary(SignalSeries metric, ScalingTarget target) {
-    return ofGroup(metric, target).map("sum(%s)"::formatted);
+    return ofGroup(metric, target, UnaryOperator.identity()).map("sum(%s)"::formatted);
   }
 
   /** Without a known group these metrics would cover all groups, so they are not read. */
-  private Optional<String> ofGroup(SignalSeries metric, ScalingTarget target) {
-    String group = PromQl.quoted(target.group());
-    return target.group().isEmpty()
-        ? Optional.empty()
-        : settings
-            .nameOf(metric)
-            .map(name -> "%s{%s=%s}".formatted(name, MetricNames.TASK_GROUP_LABEL, group));
+  private Optional<String> ofGroup(
+      SignalSeries metric, ScalingTarget target, UnaryOperator<String> expression) {
+    NomadSeries nomad = new NomadSeries(target);
+    return settings
+        .nameOf(metric)
+        .filter(name -> nomad.knowsGroup())
+        .map(name -> nomad.ofGroup(name, expression));
   }
 
   private void application(Map<Signal, String> queries, ScalingTarget target) {
-    String app = target.app();
-    queries.put(Signal.REQUEST_RATE, promQl.total(Series.REQUEST_RATE, app, rateWindowSeconds));
-    queries.put(
-        Signal.RESPONSE_MS, "1000 * " + promQl.total(Series.RESPONSE_TIME, app, rateWindowSeconds));
+    LoadQueries load = load(target);
+    queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.requestRate(rateWindowSeconds)));
+    load.responseTime(rateWindowSeconds)
+        .ifPresent(seconds -> queries.put(Signal.RESPONSE_MS, "1000 * " + seconds));
     settings
         .nameOf(SignalSeries.CONNECTIONS)
-        .ifPresent(
-            name -> queries.put(Signal.CONNECTIONS, "sum(%s)".formatted(promQl.ofApp(name, app))));
-    settings
-        .nameOf(SignalSeries.ERRORS)
-        .ifPresent(
-            name ->
-                queries.put(
-                    Signal.ERROR_RATE,
-                    "sum(rate(%s[%ds]))".formatted(promQl.ofApp(name, app), rateWindowSeconds)));
+        .map(name -> "sum(%s)".formatted(PromQl.selector(own(name, target))))
+        .ifPresent(query -> queries.put(Signal.CONNECTIONS, query));
+    load.errorRate(rateWindowSeconds)
+        .or(
+            () ->
+                settings
+                    .nameOf(SignalSeries.ERRORS)
+                    .map(
+                        name ->
+                            "sum(%s)"
+                                .formatted(
+                                    PromQl.rate(own(name, target), rateWindowSeconds, dialect))))
+        .ifPresent(query -> queries.put(Signal.ERROR_RATE, query));
   }
 
   private Optional<String> selector(SignalSeries metric, ScalingTarget target) {
-    return settings.nameOf(metric).map(name -> PromQl.allocation(name, target));
+    return settings.nameOf(metric).map(new NomadSeries(target)::ofTask);
   }
 }

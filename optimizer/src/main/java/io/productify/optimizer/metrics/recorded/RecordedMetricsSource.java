@@ -84,7 +84,7 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
   }
 
   private Recording recordingOf(ScalingTarget target) {
-    Recording own = recordings.get(target.app());
+    Recording own = recordings.get(target.name());
     return own == null ? recordings.values().iterator().next() : own;
   }
 

@@ -87,13 +87,13 @@ class LogWriterTest {
     try (LogWriter writer = Writers.writer(place(), 10)) {
       start(writer);
       writer.remember(new Fact.AskedCount(shop, 3));
-      writer.remember(new Fact.ReplicaSize("web", "server", new Allocation(500, 64)));
+      writer.remember(new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64)));
       writer.remember(new Fact.AskedCount(shop, 4));
     }
     assertThat(restored(place()))
         .containsExactlyInAnyOrder(
             new Fact.AskedCount(shop, 4),
-            new Fact.ReplicaSize("web", "server", new Allocation(500, 64)));
+            new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64)));
   }
 
   @Test

@@ -231,7 +231,7 @@ abstract class StoreContract {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     Fact.Acted acted =
         new Fact.Acted(shop, new ReactiveState.Acted(4, 7, Decisions.NOON), Set.of());
-    Fact.ReplicaSize size = new Fact.ReplicaSize("web", "server", new Allocation(500, 64));
+    Fact.ReplicaSize size = new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64));
     Fact.ResponseTime responseTime = new Fact.ResponseTime("shop", 0.25);
     Fact.HeadroomState headroom = new Fact.HeadroomState(shop, "1 99 0.5");
     try (Store one = new Store(database());
@@ -262,21 +262,23 @@ abstract class StoreContract {
           List.of(),
           known(
               NOW,
-              new Fact.ReplicaSize("web", "server", new Allocation(1, 2)),
+              new Fact.ReplicaSize("web", "", "server", new Allocation(1, 2)),
               new Fact.ResponseTime("shop", 0.25),
               new Fact.AskedCount(shop, 4)));
       store.write(
-          List.of(), known(NOW, new Fact.ReplicaSize("web", "server", new Allocation(500, 64))));
+          List.of(),
+          known(NOW, new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64))));
       store.write(
-          List.of(), known(NOW + 1, new Fact.ReplicaSize("new", "server", new Allocation(7, 8))));
+          List.of(),
+          known(NOW + 1, new Fact.ReplicaSize("new", "", "server", new Allocation(7, 8))));
       assertThat(facts(store, 10))
           .containsExactlyInAnyOrder(
-              new Fact.ReplicaSize("web", "server", new Allocation(500, 64)),
-              new Fact.ReplicaSize("new", "server", new Allocation(7, 8)),
+              new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64)),
+              new Fact.ReplicaSize("new", "", "server", new Allocation(7, 8)),
               new Fact.ResponseTime("shop", 0.25),
               new Fact.AskedCount(shop, 4));
       assertThat(facts(store, 1))
-          .contains(new Fact.ReplicaSize("new", "server", new Allocation(7, 8)))
+          .contains(new Fact.ReplicaSize("new", "", "server", new Allocation(7, 8)))
           .hasSize(3);
     }
   }

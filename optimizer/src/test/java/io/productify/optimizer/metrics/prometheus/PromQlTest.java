@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
@@ -14,11 +15,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PromQlTest {
 
-  private final PromQl defaults = new PromQl(SeriesSettings.defaults());
+  private static DefaultSeriesQueries of(SeriesSettings settings, String app) {
+    return new DefaultSeriesQueries(settings, Identity.named(app), Dialect.NEWEST);
+  }
 
   @Test
   void takesTheRateOfACounterOverTwoScrapes() {
-    assertThat(defaults.load(Series.REQUEST_RATE.metrics().get(0), "shop", 30))
+    assertThat(of(SeriesSettings.defaults(), "shop").requestRate(30))
         .isEqualTo("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[30s]))");
   }
 
@@ -33,7 +36,7 @@ class PromQlTest {
 
   @Test
   void takesAGaugeAsItIs() {
-    assertThat(defaults.load(Series.QUEUE_WAITING.metrics().get(0), "shop", 30))
+    assertThat(of(SeriesSettings.defaults(), "shop").of(Series.QUEUE_WAITING.metrics().get(0), 30))
         .isEqualTo("sum by (app) (pfy_executor_queue_waiting{app=~\"shop\"})");
   }
 
@@ -45,19 +48,18 @@ class PromQlTest {
             List.of("env=prod", "code!~5.."),
             Map.of("total-requests", "http_requests_total"),
             Map.of("shop", List.of("shop-v2", "shop", "web.shop")));
-    assertThat(new PromQl(own).load(Series.REQUEST_RATE.metrics().get(0), "shop", 120))
+    assertThat(of(own, "shop").requestRate(120))
         .isEqualTo(
             "sum by (service) (rate(http_requests_total{service=~\"shop|shop-v2|web\\\\.shop\","
                 + "env=\"prod\",code!~\"5..\"}[120s]))");
-    assertThat(new PromQl(own).load(Series.REQUEST_RATE.metrics().get(0), "other", 120))
-        .contains("service=~\"other\"");
+    assertThat(of(own, "other").requestRate(120)).contains("service=~\"other\"");
   }
 
   @ParameterizedTest
   @CsvSource({"web, 'task_group=\"web\",task=\"server\"'", "'', 'task=\"server\"'"})
   void selectsAllocationsByGroupWhereItIsKnown(String group, String matchers) {
     ScalingTarget target = new ScalingTarget(group, "shop", "server");
-    assertThat(PromQl.allocation(MetricNames.ALLOCS_CPU_ALLOCATED, target))
+    assertThat(new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED))
         .isEqualTo("nomad_client_allocs_cpu_allocated{" + matchers + "}");
   }
 

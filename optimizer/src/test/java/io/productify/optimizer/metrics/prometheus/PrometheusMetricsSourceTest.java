@@ -11,6 +11,7 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.MetricNames;
+import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
@@ -175,7 +176,10 @@ class PrometheusMetricsSourceTest {
   void asksOnlyForTheLoadIfTheCallerKnowsTheAllocation() {
     prometheus.load("pfy_total_requests", at(60, "\"8.5\""));
     try (PrometheusMetricsSource source = source()) {
-      source.read(new MetricsQuery(TARGET, 1, NOW, false)).toCompletableFuture().join();
+      source
+          .read(new MetricsQuery(TARGET, 1, NOW, MetricsSource.Size.REPORTED))
+          .toCompletableFuture()
+          .join();
     }
     assertThat(prometheus.requests()).hasSize(1);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.load.Selector;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -152,7 +153,8 @@ class PrometheusSettingsTest {
     "env=, env=\"\""
   })
   void readsAMatcher(String text, String written) {
-    assertThat(PromQl.matcher(text)).isEqualTo(written);
+    assertThat(PromQl.selector(new Selector("m", List.of(PromQl.configured(text)))))
+        .isEqualTo("m{" + written + "}");
   }
 
   @ParameterizedTest

@@ -80,7 +80,8 @@ class PrometheusSignalsTest {
   @Test
   void aSignalOfTheAllocationsHasTheTimeOfTheirLastScrape() {
     answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(42));
-    answer("max(timestamp(", value(1_700_000_000));
+    answer(
+        "max(timestamp(", "{\"metric\":{\"series\":\"measured_at\"},\"value\":[0,\"1700000000\"]}");
     answer("sum(nomad_nomad_job_summary_queued", value(2));
     assertThat(read(SHOP).newest())
         .containsEntry(Signal.AVERAGE_CPU, new Sample(42, 1_700_000_000))

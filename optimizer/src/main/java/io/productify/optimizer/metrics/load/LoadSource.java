@@ -1,0 +1,61 @@
+package io.productify.optimizer.metrics.load;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A kind of program that counts requests, such as Traefik or Micrometer.
+ *
+ * @param name as before the colon of {@code load}
+ * @param perReplica whether each replica counts its own requests; else a proxy counts for all
+ * @param conventions the ways in which it names its series, at least 1; the first with data is read
+ */
+public record LoadSource(String name, boolean perReplica, List<Convention> conventions) {
+
+  public LoadSource {
+    if (!NamedLoad.SOURCE.matcher(name).matches() || NamedLoad.BUILT_IN.contains(name)) {
+      throw new IllegalArgumentException(
+          "its name must be of a-z 0-9 _ -, and none of " + NamedLoad.BUILT_IN);
+    }
+    if (conventions.isEmpty()) {
+      throw new IllegalArgumentException("it must have at least 1 convention, had none");
+    }
+    conventions = List.copyOf(conventions);
+  }
+
+  /**
+   * One set of series.
+   *
+   * @param nameLabels labels that may hold the name of an application, at least 1; the first with
+   *     data is read
+   * @param scopeLabels labels that tell applications of the same name apart, such as a namespace
+   * @param requests counter of requests
+   * @param errors counters of failed requests; a series that several of them select counts once
+   * @param responseTime empty if the source measures none
+   */
+  public record Convention(
+      List<String> nameLabels,
+      List<String> scopeLabels,
+      Selector requests,
+      List<Selector> errors,
+      Optional<ResponseTime> responseTime) {
+
+    public Convention {
+      if (nameLabels.isEmpty()) {
+        throw new IllegalArgumentException("name_labels must list at least 1 label");
+      }
+      nameLabels = List.copyOf(nameLabels);
+      scopeLabels = List.copyOf(scopeLabels);
+      errors = List.copyOf(errors);
+    }
+  }
+
+  /**
+   * The series of response times.
+   *
+   * @param series a histogram without {@code _sum} or {@code _count}, or a gauge
+   * @param histogram whether it is a histogram, classic or native; else it is a gauge of the mean
+   * @param unitsPerSecond 1 for seconds, 1000 for milliseconds
+   */
+  public record ResponseTime(Selector series, boolean histogram, int unitsPerSecond) {}
+}

@@ -1,0 +1,31 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import java.util.regex.Pattern;
+
+/**
+ * The parts of PromQL that a store understands, of those that only newer ones have.
+ *
+ * @param nativeHistograms {@code histogram_count} and {@code histogram_sum}: Prometheus 2.40
+ * @param dottedLabels names of labels in quotes: Prometheus 3
+ */
+record Dialect(boolean nativeHistograms, boolean dottedLabels) {
+
+  /** Assumed until the store refuses a query. */
+  static final Dialect NEWEST = new Dialect(true, true);
+
+  /** As Prometheus and VictoriaMetrics word it, within JSON. */
+  private static final Pattern UNKNOWN_FUNCTION =
+      Pattern.compile("(unknown|unsupported) func.{0,30}histogram_(count|sum)");
+
+  private static final Pattern QUOTED_LABEL =
+      Pattern.compile(
+          "unexpected string.{0,300}in label matching, expected identifier"
+              + "|labelFilterExpr: unexpected token");
+
+  /** Returns this dialect without the part that a store has named in refusing a query. */
+  Dialect without(String refusal) {
+    boolean function = UNKNOWN_FUNCTION.matcher(refusal).find();
+    boolean quotes = QUOTED_LABEL.matcher(refusal).find();
+    return new Dialect(nativeHistograms && !function, dottedLabels && !quotes);
+  }
+}

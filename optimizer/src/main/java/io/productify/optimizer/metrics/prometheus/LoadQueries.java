@@ -1,0 +1,83 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The queries for the load of one application. Every span is that of a rate, in seconds, and holds
+ * at least two scrapes.
+ */
+sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQuery {
+
+  Series.Metric REQUESTS = Series.REQUEST_RATE.metrics().get(0);
+  Series.Metric RESPONSE_SECONDS = Series.RESPONSE_TIME.metrics().get(0);
+  Series.Metric RESPONSES = Series.RESPONSE_TIME.metrics().get(1);
+
+  /**
+   * Returns the queries for the load that a policy names.
+   *
+   * @throws IllegalArgumentException if the settings have no such source
+   */
+  static LoadQueries of(SeriesSettings settings, ScalingTarget target, Dialect dialect) {
+    Identity identity = target.identity();
+    NamedLoad load = identity.loadOrDefault();
+    settings.sources().requireReadable(load);
+    if (load.isQuery()) {
+      return new CheckQuery(load.name());
+    }
+    return settings
+        .sources()
+        .named(load.source())
+        .<LoadQueries>map(source -> new SourceQueries(settings, source, identity, dialect))
+        .orElseGet(() -> new DefaultSeriesQueries(settings, identity, dialect));
+  }
+
+  /** Returns the requests per second, as one series or as several that add up. */
+  String requestRate(int span);
+
+  /** Returns the value or rate of each metric that this load has, requests first. */
+  Map<Series.Metric, String> window(int span);
+
+  /** Returns the failed requests per second; empty if the source counts none. */
+  default Optional<String> errorRate(int span) {
+    return Optional.empty();
+  }
+
+  /** Returns the seconds within which 95 % of the answers come; empty without a histogram. */
+  default Optional<String> latency(int span) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns an expression of the counters of requests; empty if they are not known.
+   *
+   * @param expression makes the expression from a selector
+   */
+  default Optional<String> ofCounters(UnaryOperator<String> expression) {
+    return Optional.empty();
+  }
+
+  /** Tells whether a proxy counts the requests, so that its instances are not the replicas. */
+  default boolean isCountedByProxy() {
+    return false;
+  }
+
+  /** Returns the names of the counters of requests, for messages. */
+  List<String> counterNames();
+
+  /** Says where the load was looked for, and which keys change that. */
+  String remedy();
+
+  /** Returns the mean response time in seconds; empty if the source measures none. */
+  default Optional<String> responseTime(int span) {
+    Map<Series.Metric, String> window = window(span);
+    return Optional.ofNullable(window.get(RESPONSE_SECONDS))
+        .map(seconds -> "sum(%s) / sum(%s)".formatted(seconds, window.get(RESPONSES)));
+  }
+}

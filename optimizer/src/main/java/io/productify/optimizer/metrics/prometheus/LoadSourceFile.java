@@ -1,0 +1,198 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource;
+import io.productify.optimizer.metrics.load.LoadSource.Convention;
+import io.productify.optimizer.metrics.load.LoadSource.ResponseTime;
+import io.productify.optimizer.metrics.load.Selector;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
+
+/** Reads load sources from YAML: the shipped {@code load-sources.yml}, and a user's own file. */
+public final class LoadSourceFile {
+
+  private static final List<String> SOURCE_KEYS = List.of("conventions", "per_replica");
+  private static final List<String> CONVENTION_KEYS =
+      List.of(
+          "name_labels",
+          "requests",
+          "matchers",
+          "scope_labels",
+          "errors",
+          "histogram",
+          "gauge",
+          "unit");
+  private static final Map<String, Integer> UNITS = Map.of("seconds", 1, "milliseconds", 1000);
+
+  /** The sources that every optimizer knows. */
+  public static final List<LoadSource> SHIPPED = shipped();
+
+  private LoadSourceFile() {}
+
+  private static List<LoadSource> shipped() {
+    try (InputStream yaml = LoadSourceFile.class.getResourceAsStream("/load-sources.yml")) {
+      return read(Objects.requireNonNull(yaml));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Returns the shipped sources and those of a file, which replace shipped ones of the same name.
+   *
+   * @throws IllegalArgumentException if the file is invalid; the message names the place
+   */
+  public static List<LoadSource> shippedAnd(Path file) {
+    Map<String, LoadSource> sources = new LinkedHashMap<>();
+    SHIPPED.forEach(source -> sources.put(source.name(), source));
+    try (InputStream yaml = Files.newInputStream(file)) {
+      within("optimizer.load-sources-file", () -> read(yaml))
+          .forEach(source -> sources.put(source.name(), source));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("optimizer.load-sources-file cannot be read: " + file, e);
+    }
+    return List.copyOf(sources.values());
+  }
+
+  private static List<LoadSource> read(InputStream yaml) {
+    LoaderOptions options = new LoaderOptions();
+    options.setAllowDuplicateKeys(false);
+    Object root;
+    try {
+      root = new Yaml(new SafeConstructor(options)).load(yaml);
+    } catch (YAMLException e) {
+      throw new IllegalArgumentException(
+          "it is not valid YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
+    }
+    return map(root == null ? Map.of() : root).entrySet().stream()
+        .map(
+            entry -> {
+              String name = String.valueOf(entry.getKey());
+              return within("source " + name, () -> source(name, entry.getValue()));
+            })
+        .toList();
+  }
+
+  private static LoadSource source(String name, @Nullable Object given) {
+    Map<?, ?> fields = fields(given, SOURCE_KEYS);
+    Object perReplica = fields.get("per_replica");
+    if (perReplica != null && !(perReplica instanceof Boolean)) {
+      throw new IllegalArgumentException("per_replica must be true or false, was " + perReplica);
+    }
+    return new LoadSource(
+        name,
+        Boolean.TRUE.equals(perReplica),
+        list(fields.get("conventions")).stream()
+            .map(each -> convention(fields(each, CONVENTION_KEYS)))
+            .toList());
+  }
+
+  private static Convention convention(Map<?, ?> fields) {
+    List<LabelMatcher> always =
+        within("matchers", () -> LabelMatcher.parseAll(text(fields.get("matchers"))));
+    Selector requests =
+        within("requests", () -> Selector.parse(text(fields.get("requests")))).where(always);
+    return new Convention(
+        labels(fields, "name_labels"),
+        labels(fields, "scope_labels"),
+        requests,
+        list(fields.get("errors")).stream()
+            .map(each -> within("errors", () -> errors(text(each), requests, always)))
+            .toList(),
+        responseTime(fields, always));
+  }
+
+  /** Matchers without a metric select from the counter of requests. */
+  private static Selector errors(String text, Selector requests, List<LabelMatcher> always) {
+    return text.startsWith("{")
+        ? requests.where(LabelMatcher.parseAll(text))
+        : Selector.parse(text).where(always);
+  }
+
+  private static Optional<ResponseTime> responseTime(Map<?, ?> fields, List<LabelMatcher> always) {
+    boolean histogram = fields.containsKey("histogram");
+    if (histogram == fields.containsKey("gauge")) {
+      if (histogram || fields.containsKey("unit")) {
+        throw new IllegalArgumentException("a response time is either a histogram or a gauge");
+      }
+      return Optional.empty();
+    }
+    String unit = fields.containsKey("unit") ? text(fields.get("unit")) : "seconds";
+    Integer perSecond = UNITS.get(unit);
+    if (perSecond == null) {
+      throw new IllegalArgumentException("unit must be seconds or milliseconds, was " + unit);
+    }
+    String key = histogram ? "histogram" : "gauge";
+    Selector series = within(key, () -> Selector.parse(text(fields.get(key))));
+    if (histogram && series.metric().matches(".*_(bucket|sum|count)")) {
+      throw new IllegalArgumentException(
+          "histogram must be named without _bucket, _sum or _count, was " + series.metric());
+    }
+    return Optional.of(new ResponseTime(series.where(always), histogram, perSecond));
+  }
+
+  private static List<String> labels(Map<?, ?> fields, String key) {
+    return within(
+        key,
+        () -> {
+          List<String> labels = list(fields.get(key)).stream().map(LoadSourceFile::text).toList();
+          labels.forEach(LabelMatcher::requireLabel);
+          return labels;
+        });
+  }
+
+  private static Map<?, ?> fields(@Nullable Object given, List<String> known) {
+    Map<?, ?> fields = map(given);
+    for (Object key : fields.keySet()) {
+      if (!known.contains(String.valueOf(key))) {
+        throw new IllegalArgumentException(
+            "there is no key %s; there are %s".formatted(key, String.join(", ", known)));
+      }
+    }
+    return fields;
+  }
+
+  private static Map<?, ?> map(@Nullable Object given) {
+    if (given instanceof Map<?, ?> map) {
+      return map;
+    }
+    throw new IllegalArgumentException("expected keys with values, found " + given);
+  }
+
+  /** A single value is a list of one. */
+  private static List<?> list(@Nullable Object given) {
+    if (given instanceof List<?> list) {
+      return list;
+    }
+    return given == null ? List.of() : List.of(given);
+  }
+
+  private static String text(@Nullable Object given) {
+    if (given instanceof Map || given instanceof List) {
+      throw new IllegalArgumentException("must be a text: put it in single quotes");
+    }
+    return given == null ? "" : given.toString().strip();
+  }
+
+  private static <T> T within(String place, Supplier<T> reading) {
+    try {
+      return reading.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(place + ": " + e.getMessage(), e);
+    }
+  }
+}
