@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-swarm test-swarm bench-swarm picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help demo demo-swarm test-swarm bench-swarm test-nomad bench-nomad picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -30,6 +30,13 @@ bench-swarm: ## measure start, cycle and memory of swarmctl with 100 real servic
 	@e2e/swarm/parts
 	@$(QUICK_BUILD)
 	@$(E2E) io.productify.e2e.swarm.SwarmBench
+
+bench-nomad: ## play seven short days on a real Nomad, beside target-value and fixed counts: 30 minutes (DAYS=7 SEED=1)
+	@e2e/parts install || test $$? = 4
+	@e2e/parts stand
+	@$(QUICK_BUILD)
+	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
+	@$(E2E) io.productify.e2e.stand.NomadBench $(or $(DAYS),7) $(or $(SEED),1)
 
 check: ## format, compile everything, and run the unit tests of the changed classes, in about a minute
 	@start=$$(date +%s); mkdir -p target && touch target/unchecked && \

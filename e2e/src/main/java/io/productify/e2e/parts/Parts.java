@@ -53,6 +53,19 @@ public record Parts(Path home, Path work) {
     return home.resolve("e2e/.parts/nomad-autoscaler");
   }
 
+  public Path nomad() {
+    return home.resolve("e2e/.parts/nomad");
+  }
+
+  public Path traefik() {
+    return home.resolve("e2e/.parts/traefik");
+  }
+
+  /** Returns the service that the jobs of the Nomad stand run. */
+  public Path standService() {
+    return home.resolve("e2e/.parts/stand-service");
+  }
+
   public Path workflowLinter() {
     return home.resolve("e2e/.parts/actionlint");
   }

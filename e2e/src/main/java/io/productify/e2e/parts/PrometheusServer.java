@@ -1,5 +1,8 @@
 package io.productify.e2e.parts;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
@@ -98,6 +101,17 @@ public final class PrometheusServer {
   public void scrape(int another) {
     scraped.add(target(another));
     targets(FIRST_JOB, String.join("", scraped));
+  }
+
+  /** Replaces the targets of the first job. Each is its labels, {@code __address__} among them. */
+  public void discover(List<Map<String, String>> found) {
+    ArrayNode groups = JsonNodeFactory.instance.arrayNode();
+    for (Map<String, String> target : found) {
+      ObjectNode group = groups.addObject();
+      group.putArray("targets").add(target.get("__address__"));
+      target.forEach(group.putObject("labels")::put);
+    }
+    targets(FIRST_JOB, groups.toString());
   }
 
   private static String target(int targetPort) {

@@ -12,6 +12,9 @@ import java.util.List;
  */
 public final class FreePorts {
 
+  /** The number of ports in a {@link #range}. */
+  public static final int RANGE = 999;
+
   private static final int FIRST = 20_000;
   private static final int BLOCK = 100;
 
@@ -31,6 +34,18 @@ public final class FreePorts {
       }
     } while (!isFree(last));
     return last;
+  }
+
+  /**
+   * Returns the first of {@link #RANGE} ports in a row, for a program that chooses ports itself.
+   * They lie below the blocks.
+   */
+  public static synchronized int range() {
+    int guard = FIRST;
+    do {
+      guard -= RANGE + 1;
+    } while (!takeBlock(guard));
+    return guard + 1;
   }
 
   private static boolean takeBlock(int first) {

@@ -1,0 +1,30 @@
+package io.productify.e2e.stand;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What the client saw of one request.
+ *
+ * @param due when the request was to be sent; a client that is late does not hide the wait
+ * @param status of the answer; 0 if none came
+ * @param latency time from {@code due} until the answer
+ */
+public record Answer(Instant due, int status, Duration latency) {
+  private static final Duration GOOD_LATENCY = Duration.ofSeconds(1);
+
+  /** Returns whether the status is 2xx. */
+  public boolean isServed() {
+    return status / 100 == 2;
+  }
+
+  /** Returns whether it was served within a second. */
+  public boolean isGood() {
+    return isServed() && latency.compareTo(GOOD_LATENCY) <= 0;
+  }
+
+  /** Returns whether it was due in this time, without its end. */
+  public boolean isBetween(Instant from, Instant to) {
+    return !due.isBefore(from) && due.isBefore(to);
+  }
+}

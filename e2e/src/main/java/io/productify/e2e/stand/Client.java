@@ -1,0 +1,73 @@
+package io.productify.e2e.stand;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+
+/** An open-loop client: it sends each request when it is due, however slow the answers are. */
+public final class Client implements AutoCloseable {
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private final HttpRequest request;
+  private final Queue<CompletableFuture<Answer>> sent = new ConcurrentLinkedQueue<>();
+  private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+  private Client(String address) {
+    this.request = HttpRequest.newBuilder(URI.create(address)).timeout(TIMEOUT).build();
+  }
+
+  /** Starts to send a request at each of these times, which ascend. */
+  static Client start(String address, Iterator<Instant> arrivals) {
+    Client client = new Client(address);
+    Thread thread = new Thread(() -> client.send(arrivals), "client of " + address);
+    thread.setDaemon(true);
+    thread.start();
+    return client;
+  }
+
+  private void send(Iterator<Instant> arrivals) {
+    try {
+      while (arrivals.hasNext() && !ended.isDone()) {
+        Instant due = arrivals.next();
+        while (Instant.now().isBefore(due)) {
+          LockSupport.parkNanos(Duration.between(Instant.now(), due).toNanos());
+        }
+        sent.add(
+            HTTP.sendAsync(request, BodyHandlers.discarding())
+                .handle((answer, failure) -> failure == null ? answer.statusCode() : 0)
+                .thenApply(
+                    status -> new Answer(due, status, Duration.between(due, Instant.now()))));
+      }
+    } finally {
+      close();
+    }
+  }
+
+  /** Returns the answers in the order of the requests, up to the first one that is still open. */
+  public List<Answer> answers() {
+    return sent.stream().takeWhile(CompletableFuture::isDone).map(CompletableFuture::join).toList();
+  }
+
+  /** Waits until the last request is sent and every request has ended; returns all answers. */
+  public List<Answer> allAnswers() {
+    ended.join();
+    return sent.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Sends no more requests. */
+  @Override
+  public void close() {
+    ended.complete(true);
+  }
+}

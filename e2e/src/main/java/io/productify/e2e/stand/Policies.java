@@ -1,0 +1,80 @@
+package io.productify.e2e.stand;
+
+import java.time.Duration;
+
+/**
+ * Writes the {@code scaling} blocks of jobs that have the same limits and pace.
+ *
+ * @param step time between two evaluations, and between two scrapes
+ * @param cooldown after a change in either direction
+ */
+public record Policies(int min, int max, Duration step, Duration cooldown) {
+  private static final String SCALING =
+      """
+      scaling {
+        min = %1$d
+        max = %2$d
+
+        policy {
+          evaluation_interval  = "%3$ds"
+          cooldown             = "%4$ds"
+          cooldown_on_scale_up = "%4$ds"
+
+      %5$s
+        }
+      }
+      """;
+
+  private static final String CHECK =
+      """
+      check "%s" {
+        source       = "prometheus"
+        query        = "%s"
+        query_window = "instant"
+
+        strategy "%s" {
+      %s  }
+      }
+      """;
+
+  /** Returns a block with these checks. */
+  public String of(String... checks) {
+    return SCALING.formatted(
+        min, max, step.toSeconds(), cooldown.toSeconds(), String.join("\n", checks).indent(4));
+  }
+
+  /** Returns a check with the README's block of three lines, and further lines. */
+  public String promise(String load, String... more) {
+    String block =
+        """
+        load                            = "%s"
+        service_level                   = 99.9
+        requests_per_second_per_replica = %d
+        """
+            .formatted(load, JobFile.CAPACITY);
+    return check("predictive", "vector(0)", "productify-scaler", block + String.join("\n", more));
+  }
+
+  /** Returns the reactive guard of the shipped policies, for a job behind Traefik. */
+  public String guard(String job) {
+    String query = "ceil(%s) or vector(0)".formatted(busyReplicas(job));
+    return check("reactive-guard", query, "pass-through", "");
+  }
+
+  /** Returns a check that keeps the utilization of a job's replicas at a target, 0 to 1. */
+  public String targetValue(String job, double target) {
+    String query =
+        "%s / max(nomad_nomad_job_summary_running{exported_job='%s'}) or vector(0)"
+            .formatted(busyReplicas(job), job);
+    return check("utilization", query, "target-value", "target = " + target);
+  }
+
+  private String busyReplicas(String job) {
+    return "sum(rate(traefik_router_requests_total{service='%s@nomad'}[%ds])) / %d"
+        .formatted(job, 2 * step.toSeconds(), JobFile.CAPACITY);
+  }
+
+  private static String check(String name, String query, String strategy, String settings) {
+    return CHECK.formatted(name, query, strategy, settings.indent(4));
+  }
+}

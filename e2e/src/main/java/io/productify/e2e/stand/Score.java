@@ -1,0 +1,35 @@
+package io.productify.e2e.stand;
+
+import io.productify.e2e.stand.Job.Life;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * What a job served and cost in some time.
+ *
+ * @param sent requests
+ * @param good those of them that got 2xx within a second
+ */
+record Score(long sent, long good, double replicaSeconds) {
+
+  static Score between(List<Answer> answers, List<Life> lives, Instant from, Instant to) {
+    List<Answer> due = answers.stream().filter(answer -> answer.isBetween(from, to)).toList();
+    return new Score(
+        due.size(),
+        due.stream().filter(Answer::isGood).count(),
+        lives.stream().mapToDouble(life -> life.secondsBetween(from, to)).sum());
+  }
+
+  /** Returns the score without a part of its time. */
+  Score without(Score part) {
+    return new Score(sent - part.sent, good - part.good, replicaSeconds - part.replicaSeconds);
+  }
+
+  long bad() {
+    return sent - good;
+  }
+
+  double goodPercent() {
+    return 100.0 * good / sent;
+  }
+}

@@ -1,0 +1,49 @@
+package io.productify.e2e.stand;
+
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.RealParts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.FreePorts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A real Traefik before the services of Nomad's default namespace.
+ *
+ * @param webPort takes the requests for the services
+ * @param metricsPort serves {@code /metrics}
+ */
+record Traefik(int webPort, int metricsPort) {
+  private static final Duration READY_LIMIT = Duration.ofMinutes(1);
+
+  static Traefik start(Scene scene, NomadAgent nomad) {
+    Traefik traefik = new Traefik(FreePorts.next(), FreePorts.next());
+    String program = scene.parts().traefik().toString();
+    List<String> command =
+        List.of(
+            program,
+            "--global.checkNewVersion=false",
+            "--global.sendAnonymousUsage=false",
+            "--entryPoints.web.address=127.0.0.1:" + traefik.webPort(),
+            "--entryPoints.traefik.address=127.0.0.1:" + traefik.metricsPort(),
+            "--metrics.prometheus.addRoutersLabels=true",
+            "--providers.providersThrottleDuration=1s",
+            "--providers.nomad.endpoint.address=" + nomad.address(),
+            "--providers.nomad.exposedByDefault=false",
+            "--providers.nomad.refreshInterval=2s");
+    scene
+        .start("traefik", command, Map.of())
+        .awaitReady(
+            "served its metrics",
+            READY_LIMIT,
+            () -> Http.answers("http://127.0.0.1:" + traefik.metricsPort() + "/metrics"));
+    RealParts.ran("traefik", RealParts.version(program, "version"));
+    return traefik;
+  }
+
+  /** Returns the address at which a job of the stand answers. */
+  String addressOf(JobFile job) {
+    return "http://127.0.0.1:" + webPort + "/" + job.name();
+  }
+}

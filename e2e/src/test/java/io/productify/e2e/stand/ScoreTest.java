@@ -1,0 +1,45 @@
+package io.productify.e2e.stand;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.e2e.stand.Job.Life;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ScoreTest {
+
+  private static Instant at(int second) {
+    return Instant.ofEpochSecond(second);
+  }
+
+  @Test
+  void aGoodRequestGot2xxWithinASecond() {
+    List<Answer> answers =
+        List.of(
+            new Answer(at(9), 200, Duration.ZERO),
+            new Answer(at(10), 200, Duration.ofMillis(1000)),
+            new Answer(at(11), 200, Duration.ofMillis(1001)),
+            new Answer(at(12), 503, Duration.ZERO),
+            new Answer(at(13), 0, Duration.ZERO),
+            new Answer(at(20), 200, Duration.ZERO));
+
+    Score score = Score.between(answers, List.of(), at(10), at(20));
+
+    assertThat(score).isEqualTo(new Score(4, 1, 0));
+    assertThat(score.goodPercent()).isEqualTo(25);
+  }
+
+  @Test
+  void aReplicaCostsThePartOfItsLifeThatLiesInTheTime() {
+    List<Life> lives =
+        List.of(new Life(at(0), at(5)), new Life(at(5), at(13)), new Life(at(16), Instant.MAX));
+
+    Score whole = Score.between(List.of(), lives, at(10), at(20));
+    Score part = Score.between(List.of(), lives, at(12), at(17));
+
+    assertThat(whole.replicaSeconds()).isEqualTo(3 + 4);
+    assertThat(whole.without(part).replicaSeconds()).isEqualTo(2 + 3);
+  }
+}
