@@ -24,6 +24,7 @@ scaling "shop-web" {
       query_window = "instant"
 
       strategy "productify-scaler" {
+        # Or name your own series: load = "traefik:shop@nomad"
         metric_app_name = "shop"
         group           = "web"
         task            = "server"

@@ -20,10 +20,10 @@ scaling "shop-web" {
     # has, so they cost little. A value near the step of the plan (15 s by default) is enough.
     evaluation_interval = "10s"
 
-    # The agent ignores all changes for this time after a change, in both directions. Keep it much
-    # shorter than the time in which your load changes; the default is five minutes.
-    cooldown             = "1m"
-    cooldown_on_scale_up = "20s"
+    # The agent ignores all changes for this time after a change, in both directions; its default is
+    # five minutes. Keep it below the plugin's `order_interval` (40 s), which an order covers.
+    cooldown             = "10s"
+    cooldown_on_scale_up = "10s"
 
     check "predictive" {
       source = "prometheus"
@@ -38,7 +38,8 @@ scaling "shop-web" {
       query_window = "instant"
 
       strategy "productify-scaler" {
-        # The value of the label `app` of the application's metrics.
+        # The value of the label `app` of the default series, such as pfy_total_requests. For the
+        # series of a proxy or a framework write `load` instead, as in traefik.hcl.
         metric_app_name = "shop"
 
         # The labels `task_group` and `task` of nomad_client_allocs_cpu_allocated and

@@ -26,8 +26,8 @@ job "shop" {
 
       policy {
         evaluation_interval  = "10s"
-        cooldown             = "1m"
-        cooldown_on_scale_up = "20s"
+        cooldown             = "10s"
+        cooldown_on_scale_up = "10s"
 
         check "predictive" {
           source       = "prometheus"

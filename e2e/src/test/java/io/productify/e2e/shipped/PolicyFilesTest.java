@@ -58,6 +58,7 @@ class PolicyFilesTest {
   /** The policies that a shipped job has, too. */
   static List<Shipped> ofJobs() {
     return List.of(
+        new Shipped("traefik", new GroupId("cart", "web"), 3),
         new Shipped("predictive", new GroupId("shop", "web"), 3),
         new Shipped("scale-from-zero", new GroupId("reports", "web"), 0));
   }

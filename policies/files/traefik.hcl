@@ -1,0 +1,56 @@
+# Scales the group `web` of the job `cart` by the requests that Traefik counts for it. Put this file
+# into the agent's policy directory.
+
+scaling "cart-web" {
+  enabled = true
+
+  # Without this line, the agent treats a policy file as a cluster policy, which scales nodes.
+  type = "horizontal"
+
+  min = 1
+  max = 20
+
+  policy {
+    evaluation_interval = "10s"
+
+    # The cooldown after a scale-down also drops scale-ups, and the agent's default is five minutes.
+    cooldown = "10s"
+
+    check "load" {
+      # The agent demands a query. The optimizer reads the load itself.
+      source = "prometheus"
+      query  = "vector(0)"
+
+      strategy "productify-scaler" {
+        # SOURCE:NAME. `optimizer doctor` lists the loads in your Prometheus.
+        load = "traefik:cart@nomad"
+
+        # The replicas have the capacity for this share of the load, in percent.
+        service_level                   = 99.9
+        requests_per_second_per_replica = 250
+
+        # The rest is optional. The agent tells the plugin neither the job nor the limits. The names
+        # tell this application from its namesakes; with the limits, the console shows when they bind.
+        namespace = "default"
+        job       = "cart"
+        min       = 1
+        max       = 20
+      }
+    }
+
+    # Scales up while the optimizer is down: the replicas for the current load, as a count.
+    check "reactive-guard" {
+      source       = "prometheus"
+      query        = "ceil(sum(rate(traefik_service_requests_total{service=\"cart@nomad\"}[1m])) / 250) or vector(0)"
+      query_window = "instant"
+
+      strategy "pass-through" {}
+    }
+
+    target "nomad-target" {
+      Namespace = "default"
+      Job       = "cart"
+      Group     = "web"
+    }
+  }
+}

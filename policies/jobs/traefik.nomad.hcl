@@ -1,0 +1,87 @@
+# A service behind Traefik, scaled by the requests that Traefik counts for it.
+#
+#   nomad job run -preserve-counts traefik.nomad.hcl
+
+job "cart" {
+  type = "service"
+
+  group "web" {
+    # The initial count. The agent changes it within the limits below.
+    count = 2
+
+    # Time for Traefik to drop a replica before it stops.
+    shutdown_delay = "20s"
+
+    scaling {
+      enabled = true
+      min     = 1
+      max     = 20
+
+      policy {
+        evaluation_interval = "10s"
+
+        # The cooldown after a scale-down also drops scale-ups, and the agent's default is five minutes.
+        cooldown = "10s"
+
+        check "load" {
+          # The agent demands a query. The optimizer reads the load itself.
+          source = "prometheus"
+          query  = "vector(0)"
+
+          strategy "productify-scaler" {
+            # SOURCE:NAME. `optimizer doctor` lists the loads in your Prometheus.
+            load = "traefik:cart@nomad"
+
+            # The replicas have the capacity for this share of the load, in percent.
+            service_level                   = 99.9
+            requests_per_second_per_replica = 250
+
+            # The rest is optional. The agent tells the plugin neither the job nor the limits. The names
+            # tell this application from its namesakes; with the limits, the console shows when they bind.
+            namespace = "default"
+            job       = "cart"
+            min       = 1
+            max       = 20
+          }
+        }
+
+        # Scales up while the optimizer is down: the replicas for the current load, as a count.
+        check "reactive-guard" {
+          source       = "prometheus"
+          query        = "ceil(sum(rate(traefik_service_requests_total{service=\"cart@nomad\"}[1m])) / 250) or vector(0)"
+          query_window = "instant"
+
+          strategy "pass-through" {}
+        }
+      }
+    }
+
+    network {
+      port "http" {
+        to = 8080
+      }
+    }
+
+    # Traefik's provider for Nomad calls this service cart@nomad.
+    service {
+      name     = "cart"
+      port     = "http"
+      provider = "nomad"
+      tags     = ["traefik.enable=true", "traefik.http.routers.cart.rule=Host(`cart.example.com`)"]
+    }
+
+    task "server" {
+      driver = "docker"
+
+      config {
+        image = "registry.example.com/cart:1.0.0"
+        ports = ["http"]
+      }
+
+      resources {
+        cpu    = 500
+        memory = 256
+      }
+    }
+  }
+}
