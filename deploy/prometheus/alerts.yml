@@ -16,6 +16,19 @@ groups:
           summary: 'the optimizer {{ $labels.instance }} cannot be scraped; if it is down, replica counts are kept, not planned'
           runbook: docs/runbook.md#productifyoptimizerdown
 
+      # Ends after six hours, because a job may have been stopped for good. It looks back, because an
+      # optimizer that restarts forgets the application, and is quiet while no optimizer is up.
+      - alert: ProductifyNotEvaluated
+        expr: |
+          time() - max by (group, app) (last_over_time(pfy_optimizer_request_due_timestamp_seconds[6h])) > 0 < 6 * 3600
+          and on () pfy_optimizer_queue_depth
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: 'nobody asks for plans for {{ $labels.app }} any more: it is not scaled'
+          runbook: docs/runbook.md#productifynotevaluated
+
       - alert: ProductifyMetricsUnavailable
         expr: sum(rate(pfy_optimizer_requests_total{outcome="metrics_unavailable"}[5m])) > 0
         for: 5m

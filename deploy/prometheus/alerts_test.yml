@@ -24,6 +24,39 @@ tests:
               summary: 'the optimizer gone:8080 cannot be scraped; if it is down, replica counts are kept, not planned'
               runbook: docs/runbook.md#productifyoptimizerdown
 
+  - name: an application whose request is overdue alerts, also after a restart, and for six hours
+    interval: 1m
+    input_series:
+      - series: 'pfy_optimizer_queue_depth'
+        values: '0x400'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="dropped"}'
+        values: '130x5 stale'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="moved", instance="a"}'
+        values: '130x400'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="moved", instance="b"}'
+        values: '130+60x400'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ProductifyNotEvaluated
+        exp_alerts: []
+      - eval_time: 4m
+        alertname: ProductifyNotEvaluated
+        exp_alerts:
+          - exp_labels: {severity: page, group: web, app: dropped}
+            exp_annotations:
+              summary: 'nobody asks for plans for dropped any more: it is not scaled'
+              runbook: docs/runbook.md#productifynotevaluated
+      - eval_time: 1h
+        alertname: ProductifyNotEvaluated
+        exp_alerts:
+          - exp_labels: {severity: page, group: web, app: dropped}
+            exp_annotations:
+              summary: 'nobody asks for plans for dropped any more: it is not scaled'
+              runbook: docs/runbook.md#productifynotevaluated
+      - eval_time: 6h3m
+        alertname: ProductifyNotEvaluated
+        exp_alerts: []
+
   - name: requests that fail without metrics alert after five minutes
     interval: 1m
     input_series:

@@ -49,11 +49,31 @@ final class EvaluationLog {
   }
 
   void failed(CheckIdentity identity, String failure) {
+    Map<String, Object> fields = namesOf(identity);
+    fields.put("failure", failure);
+    log.log(Level.WARN, "no fresh plan", fields);
+  }
+
+  void orderRefused(CheckIdentity identity, int running) {
+    Map<String, Object> fields = namesOf(identity);
+    fields.put("running", running);
+    log.log(Level.INFO, "Nomad starts no replica for a scale-up", fields);
+    meter.get().orderRefused();
+  }
+
+  void countReset(CheckIdentity identity, int before, int running) {
+    Map<String, Object> fields = namesOf(identity);
+    fields.put("before", before);
+    fields.put("running", running);
+    log.log(Level.WARN, "the count fell without an order", fields);
+    meter.get().countReset();
+  }
+
+  private static Map<String, Object> namesOf(CheckIdentity identity) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("check", identity.check().name());
     fields.put("app", identity.application().name());
-    fields.put("failure", failure);
-    log.log(Level.WARN, "no fresh plan", fields);
+    return fields;
   }
 
   /** Logs an answer after it was sent, so that the agent does not wait for the log. */

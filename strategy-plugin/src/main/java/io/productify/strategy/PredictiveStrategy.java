@@ -14,6 +14,7 @@ import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.plan.Evaluation.Moment;
 import io.productify.strategy.plan.Evaluation.Situation;
 import io.productify.strategy.plan.Histories;
+import io.productify.strategy.plan.Histories.History;
 import io.productify.strategy.plan.Proposal.Candidate;
 import io.productify.strategy.plan.Proposal.Source;
 import io.productify.strategy.plan.StepPlan.PlanStep;
@@ -81,6 +82,7 @@ final class PredictiveStrategy {
       return CompletableFuture.completedFuture(none);
     }
     boolean demandPresent = evaluation.demandPresent();
+    observe(identity, config, evaluation);
     return candidate(requestOf(identity, config, evaluation), now.optimizer())
         .thenApply(
             candidate -> {
@@ -98,22 +100,43 @@ final class PredictiveStrategy {
             });
   }
 
+  /** Notices a refused order or a reset count, and lets the optimizer hear of it at once. */
+  private void observe(CheckIdentity identity, StrategyConfig config, Evaluation evaluation) {
+    Situation situation =
+        new Situation(evaluation.current(), evaluation.demandPresent(), memory.clock().get());
+    History before =
+        memory.histories().update(identity, past -> config.rules().observe(past, situation));
+    History after = memory.histories().of(identity);
+    if (after.orderRefused() && !before.orderRefused()) {
+      log.orderRefused(identity, evaluation.current());
+      memory.plans().outdate(identity);
+    }
+    if (after.resetFrom().isPresent() && before.resetFrom().isEmpty()) {
+      log.countReset(identity, after.resetFrom().get(), evaluation.current());
+      memory.plans().outdate(identity);
+    }
+  }
+
   private OptimizeRequest requestOf(
       CheckIdentity identity, StrategyConfig config, Evaluation evaluation) {
     int running = evaluation.current();
+    History history = memory.histories().of(identity);
+    boolean reset = history.resetFrom().isPresent();
+    // The replicas that a reset took are not on their way.
     int pending =
         config
             .rules()
-            .onItsWay(memory.histories().of(identity), running, memory.clock().get())
+            .onItsWay(history, running, memory.clock().get())
+            .filter(asked -> !reset)
             .map(asked -> asked.pending(running))
             .orElse(0);
-    return new OptimizeRequest(
-        identity, config, evaluation.samples(), new Replicas(running, pending));
+    Replicas replicas = new Replicas(running, pending, history.orderRefused(), reset);
+    return new OptimizeRequest(identity, config, evaluation.samples(), replicas);
   }
 
   private CompletableFuture<Candidate> candidate(OptimizeRequest request, Optimizer optimizer) {
     CheckIdentity identity = request.identity();
-    Optional<PlanStep> covered = memory.plans().stepNow(identity);
+    Optional<PlanStep> covered = memory.plans().upToDate(identity);
     if (covered.isPresent()) {
       log.servedFromCache(memory.plans().ageNow(identity));
       return CompletableFuture.completedFuture(new Candidate.Planned(Source.CACHED, covered.get()));

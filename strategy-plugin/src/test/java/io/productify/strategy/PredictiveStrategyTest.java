@@ -210,6 +210,19 @@ class PredictiveStrategyTest {
   }
 
   @Test
+  void tellsTheOptimizerOfAResetAtOnceAndKeepsItsPlanMeanwhile() throws Exception {
+    var unused = evaluate(BLOCK, 7, samples(42));
+    sent.get(0).complete(new Planned(plan(15, 8, 8)));
+
+    CompletableFuture<Answer> answer = evaluate(BLOCK, 2, samples(42));
+    sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
+
+    assertThat(requests.get(1).replicas()).isEqualTo(new Replicas(2, 0, false, true));
+    assertThat(answer.join().count()).isEqualTo(8);
+    assertThat(answer.join().meta()).containsEntry("source", "cached");
+  }
+
+  @Test
   void givesTheMetaThatTheReferenceListsAndNothingElse() throws Exception {
     Map<String, String> steady = new TreeMap<>(BLOCK);
     steady.put("scale_down_stabilization", "5m");

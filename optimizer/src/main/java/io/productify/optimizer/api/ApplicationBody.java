@@ -56,7 +56,7 @@ public record ApplicationBody(
   /** Something that explains a change of load or replicas. */
   public record EventBody(
       String at,
-      @Schema(enumeration = {"surprise", "deploy", "calendar"}) String kind,
+      @Schema(enumeration = {"surprise", "deploy", "refused", "calendar"}) String kind,
       String text) {
 
     static EventBody of(Timeline.Event event) {

@@ -94,6 +94,15 @@ public record OptimizeRequest(
                 "True if a deploy has lowered the count. The last answer is then restored at once.")
         @Nullable Boolean countReset,
     @Schema(
+            description =
+                "Seconds from an order until the next one can take effect. A changed count covers"
+                    + " this time. 0 if it is missing.")
+        @Min(value = 0, message = INTERVAL)
+        @Max(value = 3600, message = INTERVAL)
+        @Nullable Long orderIntervalSeconds,
+    @Schema(description = "True while no replica starts for the last scale-up.")
+        @Nullable Boolean orderRefused,
+    @Schema(
             description = "The bearer token, for callers that cannot send a header.",
             deprecated = true)
         @Nullable String token) {
@@ -104,6 +113,7 @@ public record OptimizeRequest(
   private static final String COUNT = "must be 0 to 100000, was ${validatedValue}";
   private static final String CPUS = "must be 0.001 to 10000";
   private static final String BYTES = "must be 0 to 2^50";
+  private static final String INTERVAL = "must be 0 to 3600 seconds, was ${validatedValue}";
   private static final String CACHE = "must be 1 to 3600 seconds, was ${validatedValue}";
   static final String NAME = "^[A-Za-z0-9_.:@-]*$";
   static final String NAME_RULE = "may hold letters, digits and _ . : @ - only";
@@ -229,7 +239,9 @@ public record OptimizeRequest(
         new PlanRequest.Reported(
             measured,
             Optional.ofNullable(allocation).map(AllocationBody::size),
-            Boolean.TRUE.equals(countReset)));
+            Boolean.TRUE.equals(countReset),
+            orElse(orderIntervalSeconds, 0),
+            Boolean.TRUE.equals(orderRefused)));
   }
 
   private static boolean isTooMany(Violation violation) {

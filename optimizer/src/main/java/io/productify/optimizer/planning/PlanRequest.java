@@ -32,9 +32,22 @@ public record PlanRequest(
    * @param signals the signals of the replicas
    * @param allocation the size of a replica
    * @param countReset whether a deploy has lowered the count since the last answer
+   * @param orderIntervalSeconds time from an order until the next one can take effect, at least 0
+   * @param orderRefused whether the orchestrator starts no replica for the last scale-up
    */
   public record Reported(
-      Optional<SignalReading> signals, Optional<Allocation> allocation, boolean countReset) {}
+      Optional<SignalReading> signals,
+      Optional<Allocation> allocation,
+      boolean countReset,
+      int orderIntervalSeconds,
+      boolean orderRefused) {
+
+    /** Creates the facts of an orchestrator that takes every order. */
+    public Reported(
+        Optional<SignalReading> signals, Optional<Allocation> allocation, boolean countReset) {
+      this(signals, allocation, countReset, 0, false);
+    }
+  }
 
   /**
    * Replica counts.

@@ -76,6 +76,14 @@ public final class ReactiveMemory implements DecisionListener {
     return states.getOrDefault(target, ReactiveState.NEW).target().orElse(0);
   }
 
+  /** Keeps the answer of an engine without triggers, so that a reset count can be restored. */
+  @Override
+  public void decided(Decision decision) {
+    if (decision.situation().isEmpty() && decision.plan().plan().isPresent()) {
+      restore(decision.request().target(), decision.desired()[0]);
+    }
+  }
+
   /** Starts the cooldowns from the answer. With no running replica nothing was scaled. */
   @Override
   public synchronized void decided(Decision decision, Situation situation) {

@@ -79,7 +79,9 @@ public record SafePlan(
       /** A scale-down came while the load was in doubt. */
       DOUBT,
       /** The plan had too few replicas for answers that are slow, or were with fewer. */
-      SLOW_ANSWERS
+      SLOW_ANSWERS,
+      /** A changed count was too low for the time until the next order can take effect. */
+      NEXT_ORDER
     }
   }
 
@@ -100,9 +102,22 @@ public record SafePlan(
    * @param doubt why no replica may be removed, such as a partly read load; empty if there is no
    *     doubt
    * @param atLeast fewest replicas because answers are or were slow; 0 if the load alone decides
+   * @param orderSteps steps from an order until the next one can take effect; up to 1 if every step
+   *     can change the count
    */
   public record ServedSteps(
-      int first, int count, boolean demandPresent, Optional<String> doubt, int atLeast) {
+      int first,
+      int count,
+      boolean demandPresent,
+      Optional<String> doubt,
+      int atLeast,
+      int orderSteps) {
+
+    /** Creates steps that can each change the count. */
+    public ServedSteps(
+        int first, int count, boolean demandPresent, Optional<String> doubt, int atLeast) {
+      this(first, count, demandPresent, doubt, atLeast, 0);
+    }
 
     /** Creates steps without doubt and slow answers. */
     public ServedSteps(int first, int count, boolean demandPresent) {

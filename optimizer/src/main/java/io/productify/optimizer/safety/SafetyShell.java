@@ -25,10 +25,11 @@ import java.util.Optional;
  *   <li>While the load is in doubt, no count is below the current one.
  *   <li>While answers are slow, no count is below the one that may relieve the replicas.
  *   <li>Replicas are removed only after the load has fallen.
+ *   <li>A changed count lasts until the next order can take effect.
  * </ol>
  *
- * <p>Every change leaves a {@link Correction}. The rescue engine and the last rule apply only to
- * engines that plan from the load. An answer "no change" is served unchanged.
+ * <p>Every change leaves a {@link Correction}. The rescue engine and the last two rules apply only
+ * to engines that plan from the load. An answer "no change" is served unchanged.
  */
 public final class SafetyShell {
 
@@ -62,7 +63,9 @@ public final class SafetyShell {
     if (served.atLeast() > 0) {
       safe = removals.whileAnswersAreSlow(safe, served.atLeast());
     }
-    return proposal.isFromLoad() ? removals.untilTheLoadHasFallen(safe) : safe;
+    return proposal.isFromLoad()
+        ? new OrderGuard(problem, served).untilTheNextOrder(removals.untilTheLoadHasFallen(safe))
+        : safe;
   }
 
   private SafePlan usableAndBounded(Proposal proposal, PlanProblem problem, ServedSteps served) {

@@ -14,6 +14,8 @@ import io.productify.optimizer.planning.ForecastRecord;
 import io.productify.optimizer.planning.Forecasting.Standing;
 import io.productify.optimizer.planning.Observation.Observed;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * is dropped. Thread-safe.
  */
 public final class ServingBook implements ForecastRecord, DecisionListener {
+
+  private static final Duration SAME_EVALUATION = Duration.ofSeconds(3);
 
   private final Map<Key, Application> applications;
   private final double refitThreshold;
@@ -47,6 +51,8 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
     private @Nullable DecisionSummary load;
     private @Nullable DecisionSummary failure;
     private @Nullable Story story;
+    private @Nullable Instant askedAt;
+    private Duration pause = Duration.ZERO;
 
     Application(ScalingTarget target) {
       this.target = target;
@@ -79,6 +85,7 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
       if (answer == null || !newest.stamp().now().isBefore(answer.stamp().now())) {
         target = newest.target();
         answer = newest;
+        asked(newest.stamp().now());
         story =
             story == null
                 ? Story.of(decision, new Timeline(decision.stepSeconds()))
@@ -89,6 +96,14 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
 
     synchronized void failed(DecisionSummary newest) {
       failure = newest;
+      asked(newest.stamp().now());
+    }
+
+    /** A second attempt, or a second check of the policy, belongs to the request before it. */
+    private void asked(Instant now) {
+      Duration since = askedAt == null ? Duration.ZERO : Duration.between(askedAt, now);
+      pause = since.compareTo(SAME_EVALUATION) > 0 ? since : pause;
+      askedAt = now;
     }
 
     synchronized void shadowed(ShadowPlan shadow) {
@@ -104,7 +119,8 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
           Optional.ofNullable(load),
           Optional.ofNullable(failure),
           List.copyOf(shadows.values()),
-          Optional.ofNullable(story));
+          Optional.ofNullable(story),
+          pause);
     }
   }
 

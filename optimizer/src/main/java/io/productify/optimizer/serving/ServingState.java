@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param failure the newest failed request
  * @param shadows the newest plan of each shadow engine, by engine name
  * @param story the last day and the plan; empty if every request failed
+ * @param pause time between the last two requests; zero before the second
  */
 public record ServingState(
     ScalingTarget target,
@@ -29,7 +31,14 @@ public record ServingState(
     Optional<DecisionSummary> load,
     Optional<DecisionSummary> failure,
     List<ShadowPlan> shadows,
-    Optional<Story> story) {
+    Optional<Story> story,
+    Duration pause) {
+
+  /** Longest time after the end of a plan in which the next request must come. */
+  static final int LONGEST_WAIT_SECONDS = 900;
+
+  private static final int SHORTEST_WAIT_SECONDS = 120;
+  private static final int MISSED_REQUESTS = 3;
 
   public ServingState {
     shadows = List.copyOf(shadows);
@@ -60,8 +69,14 @@ public record ServingState(
     return promise().filter(promise -> promise.budgetLeft() < 0).isPresent();
   }
 
+  /** Returns the time by which the next request must come. A slow caller gets more time. */
+  public Instant requestDue() {
+    long wait = Math.max(SHORTEST_WAIT_SECONDS, MISSED_REQUESTS * pause.toSeconds());
+    return newest().validUntil().plusSeconds(Math.min(LONGEST_WAIT_SECONDS, wait));
+  }
+
   private boolean isForgotten(Instant now) {
-    return now.isAfter(newest().validUntil().plusSeconds(Trouble.NOT_ASKED_SECONDS));
+    return now.isAfter(requestDue());
   }
 
   /** Returns why the application needs an operator; empty if it does not. */

@@ -42,6 +42,8 @@ public final class Timeline {
   private long measuredUntil;
   private int counted;
   private int running;
+  private boolean wasReset;
+  private boolean wasRefused;
   private @Nullable Ahead plan;
   private @Nullable Allocation size;
 
@@ -49,7 +51,7 @@ public final class Timeline {
    * Something that explains a change of load or replicas.
    *
    * @param epochSecond when it happened, or will happen
-   * @param kind surprise, deploy or calendar
+   * @param kind surprise, deploy, refused or calendar
    * @param text a few words for an operator
    */
   public record Event(long epochSecond, String kind, String text) {}
@@ -118,10 +120,11 @@ public final class Timeline {
   synchronized void add(Decision decision, Ahead ahead) {
     long now = ahead.grid().startEpochSecond();
     int current = decision.request().counts().current();
-    if (plan != null && now - plan.grid().endEpochSecond() <= Trouble.NOT_ASKED_SECONDS) {
+    if (plan != null && now - plan.grid().endEpochSecond() <= ServingState.LONGEST_WAIT_SECONDS) {
       addReplicas(plan, now, current);
       noteChanges(decision, plan, now);
     }
+    noteOrders(decision.request(), now);
     advance(now - 1);
     decision
         .load()
@@ -180,13 +183,27 @@ public final class Timeline {
     }
   }
 
+  /** A caller reports a reset or a refusal in every request until it ends. */
+  private void noteOrders(PlanRequest request, long now) {
+    PlanRequest.Reported reported = request.reported();
+    int current = request.counts().current();
+    if (reported.countReset() && !wasReset) {
+      int count = current + request.counts().pending();
+      append(new Event(now, "deploy", "Deploy or failure reset the count to " + count));
+    }
+    if (reported.orderRefused() && !wasRefused) {
+      note(now, "refused", "Scale-up refused or delayed: still %d replicas".formatted(current));
+    }
+    wasReset = reported.countReset();
+    wasRefused = reported.orderRefused();
+  }
+
   private void noteChanges(Decision decision, Ahead before, long now) {
     PlanRequest.Counts counts = decision.request().counts();
     int asked = counts.current() + counts.pending();
     int fewest = Math.min(running, Arrays.stream(before.replicas()).min().orElse(0));
-    if (decision.request().reported().countReset()) {
-      note(now, "deploy", "Deploy reset the count to " + asked);
-    } else if (asked < fewest && decision.mode() == Mode.SERVE) {
+    boolean reset = decision.request().reported().countReset();
+    if (!reset && asked < fewest && decision.mode() == Mode.SERVE) {
       note(now, "deploy", "Count fell to %d without a plan".formatted(asked));
     }
     if (decision.load().isEmpty() || before.load().length == 0) {
@@ -216,8 +233,12 @@ public final class Timeline {
                 last.kind().equals(kind)
                     && (kind.equals("surprise") || last.text().equals(text))
                     && now - last.epochSecond() < SAME_EVENT_SECONDS)) {
-      events.addLast(new Event(now, kind, text));
+      append(new Event(now, kind, text));
     }
+  }
+
+  private void append(Event event) {
+    events.addLast(event);
     if (events.size() > MOST_EVENTS) {
       events.removeFirst();
     }

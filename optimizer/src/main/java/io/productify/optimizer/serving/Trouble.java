@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** The reason why an application needs an operator, the worst first. */
 public enum Trouble {
+  /** The next request is overdue, so nothing scales the application. */
+  NOT_ASKED(Status.HOLDING),
   /** The load needs more replicas than the highest count. */
   AT_MAX(Status.SHORT),
   /** The cluster has no room for the replicas. */
@@ -23,12 +25,7 @@ public enum Trouble {
   /** The load may be higher than measured, so no replica is removed. */
   IN_DOUBT(Status.HOLDING),
   /** The newest request got no plan, or none in time. */
-  NO_PLAN(Status.HOLDING),
-  /** Nobody has asked for a plan since the last one ended. */
-  NOT_ASKED(Status.HOLDING);
-
-  /** Time after the end of a plan in which the next request must come. */
-  static final int NOT_ASKED_SECONDS = 900;
+  NO_PLAN(Status.HOLDING);
 
   /** Load up to this many times the capacity is noise. */
   private static final double TOLERATED = 1.05;

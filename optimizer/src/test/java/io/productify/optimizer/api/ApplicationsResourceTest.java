@@ -91,9 +91,31 @@ class ApplicationsResourceTest {
   }
 
   @Test
-  void anApplicationNeedsAnOperator15MinutesAfterTheEndOfItsLastPlan() {
-    run(1, 3, 250);
-    now = now.plusSeconds(60 + 900);
+  void aResetAndARefusalAreOneEventEachWhileTheyLast() {
+    run(2, 7, 650);
+    for (int running : new int[] {2, 2, 3}) {
+      now = now.plusSeconds(10);
+      PlanRequest plain = request("shop", running);
+      PlanRequest.Reported facts =
+          new PlanRequest.Reported(Optional.empty(), Optional.empty(), true, 40, true);
+      PlanRequest reporting =
+          new PlanRequest(plain.target(), plain.check(), plain.counts(), plain.options(), facts);
+      book.decided(MadeDecisions.ofLoad(reporting, now, 650));
+    }
+
+    assertThat(shop().path("events").findValuesAsText("text"))
+        .containsExactlyInAnyOrder(
+            "Deploy or failure reset the count to 2",
+            "Scale-up refused or delayed: still 2 replicas");
+  }
+
+  @ParameterizedTest(name = "asked every {0} s: {1} s after the end of its last plan")
+  @CsvSource({"10, 120", "60, 180", "600, 900"})
+  void anApplicationNeedsAnOperatorWhenItsRequestIsOverdue(int pause, int wait) {
+    ask("shop", 3, 250);
+    now = now.plusSeconds(pause);
+    ask("shop", 3, 250);
+    now = now.plusSeconds(60 + wait);
     assertThat(shop().at("/summary/trouble").isNull()).isTrue();
 
     now = now.plusSeconds(1);

@@ -21,8 +21,15 @@ public record OptimizeRequest(
    *
    * @param running replicas that run, at least 0
    * @param pending replicas that were asked for and do not run yet, at least 0
+   * @param refused whether Nomad starts no replica for the last scale-up
+   * @param reset whether the count fell without an order and is not restored yet
    */
-  public record Replicas(int running, int pending) {
+  public record Replicas(int running, int pending, boolean refused, boolean reset) {
+
+    /** Creates replicas that follow their orders. */
+    public Replicas(int running, int pending) {
+      this(running, pending, false, false);
+    }
 
     public Replicas {
       if (running < 0 || pending < 0) {

@@ -25,7 +25,7 @@ public final class PlanBook {
   /** Steps of all plans together, so that long plans of many checks do not fill the heap. */
   static final int MOST_STEPS = 1_000_000;
 
-  private record Kept(StepPlan plan, long sinceNanos) {}
+  private record Kept(StepPlan plan, long sinceNanos, boolean outdated) {}
 
   private final LongSupplier nanoClock;
   private int steps;
@@ -46,6 +46,17 @@ public final class PlanBook {
         : kept.plan().stepAfter(nanoClock.getAsLong() - kept.sinceNanos());
   }
 
+  /** Returns the step in force now, or nothing if a new plan is needed. */
+  public synchronized Optional<PlanStep> upToDate(CheckIdentity identity) {
+    Kept kept = plans.get(identity);
+    return kept == null || kept.outdated() ? Optional.empty() : stepNow(identity);
+  }
+
+  /** Makes a check ask for a new plan. Its plan stays in force until one arrives. */
+  public synchronized void outdate(CheckIdentity identity) {
+    plans.computeIfPresent(identity, (key, kept) -> new Kept(kept.plan(), kept.sinceNanos(), true));
+  }
+
   /** Returns the age of the check's plan, or zero if there is none. */
   public synchronized Duration ageNow(CheckIdentity identity) {
     Kept kept = plans.get(identity);
@@ -62,7 +73,7 @@ public final class PlanBook {
     if (running != null) {
       return running.copy();
     }
-    Optional<PlanStep> arrivedMeanwhile = stepNow(identity);
+    Optional<PlanStep> arrivedMeanwhile = upToDate(identity);
     CompletableFuture<PlanReply> reply =
         arrivedMeanwhile.isPresent()
             ? CompletableFuture.completedFuture(new Planned(arrivedMeanwhile.get().plan()))
@@ -73,7 +84,7 @@ public final class PlanBook {
   }
 
   private void settle(CheckIdentity identity, PlanReply reply) {
-    if (reply instanceof Planned planned && stepNow(identity).isEmpty()) {
+    if (reply instanceof Planned planned && upToDate(identity).isEmpty()) {
       put(identity, planned.plan());
     }
     CompletableFuture<PlanReply> promise = underWay.remove(identity);
@@ -85,7 +96,7 @@ public final class PlanBook {
   /** Keeps a plan whose first step starts now. */
   synchronized void put(CheckIdentity identity, StepPlan plan) {
     forget(identity);
-    plans.put(identity, new Kept(plan, nanoClock.getAsLong()));
+    plans.put(identity, new Kept(plan, nanoClock.getAsLong(), false));
     steps += plan.desired().size();
     while (plans.size() > MOST_PLANS || steps > MOST_STEPS) {
       forget(plans.keySet().iterator().next());

@@ -86,6 +86,13 @@ final class RequestJson {
     }
     json.name("min_replicas").value(config.limits().min());
     json.name("max_replicas").value(config.limits().max());
+    json.name("order_interval_seconds").value(config.rules().pace().interval().toSeconds());
+    if (replicas.refused()) {
+      json.name("order_refused").value(true);
+    }
+    if (replicas.reset()) {
+      json.name("count_reset").value(true);
+    }
   }
 
   /** Returns the last {@code most} samples. */

@@ -71,6 +71,11 @@ public record Answer(int count, Direction direction, String reason, Map<String, 
     return new Answer(count, direction, reason, all);
   }
 
+  /** Returns this answer with a remark after its reason. */
+  Answer noting(String remark) {
+    return new Answer(count, direction, reason + "; " + remark, meta);
+  }
+
   /** Returns the settings that changed the count: the stabilizer's key, then min or max. */
   public List<String> correctedBy() {
     Object by = meta.get(Proposal.CORRECTED_BY);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The plugin's memory of its answers to each check. When it is full, it forgets the check that was
@@ -35,15 +36,26 @@ public final class Histories<K> {
   /** Decides and remembers under one lock: evaluations of the same check come one by one. */
   public synchronized Answer decide(K key, Function<History, Decision> rule) {
     Decision decision = rule.apply(of(key));
-    if (decision.history().equals(History.NONE)) {
+    keep(key, decision.history());
+    return decision.answer();
+  }
+
+  /** Changes the history of a check before an answer, and returns the one from before. */
+  public synchronized History update(K key, UnaryOperator<History> change) {
+    History before = of(key);
+    keep(key, change.apply(before));
+    return before;
+  }
+
+  private void keep(K key, History history) {
+    if (history.equals(History.NONE)) {
       histories.remove(key);
     } else {
-      histories.put(key, decision.history());
+      histories.put(key, history);
     }
     if (histories.size() > capacity) {
       histories.remove(histories.keySet().iterator().next());
     }
-    return decision.answer();
   }
 
   /** Returns the number of checks that have a history. */
@@ -64,11 +76,24 @@ public final class Histories<K> {
    *
    * @param asked the last scale-up that may not be complete
    * @param stabilizer the stabilizer's memory; absent before the first plan
+   * @param orders what became of the answers; absent before the first evaluation
    */
-  public record History(Optional<Asked> asked, Optional<Stabilizer.State> stabilizer) {
+  public record History(
+      Optional<Asked> asked, Optional<Stabilizer.State> stabilizer, Optional<Orders> orders) {
 
     /** The history of a new check. */
-    public static final History NONE = new History(Optional.empty(), Optional.empty());
+    public static final History NONE =
+        new History(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Returns whether Nomad starts no replica for the last scale-up. */
+    public boolean orderRefused() {
+      return orders.filter(Orders::refused).isPresent();
+    }
+
+    /** Returns the count to restore, after a fall that no answer ordered. */
+    public Optional<Integer> resetFrom() {
+      return orders.flatMap(Orders::reset).map(Orders.Count::replicas);
+    }
   }
 
   /**

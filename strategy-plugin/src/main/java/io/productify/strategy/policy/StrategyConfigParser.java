@@ -1,6 +1,7 @@
 package io.productify.strategy.policy;
 
 import io.productify.strategy.plan.Answer.Limits;
+import io.productify.strategy.plan.Orders.Pace;
 import io.productify.strategy.plan.Rules;
 import io.productify.strategy.plan.Stabilizer.Side;
 import io.productify.strategy.plan.Stabilizer.Stabilization;
@@ -34,6 +35,7 @@ public final class StrategyConfigParser {
 
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);
   private static final Duration LONGEST_GRACE = Duration.ofHours(1);
+  private static final Duration LONGEST_ORDER_INTERVAL = Duration.ofHours(1);
   private static final Duration LONGEST_WINDOW = Duration.ofDays(1);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]{1,256}");
   private static final String NAME_RULE = "must be 1 to 256 of the characters A-Z a-z 0-9 _ . : -";
@@ -97,7 +99,13 @@ public final class StrategyConfigParser {
     Duration grace =
         block.duration("startup_grace", Duration.ZERO, LONGEST_GRACE).orElse(DEFAULT_GRACE);
     Stabilization stabilization = new Stabilization(side(block, "up"), side(block, "down"));
-    return limits.map(range -> new Rules(range, grace, stabilization, planning));
+    Pace pace =
+        new Pace(
+            block
+                .duration("order_interval", Duration.ZERO, LONGEST_ORDER_INTERVAL)
+                .orElse(Pace.NOMAD.interval()),
+            block.truth("restore_count").orElse(true));
+    return limits.map(range -> new Rules(range, grace, stabilization, pace, planning));
   }
 
   private static Side side(ConfigBlock block, String direction) {

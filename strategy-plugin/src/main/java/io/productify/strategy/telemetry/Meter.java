@@ -29,6 +29,12 @@ public interface Meter {
   /** Counts a request to the optimizer; the time includes a second attempt. */
   default void asked(String outcome, Duration took) {}
 
+  /** Counts a scale-up for which Nomad starts no replica. */
+  default void orderRefused() {}
+
+  /** Counts a fall of the count that no answer ordered. */
+  default void countReset() {}
+
   /** Counts a refused configuration of the agent or a check. */
   default void misconfigured(String where) {}
 }

@@ -39,6 +39,10 @@ final class PrometheusMeter implements Meter {
       histogram("pfy_plugin_wanted_above_max_replicas", "Replicas cut off by the check's max.")
           .classicUpperBounds(1, 2, 5, 10, 20, 50, 100, 1000)
           .register(registry);
+  private final Counter refusedOrders =
+      counter("pfy_plugin_orders_refused_total", "Scale-ups for which Nomad started no replica.");
+  private final Counter resets =
+      counter("pfy_plugin_count_resets_total", "Falls of a count that no answer ordered.");
   private final Counter configurationErrors =
       counter("pfy_plugin_configuration_errors_total", "Refused configurations.", "where");
 
@@ -103,6 +107,16 @@ final class PrometheusMeter implements Meter {
   public void asked(String outcome, Duration took) {
     requests.labelValues(outcome).inc();
     requestDuration.observe(took.toNanos() / NANOS);
+  }
+
+  @Override
+  public void orderRefused() {
+    refusedOrders.inc();
+  }
+
+  @Override
+  public void countReset() {
+    resets.inc();
   }
 
   @Override

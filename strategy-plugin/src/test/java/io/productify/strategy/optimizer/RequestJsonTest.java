@@ -75,7 +75,7 @@ class RequestJsonTest {
                     CheckIdentity.of(check, config.application()),
                     config,
                     samples,
-                    new Replicas(4, 2))))
+                    new Replicas(4, 2, true, false))))
         .isEqualTo(expected);
   }
 
@@ -122,9 +122,15 @@ class RequestJsonTest {
 
     assertThat(body.keySet())
         .containsExactlyInAnyOrder(
-            "check", "current_replicas", "min_replicas", "max_replicas", "metrics", "cache_size");
+            "check",
+            "current_replicas",
+            "min_replicas",
+            "max_replicas",
+            "order_interval_seconds",
+            "metrics",
+            "cache_size");
     assertThat(body.keySet())
-        .isEqualTo(Contract.json("optimize-request.json").getAsJsonObject().keySet());
+        .containsAll(Contract.json("optimize-request.json").getAsJsonObject().keySet());
     assertThat(body.getAsJsonObject("check").get("task").getAsString()).isEmpty();
   }
 

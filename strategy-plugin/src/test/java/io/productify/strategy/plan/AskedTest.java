@@ -151,7 +151,9 @@ class AskedTest {
     Rules off = rules(new Limits(1, 10), Duration.ZERO);
     Decision decision =
         off.decide(
-            new History(asked(8, 0), Optional.empty()), new Unplanned("x"), situation(4, true, 0));
+            new History(asked(8, 0), Optional.empty(), Optional.empty()),
+            new Unplanned("x"),
+            situation(4, true, 0));
 
     assertThat(decision.answer().count()).isEqualTo(4);
     assertThatThrownBy(() -> rules(new Limits(1, 10), Duration.ofSeconds(-1)))

@@ -211,7 +211,7 @@ class StabilizerTest {
     assertThat(observe(RULES, 4, 1).count()).isEqualTo(4);
     assertThat(observe(RULES, 8, 2).count()).isEqualTo(4);
 
-    history = new History(Optional.of(new Asked(6, 0)), history.stabilizer());
+    history = new History(Optional.of(new Asked(6, 0)), history.stabilizer(), Optional.empty());
     Answer held = observe(RULES, 8, 3);
 
     assertThat(held.count()).isEqualTo(6);

@@ -84,6 +84,9 @@ final class AppGauges {
     private volatile Optional<ForecastQuality> quality = Optional.empty();
     private volatile Optional<Promise> promise = Optional.empty();
     private volatile Optional<Promise> counted = Optional.empty();
+    private volatile double dueEpochSecond = Double.NaN;
+    private volatile long refusedOrders;
+    private boolean wasRefused;
     private Optional<Meter> regime = Optional.empty();
     private String regimeShown = "";
     private final Map<String, Double> shadows = new ConcurrentHashMap<>();
@@ -133,6 +136,19 @@ final class AppGauges {
               });
     }
 
+    /** Counts a refusal once, however many requests report it. */
+    synchronized void countRefusal(Decision answer) {
+      boolean refused = answer.request().reported().orderRefused();
+      refusedOrders += refused && !wasRefused ? 1 : 0;
+      wasRefused = refused;
+    }
+
+    void asked(Optional<ServingState> state) {
+      state
+          .filter(ServingState::wasAsked)
+          .ifPresent(known -> dueEpochSecond = (double) known.requestDue().getEpochSecond());
+    }
+
     double shadowed(String engine) {
       return shadows.getOrDefault(engine, Double.NaN);
     }
@@ -172,11 +188,29 @@ final class AppGauges {
     known.latest = Served.valuesOf(answer);
     known.promised(answer);
     known.count(answer);
+    known.countRefusal(answer);
+    known.asked(state);
     known.quality = state.map(ServingState::quality);
     showRegime(key, known, state.map(ServingState::regime).orElse(Regime.UNKNOWN).label());
   }
 
+  /** Shows that a request came, although it has no answer. */
+  synchronized void showFailure(ScalingTarget target, Optional<ServingState> state) {
+    Served known = served.get(Key.of(target));
+    if (known != null) {
+      known.asked(state);
+    }
+  }
+
   private void register(Tags tags, Served entry) {
+    entry.meters.add(
+        Gauge.builder(
+                "pfy_optimizer_request_due_timestamp_seconds",
+                entry,
+                served -> served.dueEpochSecond)
+            .description("time by which the next request must come, Unix seconds")
+            .tags(tags)
+            .register(meters));
     for (DecisionGauge gauge : DecisionGauge.values()) {
       entry.meters.add(
           Gauge.builder(gauge.metricName(), entry, served -> served.valueOf(gauge))
@@ -223,6 +257,12 @@ final class AppGauges {
       entry.limited.put(limit.label(), counter);
       entry.meters.add(counter);
     }
+    entry.meters.add(
+        FunctionCounter.builder(
+                "pfy_optimizer_orders_refused", entry, served -> (double) served.refusedOrders)
+            .description("scale-ups for which the orchestrator started no replica")
+            .tags(tags)
+            .register(meters));
     entry.meters.add(
         requests("pfy_load_requests", entry, Promise::loadRequests)
             .description("requests that came, for an application with a promised service level")

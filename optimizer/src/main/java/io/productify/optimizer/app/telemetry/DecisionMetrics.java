@@ -120,6 +120,8 @@ public final class DecisionMetrics implements DecisionListener {
   /** Counts the missing request rate, which is the only required series. */
   @Override
   public void failed(DecisionSummary failure) {
+    ScalingTarget target = failure.target();
+    gauges.showFailure(target, book.state(target.group(), target.app()));
     if (failure.error().filter(ErrorCode.METRICS_UNAVAILABLE::equals).isPresent()) {
       missing(Series.REQUEST_RATE).increment();
     }

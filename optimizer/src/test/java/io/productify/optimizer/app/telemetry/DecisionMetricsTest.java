@@ -149,7 +149,7 @@ class DecisionMetricsTest {
         (int)
             meters.getMeters().stream().filter(m -> "news".equals(m.getId().getTag("app"))).count();
     assertThat(meters.getMeters()).hasSize(series + ofOne);
-    assertThat(ofOne).as("as docs/serving.md says").isEqualTo(34);
+    assertThat(ofOne).as("as docs/serving.md says").isEqualTo(36);
   }
 
   @Test

@@ -1,0 +1,65 @@
+package io.productify.optimizer.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.planning.Decision.Mode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An engine that plans from the load alone, for a load of 12 replicas, with a ramp of 2 a step. */
+class ReportedOrdersTest {
+
+  private final ReactiveMemory memory = new ReactiveMemory(1);
+  private final Engine exact = new ExactEngine();
+  private final PlanningPipeline pipeline =
+      Pipelines.pipeline(
+          new Observation.Sources(
+              Pipelines.source(Pipelines.window(1150)),
+              Pipelines.NO_HISTORY,
+              app -> LocalCalendar.UTC,
+              new ClusterSenses(
+                  new ClusterSenses.Sources(
+                      (target, now) -> CompletableFuture.completedStage(SignalReading.NONE),
+                      now -> CompletableFuture.completedStage(List.of())),
+                  () -> PolicyBook.EMPTY,
+                  memory,
+                  warning -> {})),
+          Pipelines.deciders(List.of(exact), exact, new Delivery(Mode.SERVE, memory)));
+
+  private int count(int running, boolean reset, int orderIntervalSeconds) {
+    PlanRequest plain =
+        Pipelines.request(
+            running,
+            new Limits(1, 12),
+            new PlanRequest.Options(15, Optional.empty(), Map.of(Parameter.MAX_SCALE_UP, 2)));
+    PlanRequest.Reported facts =
+        new PlanRequest.Reported(
+            Optional.empty(), Optional.empty(), reset, orderIntervalSeconds, false);
+    PlanRequest request =
+        new PlanRequest(plain.target(), plain.check(), plain.counts(), plain.options(), facts);
+    return Pipelines.plan(pipeline, request).desired()[0];
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 12", "false, 4"})
+  void aResetCountComesBackInOneStep(boolean reset, int count) {
+    assertThat(count(12, false, 0)).isEqualTo(12);
+    assertThat(count(2, reset, 0)).isEqualTo(count);
+  }
+
+  @ParameterizedTest(name = "{0} s are {1} replicas")
+  @CsvSource({"0, 4", "15, 4", "16, 6", "40, 8"})
+  void anOrderCoversTheStepsOf15SecondsThatItBlocks(int seconds, int count) {
+    assertThat(count(2, false, seconds)).isEqualTo(count);
+  }
+}
