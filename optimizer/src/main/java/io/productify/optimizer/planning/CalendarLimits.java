@@ -80,7 +80,8 @@ final class CalendarLimits {
       return plan;
     }
     if (evaluation.request().reported().countReset()) {
-      return plan.with(Plan.Note.grounds("a deploy reset the count: back to " + lowest));
+      return plan.with(
+          Plan.Note.grounds("a deploy reset the count, or replicas failed: back to " + lowest));
     }
     int floor = evaluation.calendarLimits().min();
     return plan.with(
