@@ -20,6 +20,9 @@ http {
 
 nomad {
   address = "http://127.0.0.1:4646"
+
+  # The agent reads the policies inside jobs from the namespace `default` only. For all namespaces
+  # add: namespace = "*"
 }
 
 # Runs the queries of the checks. A check refers to this name with `source`. Do not use the agent's

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.Test;
 class ReactiveEngineTest {
 
   @Test
-  void aCountThatAnOperatorSetsIsAdoptedWhicheverWayItGoes() {
+  void withoutRestoreCountWhatAnOperatorSetsIsAdoptedWhicheverWayItGoes() {
     try (Stage stage = Stage.shared("manual-change")) {
       // Neither hot nor idle: nothing asks for another count.
       stage.cpu(3, 50);
       GroupId shop = stage.group("shop", 3);
-      AutoscalerAgent agent = stage.agent(stage.reactivePolicy(shop));
+      AutoscalerAgent agent =
+          stage.agent(stage.reactivePolicy(shop).set("cache_size", "1\n restore_count = false"));
       awaitHeld(agent, shop, 0, 3);
 
       int raised = agent.log().mark();
@@ -36,6 +37,20 @@ class ReactiveEngineTest {
 
       assertThat(stage.cluster.calls(shop)).as("calls of the autoscaler").isEmpty();
       assertThat(stage.cluster.desired(shop)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void aCountThatWasResetIsRestoredInOneStep() {
+    try (Stage stage = Stage.shared("reset")) {
+      stage.cpu(9, 50);
+      GroupId shop = stage.group("shop", 9);
+      AutoscalerAgent agent = stage.agent(stage.reactivePolicy(shop));
+      awaitHeld(agent, shop, 0, 9);
+
+      stage.cluster.scaledByHand(shop, 2);
+
+      assertThat(stage.awaitCall(shop, call -> true).count()).hasValue(9);
     }
   }
 

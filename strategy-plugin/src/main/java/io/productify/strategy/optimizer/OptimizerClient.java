@@ -39,7 +39,7 @@ public final class OptimizerClient implements Optimizer {
   /** Header with the application, by which a load balancer can choose the optimizer. */
   private static final String APPLICATION = "Productify-Application";
 
-  private static final Pattern NOT_IN_A_NAME = Pattern.compile("[^A-Za-z0-9_.:-]");
+  private static final Pattern NOT_IN_A_NAME = Pattern.compile("[^A-Za-z0-9_.:@-]");
 
   private static final int SHORTEST_SECRET = 8;
 

@@ -208,9 +208,12 @@ public record StrategyConfig(
         this(metricAppName, group, task, "", "", "", "");
       }
 
-      /** Returns the name for log and meta: {@code metricAppName}, else the name in the load. */
+      /** Returns the name that the optimizer gives it: that of its series, or of a query's job. */
       public String name() {
-        return metricAppName.isEmpty() ? load.substring(load.indexOf(':') + 1) : metricAppName;
+        if (!metricAppName.isEmpty()) {
+          return metricAppName;
+        }
+        return load.equals("query") && !job.isEmpty() ? job : load.substring(load.indexOf(':') + 1);
       }
 
       private Application in(String otherGroup) {

@@ -71,11 +71,13 @@ class MetricsConformanceTest {
   private static String shownAfterOneOfEach(AgentStandIn agent, int port) throws Exception {
     try (StubOptimizer optimizer = StubOptimizer.answering(200, PLAN)) {
       configure(agent, Map.of("metrics_addr", ":" + port));
-      assertThat(agent.run(block(optimizer.url()), 10, 42).getCount()).isEqualTo(10);
-      assertThat(agent.run(block(optimizer.url()), 3, 42).getCount()).isEqualTo(10);
-      assertThat(agent.run(block(optimizer.url()), 3).getCount()).isEqualTo(3);
+      Map<String, String> plain = block(optimizer.url(), "restore_count", "false");
+      assertThat(agent.run(plain, 10, 42).getCount()).isEqualTo(10);
+      assertThat(agent.run(plain, 3, 42).getCount()).isEqualTo(10);
+      assertThat(agent.run(plain, 3).getCount()).isEqualTo(3);
       Map<String, String> held =
           block(optimizer.url(), "scale_up_stabilization", "1h", "max", "100", "task", "other");
+      held.put("restore_count", "false");
       assertThat(agent.run(held, 25, 42).getCount()).isEqualTo(25);
       assertThat(agent.run(held, 20, 42).getCount()).isEqualTo(20);
     }

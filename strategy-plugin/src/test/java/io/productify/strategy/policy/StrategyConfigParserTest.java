@@ -97,6 +97,8 @@ class StrategyConfigParserTest {
 
     assertThat(config.application().name()).isEqualTo("shop@nomad");
     assertThat(config.warnings()).isEmpty();
+    assertThat(parse("metric_app_name", "", "load", "query", "job", "cart").application().name())
+        .isEqualTo("cart");
   }
 
   @ParameterizedTest
