@@ -16,10 +16,10 @@ import java.util.Optional;
  * highest one.
  *
  * <p>All replicas of an event run when it begins: they are ordered before, and no faster than the
- * ramp allows.
+ * ramp allows. An order just before theirs may delay them by the order interval.
  *
  * <pre>
- *   ordered = start - (startup delay + answered steps + 1) * step
+ *   ordered = start - (startup delay + answered steps + 1) * step - order interval
  *   floor   = least replicas - ramp * (whole steps from now until ordered)
  * </pre>
  */
@@ -61,7 +61,8 @@ final class CalendarLimits {
     Horizon horizon = evaluation.horizon();
     int stepsAhead = evaluation.parameters().startupDelaySteps() + horizon.answerSteps() + 1;
     long start = event.start().atZone(zone).toEpochSecond();
-    long ordered = start - (long) stepsAhead * horizon.stepSeconds();
+    int blockedSeconds = evaluation.request().reported().orderIntervalSeconds();
+    long ordered = start - (long) stepsAhead * horizon.stepSeconds() - blockedSeconds;
     long stepsLeft = Math.max(0, Math.floorDiv(ordered - now, horizon.stepSeconds()));
     int ramp = Math.max(1, evaluation.parameters().ramp().maxUp());
     return (int) Math.max(0, event.leastReplicas() - stepsLeft * ramp);

@@ -54,14 +54,30 @@ class CalendarLimitsTest {
     "86400, 90000, 0"
   })
   void allReplicasRunFromTheStartToTheEnd(long from, long until, int floor) {
+    assertThat(floor(event(from, until), 0)).isEqualTo(floor);
+  }
+
+  /** The same table, 40 s earlier. */
+  @ParameterizedTest(name = "in {0} s: {1}")
+  @CsvSource({"144, 15", "145, 10", "175, 0"})
+  void theyAreOrderedEarlierByTheTimeForWhichAnotherOrderMayBlockThem(long from, int floor) {
+    assertThat(floor(event(from, 3600), 40)).isEqualTo(floor);
+  }
+
+  private static int floor(LocalCalendar calendar, int orderIntervalSeconds) {
+    PlanRequest plain = Pipelines.request(5, UP_TO_20);
+    PlanRequest.Reported facts =
+        new PlanRequest.Reported(
+            Optional.empty(), Optional.empty(), false, orderIntervalSeconds, false);
     Evaluation evaluation =
         Pipelines.pipeline(Pipelines.source(Pipelines.window(100)))
             .settings()
             .evaluation(
-                Pipelines.request(5, UP_TO_20),
+                new PlanRequest(
+                    plain.target(), plain.check(), plain.counts(), plain.options(), facts),
                 new DecisionStamp("id", Pipelines.NOW),
                 new StageTimer(() -> 0, 0, 1000));
-    assertThat(CalendarLimits.of(event(from, until), evaluation).min()).isEqualTo(floor);
+    return CalendarLimits.of(calendar, evaluation).min();
   }
 
   private static Decision during(LocalCalendar calendar, Engine engine, PlanRequest request) {
