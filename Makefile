@@ -31,12 +31,17 @@ bench-swarm: ## measure start, cycle and memory of swarmctl with 100 real servic
 	@$(QUICK_BUILD)
 	@$(E2E) io.productify.e2e.swarm.SwarmBench
 
+test-nomad: ## run the scenarios on a real Nomad (needs Go, and micromamba or nomad and traefik)
+	@e2e/parts install || test $$? = 4
+	@e2e/parts stand
+	@$(MVN) verify -pl e2e -am -Dnomad.skip=false -Dtest='io.productify.e2e.stand.*Test' -Dsurefire.failIfNoSpecifiedTests=false
+
 bench-nomad: ## play seven short days on a real Nomad, beside target-value and fixed counts: 30 minutes (DAYS=7 SEED=1)
 	@e2e/parts install || test $$? = 4
 	@e2e/parts stand
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@$(E2E) io.productify.e2e.stand.NomadBench $(or $(DAYS),7) $(or $(SEED),1)
+	@$(E2E) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.stand.NomadBench $(or $(DAYS),7) $(or $(SEED),1)
 
 check: ## format, compile everything, and run the unit tests of the changed classes, in about a minute
 	@start=$$(date +%s); mkdir -p target && touch target/unchecked && \
@@ -44,7 +49,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 		-Dtest="$$(.ci/changed-tests)" -Dsurefire.failIfNoSpecifiedTests=false && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release, Docker Swarm and two minutes of faults
+test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release, Docker Swarm, Nomad and two minutes of faults
 	@.ci/test
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java

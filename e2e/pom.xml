@@ -21,6 +21,7 @@
     <excludedGroups>sbom</excludedGroups>
     <alone.skip>false</alone.skip>
     <swarm.skip>true</swarm.skip>
+    <nomad.skip>true</nomad.skip>
   </properties>
 
   <dependencies>
@@ -131,7 +132,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Each test belongs to one of the two executions, also with -Dtest=... -->
+          <!-- Each test belongs to one of the executions, also with -Dtest=... -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
             <productify.home>${project.basedir}/..</productify.home>
@@ -147,7 +148,7 @@
             <id>default-test</id>
             <configuration>
               <forkCount>${test.forks}</forkCount>
-              <excludedGroups>${excludedGroups},alone,swarm</excludedGroups>
+              <excludedGroups>${excludedGroups},alone,swarm,nomad</excludedGroups>
               <environmentVariables>
                 <!-- Beside other tests a first answer may be late, and a late answer holds the count. The plugin waits for 4.5 s. -->
                 <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
@@ -178,6 +179,29 @@
               <groups>swarm</groups>
               <skip>${swarm.skip}</skip>
               <forkCount>2</forkCount>
+              <properties>
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.enabled = true
+                  junit.jupiter.execution.parallel.mode.default = concurrent
+                  junit.jupiter.execution.parallel.config.strategy = fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 12
+                </configurationParameters>
+              </properties>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- One real Nomad, whose tests mostly wait, and so run side by side: make test-nomad. -->
+            <id>nomad</id>
+            <phase>test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>nomad</groups>
+              <skip>${nomad.skip}</skip>
+              <environmentVariables>
+                <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
+              </environmentVariables>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true

@@ -35,13 +35,11 @@ public final class Cluster implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final Map<String, Subject> subjects = new HashMap<>();
   private final Map<GroupId, TaskGroup> groups = new LinkedHashMap<>();
-  private final Map<String, ObjectNode> policies = new LinkedHashMap<>();
   private final Map<String, ClusterNode> nodes = new TreeMap<>();
   private final List<ScaleCall> calls = new ArrayList<>();
   private final List<BiConsumer<GroupId, Long>> runningListeners = new ArrayList<>();
   private final Executor starts;
   private long index = 10;
-  private boolean deploying;
   private boolean closed;
 
   /** A job, the policies or the nodes; blocking queries wait for its index. */
@@ -63,16 +61,6 @@ public final class Cluster implements AutoCloseable {
   public void add(GroupId id, CountLimits limits, long count) {
     change(id.job(), () -> groups.put(id, new TaskGroup(limits, count)));
     tellRunning(id, count);
-  }
-
-  /** Registers the scaling policy of a group, in the format of Nomad's API. */
-  public void addPolicy(String id, ObjectNode policy) {
-    change(
-        POLICIES,
-        () -> {
-          policy.put("ID", id).put("CreateIndex", index + 1).put("ModifyIndex", index + 1);
-          policies.put(id, policy);
-        });
   }
 
   /** Registers nodes. */
@@ -100,11 +88,6 @@ public final class Cluster implements AutoCloseable {
   public void running(GroupId id, long count) {
     change(id.job(), () -> group(id).run(count));
     tellRunning(id, count);
-  }
-
-  /** While a deployment is active Nomad refuses to scale the job. */
-  public void deploying(boolean active) {
-    locked(() -> deploying = active);
   }
 
   /** Calls the listener when the running count of a group changes. */
@@ -197,26 +180,12 @@ public final class Cluster implements AutoCloseable {
     return locked(() -> nodes.values().stream().map(ClusterNode::stub).toList());
   }
 
-  List<ObjectNode> policies() {
-    return locked(() -> List.copyOf(policies.values()));
-  }
-
-  ObjectNode policy(String id) {
-    return locked(
-        () ->
-            Optional.ofNullable(policies.get(id))
-                .orElseThrow(() -> new RefusedException(NOT_FOUND, "policy not found")));
-  }
-
   /** Accepts or refuses a scale request as Nomad does. */
   ObjectNode scale(ScaleRequest request) {
     return locked(
         () -> {
           GroupId id = request.target();
           TaskGroup group = group(id);
-          if (deploying && request.count().isPresent()) {
-            throw new RefusedException(BAD_REQUEST, "job scaling blocked due to active deployment");
-          }
           request.refuseIllegal(group.limits());
           changed(id.job());
           calls.add(request.accepted(group.desired()));

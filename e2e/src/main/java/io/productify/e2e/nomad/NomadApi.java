@@ -2,8 +2,6 @@ package io.productify.e2e.nomad;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.e2e.process.LocalServer;
@@ -12,7 +10,6 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of Nomad's HTTP API that an autoscaler uses, served from a {@link Cluster}: scale status
- * and scale call of a job, scaling policies, nodes, and blocking queries. Other paths answer 404,
- * so a test fails when the agent needs a new one.
+ * and scale call of a job, nodes, and blocking queries. Other paths answer 404, so a test fails
+ * when the agent needs a new one. It has no deployments and no policies inside jobs; the package
+ * {@code stand} runs these on a real Nomad.
  */
 public final class NomadApi implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern JOB_SCALE = Pattern.compile("/v1/job/([^/]+)/scale");
-  private static final Pattern POLICY = Pattern.compile("/v1/scaling/policy/([^/]+)");
   private static final Pattern WAIT = Pattern.compile("(\\d+)(ms|s|m)");
 
   /** Nomad's default wait of a blocking query. */
@@ -98,12 +95,8 @@ public final class NomadApi implements AutoCloseable {
     if (job.matches()) {
       return cluster.scaleStatus(job.group(1));
     }
-    Matcher policy = POLICY.matcher(path);
-    if (policy.matches()) {
-      return cluster.policy(policy.group(1));
-    }
     if (path.equals("/v1/scaling/policies")) {
-      return policyList();
+      return JSON.createArrayNode();
     }
     if (path.equals("/v1/nodes")) {
       return JSON.createArrayNode().addAll(cluster.nodes());
@@ -118,16 +111,6 @@ public final class NomadApi implements AutoCloseable {
             + exchange.getRequestMethod()
             + " "
             + exchange.getRequestURI().getPath());
-  }
-
-  private ArrayNode policyList() {
-    ArrayNode list = JSON.createArrayNode();
-    for (ObjectNode policy : cluster.policies()) {
-      ObjectNode stub = policy.deepCopy();
-      stub.remove(List.of("Policy", "Min", "Max", "Namespace"));
-      list.add(stub);
-    }
-    return list;
   }
 
   private void block(String subject, Map<String, String> query) {

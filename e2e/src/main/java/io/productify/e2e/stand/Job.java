@@ -1,6 +1,9 @@
 package io.productify.e2e.stand;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +43,15 @@ public record Job(NomadAgent nomad, JobFile file) {
   /** Returns whether a deployment is active, during which Nomad refuses every order. */
   public boolean isDeploying() {
     return !get("deployment").path("Status").asText().equals("successful");
+  }
+
+  /** Ends the active deployment at once, by declaring its replicas healthy. */
+  public void endDeployment() {
+    String deployment = get("deployment").path("ID").asText();
+    ObjectNode body = JsonNodeFactory.instance.objectNode().put("DeploymentID", deployment);
+    ArrayNode healthy = body.putArray("HealthyAllocationIDs");
+    get("allocations").forEach(allocation -> healthy.add(allocation.path("ID")));
+    nomad.post("/v1/deployment/allocation-health/" + deployment, body);
   }
 
   /** Returns the orders that Nomad keeps, the last 20, oldest first. */
@@ -82,7 +94,7 @@ public record Job(NomadAgent nomad, JobFile file) {
     return get("scale").path("TaskGroups").path("web");
   }
 
-  JsonNode get(String what) {
+  private JsonNode get(String what) {
     return nomad.get("/v1/job/%s/%s?namespace=%s".formatted(file.name(), what, file.namespace()));
   }
 }

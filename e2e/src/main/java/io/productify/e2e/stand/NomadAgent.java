@@ -10,6 +10,7 @@ import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +122,17 @@ public final class NomadAgent implements AutoCloseable {
   public JsonNode get(String path) {
     try {
       return JSON.readTree(Http.get(address() + path));
+    } catch (IOException e) {
+      throw new UncheckedIOException("Nomad did not answer " + path, e);
+    }
+  }
+
+  void post(String path, JsonNode body) {
+    try {
+      HttpResponse<String> answer = Http.postJson(address() + path, "anonymous", body.toString());
+      if (answer.statusCode() != 200) {
+        throw new IllegalStateException("Nomad refused " + path + ": " + answer.body());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("Nomad did not answer " + path, e);
     }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class NomadBench {
   private static final Duration STEP = Duration.ofSeconds(5);
-  private static final Policies POLICIES = new Policies(2, 14, STEP, Duration.ofSeconds(15));
+  private static final Policies POLICIES = new Policies(2, 14, STEP, Duration.ofSeconds(10));
 
   /** Its deployment has Nomad's default of {@code min_healthy_time}. */
   private static final Replica REPLICA =
@@ -76,6 +76,7 @@ public final class NomadBench {
             "traefik:shop@nomad",
             "min = " + POLICIES.min(),
             "max = " + POLICIES.max(),
+            "cache_size = " + STEP.toSeconds(),
             // The warm-up, and a step until Traefik has found the replica.
             "override_startup_delay = " + REPLICA.warmUp().plus(STEP).dividedBy(STEP));
     files.put("Productify 99.9", scaled("shop", POLICIES.of(promise, POLICIES.guard("shop"))));

@@ -3,6 +3,7 @@ package io.productify.e2e.stand;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.e2e.parts.AutoscalerAgent;
+import io.productify.e2e.parts.AutoscalerAgent.Additions;
 import io.productify.e2e.parts.AutoscalerAgent.Addresses;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
@@ -54,7 +55,9 @@ public final class NomadStand {
     scene.own(new Discovery(nomad, prometheus, fixedTargets()));
     Addresses to = new Addresses(nomad.address(), prometheus.address(), optimizer.address(), TOKEN);
     scene.emptyDirectory("agent/policies");
-    this.agent = AutoscalerAgent.start(scene, to, List.of());
+    // By default the agent reads only the policies of the default namespace.
+    Additions everywhere = new Additions("", Map.of("NOMAD_NAMESPACE", "*"));
+    this.agent = AutoscalerAgent.start(scene, to, List.of(), everywhere);
   }
 
   private List<Map<String, String>> fixedTargets() {

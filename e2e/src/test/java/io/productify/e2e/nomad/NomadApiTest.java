@@ -127,14 +127,6 @@ class NomadApiTest {
   }
 
   @Test
-  void refusesToScaleDuringADeployment() throws Exception {
-    cluster.deploying(true);
-
-    assertThat(scale("{\"Count\":3,\"Target\":{\"Group\":\"web\"}}").body())
-        .isEqualTo("job scaling blocked due to active deployment");
-  }
-
-  @Test
   void keepsTheNewestTwentyEvents() throws Exception {
     for (int i = 0; i < 25; i++) {
       scale("{\"Count\":%d,\"Target\":{\"Group\":\"web\"}}".formatted(3 + i % 2));

@@ -3,7 +3,6 @@ package io.productify.e2e.shipped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.productify.e2e.nomad.Cluster;
 import io.productify.e2e.nomad.CountLimits;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * data in Prometheus, they hold the count.
  */
 class PolicyFilesTest {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** The only setting that the tests change, so that they wait for one second. */
   private static final String INTERVAL = "evaluation_interval";
@@ -90,17 +88,6 @@ class PolicyFilesTest {
       texts.add(HclText.read(file(policy)).setText(INTERVAL, "1s"));
     }
     assertHeld(agent(texts), policies);
-  }
-
-  @Test
-  void theAgentEvaluatesTheScalingBlocksOfTheJobs() {
-    for (Shipped policy : ofJobs()) {
-      GroupId group = policy.group();
-      JsonNode scaling = scalingOfJob(policy);
-      cluster.add(group, limits(scaling), policy.count());
-      cluster.addPolicy("policy-of-" + group.job(), asNomadGivesIt(scaling, group));
-    }
-    assertHeld(agent(List.of()), ofJobs());
   }
 
   @ParameterizedTest
@@ -217,19 +204,5 @@ class PolicyFilesTest {
 
   private static CountLimits limits(JsonNode scaling) {
     return new CountLimits(scaling.path("min").asLong(), scaling.path("max").asLong());
-  }
-
-  private static ObjectNode asNomadGivesIt(JsonNode scaling, GroupId group) {
-    ObjectNode policy = JSON.createObjectNode();
-    policy.put("Type", "horizontal").put("Enabled", scaling.path("enabled").asBoolean());
-    policy.set("Min", scaling.get("min"));
-    policy.set("Max", scaling.get("max"));
-    policy.set("Policy", Hcl.block(scaling, "policy").<ObjectNode>deepCopy().put(INTERVAL, "1s"));
-    policy
-        .putObject("Target")
-        .put("Namespace", "default")
-        .put("Job", group.job())
-        .put("Group", group.group());
-    return policy.put("Namespace", "default");
   }
 }

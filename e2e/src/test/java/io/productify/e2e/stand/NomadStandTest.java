@@ -1,0 +1,245 @@
+package io.productify.e2e.stand;
+
+import static io.productify.e2e.stand.Visitors.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.productify.e2e.nomad.GroupId;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import io.productify.e2e.stand.Job.Order;
+import io.productify.e2e.stand.JobFile.Replica;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Jobs on a real Nomad, judged by the answers that their visitors get. The tests run side by side,
+ * each with its own jobs. One optimizer plans for all of them, and has no setting for any.
+ */
+@Tag("nomad")
+@ResourceLock(
+    value = "prometheus",
+    mode = ResourceAccessMode.READ,
+    target = ResourceLockTarget.CHILDREN)
+class NomadStandTest {
+  private static final Duration STEP = Duration.ofSeconds(2);
+  private static final Policies POLICIES = new Policies(1, 12, STEP, STEP);
+
+  /** Its queue holds the work of four seconds, so a pause of a busy machine fails no request. */
+  private static final Replica REPLICA = new Replica(40, STEP, Duration.ofSeconds(1), 100);
+
+  private static final int QUIET = 4;
+
+  /** Requests per second for four replicas. */
+  private static final int BUSY = 38;
+
+  private static final Scene SCENE = new Scene(Parts.fromSystemProperties(), "nomad-stand");
+  private static NomadStand stand;
+
+  @BeforeAll
+  static void start() {
+    // Hours of steps this short are more than a busy machine reads in time.
+    Map<String, String> settings =
+        Map.of(
+            "OPTIMIZER_TRAINING_WINDOW_MINUTES", "5",
+            "OPTIMIZER_TREE_HISTORY_POINTS", "0",
+            "OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "3000");
+    stand = new NomadStand(SCENE, STEP, settings);
+  }
+
+  @AfterAll
+  static void endAndLeaveNoProcess() {
+    List<ProcessHandle> started = ProcessHandle.current().descendants().toList();
+    SCENE.close();
+    Await.until(
+        "the end of all processes",
+        LIMIT,
+        () -> started.stream().noneMatch(ProcessHandle::isAlive));
+  }
+
+  private static Job run(String name, String... checks) {
+    return stand.run(JobFile.of(name, 1, REPLICA, POLICIES.of(checks)));
+  }
+
+  private static void awaitReplicas(Job job, int atLeast) {
+    Await.until(atLeast + " replicas", LIMIT, () -> job.running() >= atLeast);
+  }
+
+  private static List<JsonNode> applications(String load) {
+    return stand.applications().stream()
+        .filter(row -> row.at("/identity/load").asText().equals(load))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"front, traefik:front@nomad", "basket, micrometer:basket"})
+  void threeLinesScaleAJobUntilItsVisitorsAreServed(String name, String load) {
+    Job job = run(name, POLICIES.promise(load));
+    try (Visitors visitors = new Visitors(stand, job, BUSY)) {
+      awaitReplicas(job, 4);
+      visitors.awaitAllServed();
+    }
+
+    assertThat(job.orders()).isNotEmpty().allMatch(order -> order.reason().contains("plan step"));
+    assertThat(applications(load)).hasSize(1);
+  }
+
+  /** This Nomad has no driver for their containers, so no replica starts. */
+  @ParameterizedTest
+  @CsvSource({"traefik, cart", "predictive, shop", "scale-from-zero, reports"})
+  void nomadTakesAShippedJobAndThePluginItsPolicy(String file, String job) {
+    stand.nomad().command("job", "run", "-detach", shipped(file));
+
+    stand
+        .agent()
+        .awaitEvaluation(
+            new GroupId(job, "web"), 0, line -> line.meta().contains("source:fallback"));
+    assertThat(stand.agent().log().lines()).noneMatch(line -> line.contains("is not a known key"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"autoscaler", "optimizer"})
+  void nomadTakesTheShippedJobOfAPart(String name) {
+    stand.nomad().command("job", "run", "-detach", shipped(name));
+
+    assertThat(stand.nomad().get("/v1/jobs").findValuesAsText("ID"))
+        .anyMatch(job -> job.endsWith(name));
+  }
+
+  private static String shipped(String name) {
+    return SCENE.parts().policies().resolve("jobs/" + name + ".nomad.hcl").toString();
+  }
+
+  @Test
+  @ResourceLock("prometheus")
+  void aRestartOfPrometheusStopsNoPolicyInsideAJob() {
+    // The guard makes the agent itself ask Prometheus.
+    Job job = run("search", POLICIES.promise("traefik:search@nomad"), POLICIES.guard("search"));
+    try (Visitors visitors = new Visitors(stand, job, QUIET)) {
+      Await.until("a plan", LIMIT, () -> !applications("traefik:search@nomad").isEmpty());
+      stand.prometheus().kill();
+      List<Answer> meanwhile;
+      try {
+        meanwhile = visitors.awaitAnswers(Instant.now());
+      } finally {
+        stand.prometheus().restart();
+      }
+      assertThat(meanwhile).isNotEmpty().allMatch(Answer::isServed);
+      assertThat(job.count()).as("replicas before the load rises").isLessThan(4);
+
+      visitors.rate(BUSY);
+      awaitReplicas(job, 4);
+      visitors.awaitAllServed();
+    }
+  }
+
+  @Test
+  void anIdleNamesakeWithLargerReplicasChangesNothingAndStaysSmall() {
+    stand.nomad().command("namespace", "apply", "staging");
+    Replica large = new Replica(REPLICA.queue(), STEP, REPLICA.minHealthyTime(), 4000);
+    Job staging = stand.run(namesake("staging", 1, large));
+    Job production = stand.run(namesake("default", 5, REPLICA));
+    Await.until(
+        "both deployments", LIMIT, () -> !staging.isDeploying() && !production.isDeploying());
+    // Traefik knows only the default namespace.
+    try (Visitors visitors = new Visitors(stand, production, BUSY)) {
+      Await.until("headroom for production", LIMIT, () -> production.running() > 5);
+      Await.until("plans for both", LIMIT, () -> applications("micrometer:billing").size() == 2);
+      assertThat(visitors.awaitAnswers(Instant.now())).isNotEmpty().allMatch(Answer::isServed);
+    }
+
+    assertThat(staging.orders()).isEmpty();
+    assertThat(applications("micrometer:billing"))
+        .hasSize(2)
+        .filteredOn(row -> row.at("/identity/namespace").asText().equals("staging"))
+        .singleElement()
+        .satisfies(
+            row -> {
+              assertThat(row.at("/replicas/now").asInt()).isEqualTo(1);
+              assertThat(row.at("/service_level/error_budget_left").asDouble()).isEqualTo(1);
+            });
+  }
+
+  private static JobFile namesake(String namespace, int count, Replica replica) {
+    String check =
+        POLICIES.promise(
+            "micrometer:billing",
+            "namespace = \"%s\"".formatted(namespace),
+            "job = \"billing\"",
+            "group = \"web\"",
+            "task = \"server\"");
+    return new JobFile(namespace, "billing", count, replica, POLICIES.of(check));
+  }
+
+  @Test
+  void anOrderBeforeTheOpeningCoversItBecauseItsDeploymentBlocksTheNext() {
+    Instant opening = Instant.now().plusSeconds(105).truncatedTo(ChronoUnit.MINUTES);
+    Duration deployment = Duration.ofMinutes(3);
+    String check =
+        POLICIES.promise(
+            "traefik:tickets@nomad",
+            "schedule = \"%1$tR-%2$tR min 6; UTC\""
+                .formatted(
+                    opening.atOffset(ZoneOffset.UTC),
+                    opening.atOffset(ZoneOffset.UTC).plusMinutes(10)),
+            "order_interval = \"%ds\"".formatted(deployment.toSeconds()));
+    Replica slow = new Replica(REPLICA.queue(), STEP, deployment, 100);
+    Job job = stand.run(JobFile.of("tickets", 1, slow, POLICIES.of(check)));
+    // With its headroom, this load asks for a second replica.
+    try (Visitors visitors = new Visitors(stand, job, 8)) {
+      job.endDeployment();
+      Await.until("the opening", LIMIT, () -> !visitors.since(opening).isEmpty());
+      visitors.rate(BUSY);
+      assertThat(visitors.awaitAnswers(opening)).isNotEmpty().allMatch(Answer::isServed);
+    }
+
+    assertThat(job.isDeploying()).as("Nomad still refuses a second order").isTrue();
+    assertThat(job.orders())
+        .singleElement()
+        .satisfies(
+            order -> {
+              assertThat(order.time()).isBefore(opening);
+              assertThat(order.to()).isGreaterThanOrEqualTo(6);
+            });
+  }
+
+  @Test
+  void aCountThatJobRunHasResetComesBackInOneOrder() {
+    // By its ramp alone, a plan would add one replica at a time.
+    String scaling =
+        POLICIES.of(POLICIES.promise("traefik:news@nomad", "override_max_scale_up = 1"));
+    // The deployment outlasts the plan that was made before it.
+    Replica replica = new Replica(REPLICA.queue(), STEP, Duration.ofSeconds(15), 100);
+    Job job = stand.run(JobFile.of("news", 6, replica, scaling));
+    try (Visitors visitors = new Visitors(stand, job, BUSY)) {
+      Await.until("a plan", LIMIT, () -> !applications("traefik:news@nomad").isEmpty());
+      visitors.awaitAllServed();
+
+      stand.run(JobFile.of("news", 1, replica, scaling));
+      Await.until("an order after the reset", LIMIT, () -> orderFromOne(job).isPresent());
+      assertThat(orderFromOne(job).orElseThrow().to()).isGreaterThanOrEqualTo(6);
+      awaitReplicas(job, 6);
+      visitors.awaitAllServed();
+    }
+  }
+
+  private static Optional<Order> orderFromOne(Job job) {
+    return job.orders().stream().filter(order -> order.from() == 1).findFirst();
+  }
+}
