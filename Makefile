@@ -31,10 +31,10 @@ bench-swarm: ## measure start, cycle and memory of swarmctl with 100 real servic
 	@$(QUICK_BUILD)
 	@$(E2E) io.productify.e2e.swarm.SwarmBench
 
-test-nomad: ## run the scenarios on a real Nomad (needs Go, and micromamba or nomad and traefik)
+test-nomad: ## run the scenarios on a real Nomad and with real proxies (needs Go and micromamba)
 	@e2e/parts install || test $$? = 4
 	@e2e/parts stand
-	@$(MVN) verify -pl e2e -am -Dnomad.skip=false -Dtest='io.productify.e2e.stand.*Test' -Dsurefire.failIfNoSpecifiedTests=false
+	@$(MVN) verify -pl e2e -am -Dnomad.skip=false -Dtest='io.productify.e2e.stand.*Test,RealProgramsTest' -Dsurefire.failIfNoSpecifiedTests=false
 
 bench-nomad: ## play seven short days on a real Nomad, beside target-value and fixed counts: 30 minutes (DAYS=7 SEED=1)
 	@e2e/parts install || test $$? = 4

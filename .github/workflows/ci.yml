@@ -29,7 +29,7 @@ jobs:
           persist-credentials: false
       # The clone belongs to the runner's user, and go build asks git about it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests take Nomad and Traefik from conda-forge.
+      # The tests take Nomad, Traefik and Caddy from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
