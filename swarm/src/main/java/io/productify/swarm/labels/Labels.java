@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
 public final class Labels {
 
   private static final String PREFIX = "swarmctl.";
-  private static final Set<String> OWN = Set.of("enable", "policy", "engine", "app", "rebalance");
+  private static final Set<String> OWN =
+      Set.of("enable", "policy", "engine", "app", "rebalance", "load", "load_matchers", "query");
   private static final Pattern TRAEFIK_SERVICE =
       Pattern.compile("traefik\\.http\\.services\\.([^.]+)\\..*");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,12}(\\.\\d{1,12})?");

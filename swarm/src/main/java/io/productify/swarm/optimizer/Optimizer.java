@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -60,17 +61,7 @@ public final class Optimizer {
       int current = Math.min(running, service.replicas());
       long memory = Math.max(service.limit().memoryBytes(), service.reservation().memoryBytes());
       Map<String, Object> body = new LinkedHashMap<>();
-      body.put(
-          "check",
-          Map.of(
-              "name",
-              "swarmctl",
-              "source",
-              "swarm",
-              "group",
-              service.name(),
-              "metric_app_name",
-              labels.app()));
+      body.put("check", check(labels));
       body.put("current_replicas", current);
       body.put("pending_replicas", service.replicas() - current);
       // Labels and the policy file narrow these limits.
@@ -83,6 +74,16 @@ public final class Optimizer {
       body.put("allocation", Map.of("cpus", service.cpus(), "memory_bytes", memory));
       body.put("count_reset", countReset);
       return Json.of(body);
+    }
+
+    private Map<String, String> check(Labels labels) {
+      Map<String, String> check = new TreeMap<>(Map.of("name", "swarmctl", "source", "swarm"));
+      check.put("group", service.name());
+      check.put("metric_app_name", labels.app());
+      for (String name : List.of("load", "load_matchers", "query")) {
+        labels.get(name).ifPresent(value -> check.put(name, value));
+      }
+      return check;
     }
   }
 
@@ -163,7 +164,11 @@ public final class Optimizer {
     Map<String, String> wrong = new TreeMap<>();
     for (Json violation : error.list("violations")) {
       wrong.put(
-          violation.text("field").replace("overrides.", "").replace("check.metric_app_name", "app"),
+          violation
+              .text("field")
+              .replace("overrides.", "")
+              .replace("check.metric_app_name", "app")
+              .replace("check.", ""),
           violation.text("message"));
     }
     if (error.text("error").equals("unknown_engine")) {

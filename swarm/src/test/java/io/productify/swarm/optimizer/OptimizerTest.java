@@ -58,6 +58,29 @@ class OptimizerTest {
         .isEqualTo(example);
   }
 
+  @Test
+  void theLabelsOfTheLoadGoIntoTheCheck() {
+    Service service =
+        Service.of(
+            Made.service(3)
+                .with(
+                    "Spec/Labels",
+                    Map.of(
+                        "swarmctl.load",
+                        "micrometer:cart",
+                        "swarmctl.load_matchers",
+                        "env=prod,uri!=/health")));
+
+    Json body =
+        new Optimizer.Question(service, 3, Map.of(), false, Duration.ofSeconds(15), false)
+            .body(new Labels(service));
+
+    assertThat(body.texts("check"))
+        .containsEntry("load", "micrometer:cart")
+        .containsEntry("load_matchers", "env=prod,uri!=/health");
+    assertThat(body.texts("overrides")).containsOnlyKeys("pool");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "optimize-response, true",
