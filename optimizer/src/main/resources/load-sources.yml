@@ -5,12 +5,14 @@ traefik:
   conventions:
     # The router counts a request once, also when it is retried or no server is left.
     - name_labels: [service]
+      matchers: service!~".*@internal"
       requests: traefik_router_requests_total
       # Traefik 3 writes the status of a gRPC call as its code: Unknown, DeadlineExceeded, Internal,
       # Unavailable, DataLoss.
       errors: &traefik-errors ['{code=~"5.."}', '{protocol="grpc",code=~"2|4|13|14|15"}']
       histogram: traefik_router_request_duration_seconds{protocol!~"websocket|sse"}
     - name_labels: [service]
+      matchers: service!~".*@internal"
       requests: traefik_service_requests_total
       errors: *traefik-errors
       histogram: traefik_service_request_duration_seconds{protocol!~"websocket|sse"}

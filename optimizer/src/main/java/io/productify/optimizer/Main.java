@@ -5,6 +5,7 @@ import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.command.Backtest;
 import io.productify.optimizer.tools.command.Calibrate;
 import io.productify.optimizer.tools.command.Decisions;
+import io.productify.optimizer.tools.command.Doctor;
 import io.productify.optimizer.tools.command.SelectOrder;
 import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.quarkus.runtime.Quarkus;
@@ -34,6 +35,7 @@ public final class Main {
   public static CommandLine commandLine() {
     return new CommandLine(new Optimizer())
         .addSubcommand(new Serve())
+        .addSubcommand(new Doctor(Clock.systemUTC()))
         .addSubcommand(new DemoExporter())
         .addSubcommand(new SelectOrder())
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))

@@ -5,6 +5,7 @@ import * as api from './api.js';
 import * as application from './application.js';
 import { clock, element, html, render, seconds } from './format.js';
 import * as overview from './overview.js';
+import { nameOf } from './words.js';
 
 const REFRESH_MILLIS = 5_000;
 
@@ -12,18 +13,6 @@ const main = document.querySelector('main');
 let timer;
 let turn = 0;
 let answered;
-
-const NOTHING_YET = html`<h1>No application has asked for a plan yet.</h1>
-  <p>Name the strategy in a check of a scaling policy. The application appears here after the agent’s next evaluation.</p>
-  <pre>strategy "productify-scaler" {
-  metric_app_name = "shop"
-  group           = "web"
-  task            = "server"
-  service_level   = 99.9
-  min             = 1
-  max             = 20
-}</pre>
-  <p>On Docker Swarm, give a service the label <code>swarmctl.enable=true</code>.</p>`;
 
 /** Takes the token from an address such as #/web/shop?token=…, which the demo prints, and removes it there. */
 function takeToken() {
@@ -85,7 +74,7 @@ async function refresh() {
 function show(answer) {
   answered = clock(seconds(answer.as_of));
   say(`Live, ${answered}`);
-  document.title = `${answer.summary?.app ?? 'Applications'} – Productify Autoscaler`;
+  document.title = `${(answer.summary && nameOf(answer.summary)) ??  'Applications'} – Productify Autoscaler`;
   if (answer.summary) {
     reveal('application');
     application.show(answer);
@@ -93,7 +82,7 @@ function show(answer) {
     reveal('overview');
     overview.show(answer);
   } else {
-    notice(NOTHING_YET);
+    notice(overview.nothingYet(answer.search));
   }
 }
 

@@ -21,7 +21,7 @@ export function show(newest) {
   const another = !page || api.pathOf(page.summary) !== api.pathOf(newest.summary);
   page = newest;
   const { summary } = page;
-  render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${summary.group && `${summary.group} /`} <b>${summary.app}</b>
+  render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
     ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);
   render('answers', words.answers(page).map(figure));
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>

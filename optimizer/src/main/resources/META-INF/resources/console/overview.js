@@ -2,18 +2,48 @@
 
 import * as api from './api.js';
 import * as chart from './chart.js';
-import { bar, clock, counted, duration, element, figure, html, level, onButton, percent, render, seconds, whole } from './format.js';
-import { badge, STATUS, TROUBLE } from './words.js';
+import { bar, clock, counted, duration, element, figure, html, level, number, onButton, percent, render, seconds, whole } from './format.js';
+import { badge, nameOf, placeOf, STATUS, TROUBLE } from './words.js';
 
 const PAGE = 50;
 const BACK_SECONDS = 7200;
 const TYPING_MILLIS = 150;
+const SEARCH_MILLIS = 30_000;
 
 let status = '';
 /** The value of `after` for each page up to the shown one. */
 let pages = [];
 
-export const read = () => api.get('/applications', { limit: PAGE, q: element('search').value, status: status || null, after: pages.at(-1) });
+/** The newest search for loads. It reads the counters of all applications, so it is seldom repeated. */
+let search = { at: -Infinity };
+
+export async function read() {
+  const answer = await api.get('/applications', { limit: PAGE, q: element('search').value, status: status || null, after: pages.at(-1) });
+  if (answer.totals.applications === 0 && Date.now() - search.at > SEARCH_MILLIS) {
+    search = { ...(await api.get('/loads').catch((problem) => ({ problem }))), at: Date.now() };
+  }
+  return { ...answer, search };
+}
+
+const offered = (found, place) => html`<details id="load-${place}" ${place === 0 ? 'open' : ''}>
+  <summary><code>${found.load}</code> ${found.load_matchers && html`<code>${found.load_matchers}</code>`}
+    <span class="quiet">${number(found.requests_per_second)} requests/s${found.scrape_interval_seconds ? `, scraped every ${found.scrape_interval_seconds} s` : ''}</span></summary>
+  <pre tabindex="0">${found.policy}</pre></details>`;
+
+function loadsOf({ problem, found, loads }) {
+  if (problem) {
+    return html`<p class="bad">The search for loads failed: ${problem.message}. Check <code>OPTIMIZER_PROMETHEUS_URL</code>, or run <code>optimizer doctor</code>.</p>`;
+  }
+  if (found === 0) {
+    return html`<p>No load was found in Prometheus. Let it scrape your proxy or service, and send a request. <code>optimizer doctor</code> lists the sources that are known.</p>`;
+  }
+  return html`<p>Prometheus has ${counted(found, 'load')}${found > loads.length ? `; these are the ${loads.length} highest` : ''}. Paste the block of one into the group
+    that serves it. The application appears here after the agent’s next evaluation.</p>${loads.map(offered)}`;
+}
+
+/** The page while there is no application: the loads that a policy could name. */
+export const nothingYet = (newest) => html`<h1>No application has asked for a plan yet.</h1>${loadsOf(newest)}
+  <p>On Docker Swarm, give a service the labels <code>swarmctl.enable=true</code> and <code>swarmctl.load</code>.</p>`;
 
 export function listen(refresh) {
   let typing;
@@ -39,6 +69,9 @@ const inTrouble = ({ by_status: count }) => count.short + count.holding;
 
 function headline(totals) {
   const all = counted(totals.applications, 'application');
+  if (totals.not_asked > 0) {
+    return `${whole(totals.not_asked)} of ${all} ${totals.not_asked === 1 ? 'is' : 'are'} not evaluated any more: check the agent.`;
+  }
   if (inTrouble(totals) > 0) {
     return `${whole(inTrouble(totals))} of ${all} need${inTrouble(totals) === 1 ? 's' : ''} you.`;
   }
@@ -72,7 +105,7 @@ function budget(promise) {
 function row(summary, now) {
   const { replicas } = summary;
   return html`<tr>
-    <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${summary.app}</a><small>${summary.group}</small></th>
+    <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${nameOf(summary)}</a><small>${placeOf(summary)}</small></th>
     <td>${badge(summary.status)}<small>${TROUBLE[summary.trouble]?.[0]}</small></td>
     <td class="count">${change(replicas.now, replicas.next)}<small>${replicas.now === replicas.next ? '' : `at ${clock(seconds(replicas.next_at))}`}</small></td>
     <td class="spark">${chart.small(chart.sceneOf(summary, now, BACK_SECONDS))}</td>

@@ -26,8 +26,16 @@ export const TROUBLE = {
   metrics_missing: ['load not measured', 'the load is not measured', 'Bring the metrics back', 'Check Prometheus and the exporter. If the load rises, add replicas by hand.'],
   in_doubt: ['metrics incomplete', 'the metrics are incomplete', 'Check the metrics', 'The reason below names the missing part.'],
   no_plan: ['no plan', 'the newest request got no plan', 'Read the reason below', 'If the load rises, add replicas by hand.'],
-  not_asked: ['nobody asks', 'nobody has asked for a plan for 15 minutes', 'Check the agent', 'Is the agent or swarmctl running? Is the policy enabled, or does an update hang?'],
+  not_asked: ['not evaluated', 'its policy is not evaluated any more', 'Check the agent', 'Is the agent or swarmctl running? Is the policy enabled, or does an update hang?'],
 };
+
+export const nameOf = ({ app, identity }) => identity?.name ?? app;
+
+/** Tells an application from its namesakes: namespace, job and group, then its load. */
+export function placeOf({ group, identity = {} }) {
+  const place = [identity.namespace, identity.job, group].filter(Boolean).join(' / ');
+  return [place, identity.load, identity.load_matchers].filter(Boolean).join(' · ');
+}
 
 export const hasForecast = ({ ahead }) => ahead?.load.length > 0;
 

@@ -90,6 +90,10 @@ class ConsoleTroubleTest {
     browser.awaitText("#headline", "Holding 2 replicas");
     assertThat(browser.text("#answers")).contains("Check the agent");
     browser.picture("held");
+    stage.open("#/", 1280, 900);
+    browser.awaitText("#totals h1", "not evaluated any more");
+    stage.open("#/web/diurnal", 1280, 900);
+    browser.awaitText("#headline", "Holding 2 replicas");
   }
 
   private void theOptimizerGoesAndComesBackWithoutItsPrometheus() {

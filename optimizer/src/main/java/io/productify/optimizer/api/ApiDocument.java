@@ -45,6 +45,7 @@ public final class ApiDocument implements OASFilter {
           HostsResource.Request.class,
           OptimizeResponse.class,
           ModelsResponse.class,
+          LoadsResource.LoadsResponse.class,
           ServingsResponse.class,
           ServingBody.class,
           ApplicationsResponse.class,

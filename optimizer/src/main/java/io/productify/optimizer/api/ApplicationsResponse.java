@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Status;
 import io.productify.optimizer.serving.Timeline;
+import io.productify.optimizer.serving.Trouble;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ public record ApplicationsResponse(
    *
    * @param byStatus number of applications with each status
    * @param brokenPromises number of applications whose error budget is overspent
+   * @param notAsked number of applications whose policy is no longer evaluated
    * @param hours time that {@code served} and {@code saved} cover, at most 24
    * @param served share of all load that replicas had the capacity for, percent; null without load
    * @param saved share of the replica-hours of fixed counts that was saved; null in the first hour
@@ -43,6 +46,7 @@ public record ApplicationsResponse(
       int applications,
       Map<String, Integer> byStatus,
       long brokenPromises,
+      long notAsked,
       long replicasNow,
       long replicasNext,
       double hours,
@@ -62,6 +66,9 @@ public record ApplicationsResponse(
           all.size(),
           byStatus,
           all.stream().filter(ServingState::breaksItsPromise).count(),
+          all.stream()
+              .filter(state -> state.trouble(now).equals(Optional.of(Trouble.NOT_ASKED)))
+              .count(),
           all.stream().mapToLong(state -> state.newest().counts().current()).sum(),
           all.stream().mapToLong(state -> state.nextCount(now)).sum(),
           day.hours(),

@@ -62,7 +62,8 @@ public class RequestGuard {
   private static final Pattern SEGMENT_PARAMETERS = Pattern.compile(";[^/]*");
   private static final Pattern USABLE_ID = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
   private static final List<String> PROTECTED =
-      List.of("/optimize", "/models", "/serving", "/applications", "/decisions", "/hosts");
+      List.of(
+          "/optimize", "/models", "/serving", "/applications", "/decisions", "/hosts", "/loads");
   private static final String BEARER = "Bearer ";
   private static final String JSON = "application/json";
 

@@ -19,7 +19,6 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
-import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusObjectives;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
@@ -80,12 +79,6 @@ class Wiring {
   @Singleton
   RequestGuard.Tokens tokens() {
     return new RequestGuard.Tokens(Secrets.tokens(config));
-  }
-
-  @Produces
-  @Singleton
-  LoadSources loadSources() {
-    return PrometheusWiring.loadSources(config);
   }
 
   @Produces

@@ -76,6 +76,7 @@ class ConsolePageTest {
         "/serving",
         "/serving/web/shop",
         "/decisions",
+        "/loads",
         "/models"
       })
   void itsDataNeedsTheToken(String path) {

@@ -39,7 +39,8 @@ public record LoadSources(List<LoadSource> all, boolean queryAllowed) {
     }
   }
 
-  private String names() {
+  /** Returns the names of all sources, for a message. */
+  public String names() {
     return String.join(
         ", ",
         Stream.concat(all.stream().map(LoadSource::name), Stream.of(NamedLoad.DEFAULT)).toList());

@@ -32,6 +32,9 @@ public record NamedLoad(String source, String name) {
           "(?i)(?<![\\w:])or\\s*+(?:on\\s*+\\(\\s*+\\)\\s*+)?(\\(\\s*+)?"
               + "vector\\s*+\\(\\s*+0++(?:\\.0*+)?\\s*+\\)");
 
+  /** The query of a check whose load has a source: it would be a load that never changes. */
+  private static final Pattern CONSTANT = Pattern.compile("[\\s(]*+(vector)?+[\\s()0-9.]*+");
+
   /** A string or a comment of PromQL. */
   private static final Pattern NO_CODE =
       Pattern.compile(
@@ -72,7 +75,12 @@ public record NamedLoad(String source, String name) {
       throw new IllegalArgumentException(
           "is query, and the parentheses in the query of the check do not match");
     }
-    return new NamedLoad(QUERY, withoutTrailingZero(query, code));
+    String load = withoutTrailingZero(query, code);
+    if (CONSTANT.matcher(load).matches()) {
+      throw new IllegalArgumentException(
+          "is query, and the query of the check is a constant: let it return requests per second");
+    }
+    return new NamedLoad(QUERY, load);
   }
 
   private static String withoutComment(MatchResult found) {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** A load in the series that the configuration names: the only ones with queue and activator. */
 record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect dialect)
@@ -40,8 +40,8 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   }
 
   @Override
-  public Optional<String> ofCounters(UnaryOperator<String> expression) {
-    return Optional.of(expression.apply(PromQl.selector(selector(settings.requestCounter()))));
+  public Optional<String> ofCounters(Function<Selector, String> expression) {
+    return Optional.of(expression.apply(selector(settings.requestCounter())));
   }
 
   @Override

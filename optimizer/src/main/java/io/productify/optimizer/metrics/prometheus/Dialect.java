@@ -22,6 +22,11 @@ record Dialect(boolean nativeHistograms, boolean dottedLabels) {
           "unexpected string.{0,300}in label matching, expected identifier"
               + "|labelFilterExpr: unexpected token");
 
+  /** Returns this dialect without native histograms. */
+  Dialect classic() {
+    return new Dialect(false, dottedLabels);
+  }
+
   /** Returns this dialect without the part that a store has named in refusing a query. */
   Dialect without(String refusal) {
     boolean function = UNKNOWN_FUNCTION.matcher(refusal).find();

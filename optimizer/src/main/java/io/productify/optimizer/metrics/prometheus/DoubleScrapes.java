@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -115,14 +114,17 @@ final class DoubleScrapes {
   /** Checks an application in the background, and logs a warning once for each cause. */
   void check(ScalingTarget target, Instant at) {
     LoadQueries load = LoadQueries.of(series, target, client.dialect());
-    Optional<String> counters = load.ofCounters(UnaryOperator.identity());
+    Optional<String> counters = load.ofCounters(PromQl::selector);
     if (counters.isEmpty()) {
       return;
     }
     int span = Math.max(RATE_SECONDS, 2 * scrapeSeconds);
     Map<String, String> queries = new LinkedHashMap<>();
     queries.put(COUNT, counters.get());
-    queries.put(RATE, load.ofCounters(each -> "rate(%s[%ds])".formatted(each, span)).orElseThrow());
+    queries.put(
+        RATE,
+        load.ofCounters(each -> "rate(%s[%ds])".formatted(PromQl.selector(each), span))
+            .orElseThrow());
     if (!load.isCountedByProxy()) {
       queries.put(REPLICAS, replicas(target));
     }

@@ -4,10 +4,11 @@ import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.load.Selector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /**
  * The queries for the load of one application. Every span is that of a rate, in seconds, and holds
@@ -59,7 +60,7 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
    *
    * @param expression makes the expression from a selector
    */
-  default Optional<String> ofCounters(UnaryOperator<String> expression) {
+  default Optional<String> ofCounters(Function<Selector, String> expression) {
     return Optional.empty();
   }
 

@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricsSource.Search;
 import io.productify.optimizer.metrics.RefreshingCache;
+import io.productify.optimizer.metrics.ScalingTarget;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.OptionalLong;
@@ -15,7 +16,6 @@ final class MissingLoad {
 
   private static final int MOST_APPLICATIONS = 1000;
   private static final int CHECK_AGAIN_SECONDS = 60;
-  private static final int FINEST_RESOLUTION_SECONDS = 15;
 
   private final PrometheusClient client;
   private final int configuredSeconds;
@@ -29,21 +29,25 @@ final class MissingLoad {
   }
 
   /** Returns the series that were looked for, and the remedy. Never fails. */
-  Uni<Search> explain(String app, LoadQueries load, Instant now) {
+  Uni<Search> explain(ScalingTarget target, LoadQueries load, Instant now) {
     return Uni.createFrom()
         .completionStage(
-            () -> intervals.get(app, now, old -> interval(load, now).subscribeAsCompletionStage()))
+            () ->
+                intervals.get(
+                    target.app(), now, old -> interval(load, now).subscribeAsCompletionStage()))
         .map(found -> found.orElse(OptionalLong.empty()).orElse(0))
         .map(
             seconds ->
                 new Search(
                     load.counterNames(),
-                    seconds > configuredSeconds ? tooSeldom(app, seconds) : load.remedy()));
+                    seconds > configuredSeconds
+                        ? tooSeldom(target.name(), seconds)
+                        : load.remedy()));
   }
 
   private Uni<OptionalLong> interval(LoadQueries load, Instant now) {
-    int resolution = Math.min(configuredSeconds, FINEST_RESOLUTION_SECONDS);
-    return load.ofCounters(counter -> PromQl.secondsBetweenSamples(counter, resolution))
+
+    return load.ofCounters(counter -> PromQl.scrapeInterval(counter, ""))
         .map(query -> client.instant(load.counterNames(), query, now))
         .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
         .map(found -> PrometheusAnswer.finite(found.series()).mapToLong(Math::round).findFirst());

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes PromQL queries. */
 final class PromQl {
@@ -86,13 +87,27 @@ final class PromQl {
   }
 
   /**
-   * Returns the mean seconds between two samples of a selector in the last hour.
+   * Returns the seconds between two samples of a counter: those of its last increase or, if it
+   * rests or is a native histogram, the mean of the last minutes.
    *
-   * @param resolutionSeconds seconds between two looks at the series
+   * @param grouping such as {@code by (service)}; empty for one number
    */
-  static String secondsBetweenSamples(String selector, int resolutionSeconds) {
-    String times = "timestamp(%s)[1h:%ds]".formatted(selector, resolutionSeconds);
-    return "min((max_over_time(%1$s) - min_over_time(%1$s)) / changes(%1$s))".formatted(times);
+  static String scrapeInterval(Selector counter, String grouping) {
+    Matcher part = HISTOGRAM_PART.matcher(counter.metric());
+    String exact =
+        "min %1$s (idelta(%2$s[10m]) / irate(%2$s[10m]) > 0)"
+            .formatted(grouping, selector(counter));
+    return Stream.concat(
+            Stream.of(counter),
+            part.matches()
+                ? Stream.of(new Selector(part.group(1), counter.matchers()))
+                : Stream.empty())
+        .map(series -> "timestamp(%s)[10m:5s]".formatted(selector(series)))
+        .map(
+            times ->
+                " or min %1$s ((max_over_time(%2$s) - min_over_time(%2$s)) / changes(%2$s) > 0)"
+                    .formatted(grouping, times))
+        .collect(Collectors.joining("", exact, ""));
   }
 
   /** Refuses a configured name that no metric can have. */

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,9 @@ final class PrometheusClient implements AutoCloseable {
 
   /** Time after which the newest dialect is tried again, because a store may be upgraded. */
   private static final Duration DIALECT_LIFETIME = Duration.ofHours(1);
+
+  private static final String INVALID =
+      "status 400, the query or a regular expression in it is invalid there";
 
   private final Vertx vertx;
   private final AtomicReference<Dialect> dialect = new AtomicReference<>(Dialect.NEWEST);
@@ -84,17 +88,29 @@ final class PrometheusClient implements AutoCloseable {
     return Objects.requireNonNull(dialect.get());
   }
 
-  /** Runs queries, and runs them again if the store turns out to lack a part of their dialect. */
+  /**
+   * Runs queries, and runs them again if the store turns out to lack a part of their dialect. A
+   * store that calls them invalid in words of its own gets them once without native histograms.
+   */
   <T> Uni<T> inDialect(Function<Dialect, Uni<T>> queries) {
     Dialect assumed = dialect();
     return queries
         .apply(assumed)
-        .onFailure(failure -> !dialect().equals(assumed))
-        .recoverWithUni(() -> inDialect(queries));
+        .onFailure()
+        .recoverWithUni(
+            failure -> {
+              if (!dialect().equals(assumed)) {
+                return inDialect(queries);
+              }
+              return assumed.nativeHistograms()
+                      && String.valueOf(failure.getMessage()).endsWith(INVALID)
+                  ? queries.apply(assumed.classic()).invoke(() -> learnDialect(Dialect::classic))
+                  : Uni.createFrom().failure(failure);
+            });
   }
 
-  private void learnDialect(String refusal) {
-    Dialect before = dialect.getAndUpdate(known -> known.without(refusal));
+  private void learnDialect(UnaryOperator<Dialect> lesson) {
+    Dialect before = dialect.getAndUpdate(lesson);
     if (Dialect.NEWEST.equals(before) && !Dialect.NEWEST.equals(dialect())) {
       vertx.setTimer(DIALECT_LIFETIME.toMillis(), timer -> dialect.set(Dialect.NEWEST));
     }
@@ -176,7 +192,7 @@ final class PrometheusClient implements AutoCloseable {
   private PrometheusAnswer answerOf(
       List<String> asked, boolean range, HttpResponse<Buffer> response) {
     if (response.statusCode() == 400 || response.statusCode() == 422) {
-      learnDialect(String.valueOf(response.bodyAsString()));
+      learnDialect(known -> known.without(String.valueOf(response.bodyAsString())));
     }
     if (response.statusCode() != 200) {
       throw unusable(asked, meaningOf(response.statusCode()));
@@ -197,7 +213,7 @@ final class PrometheusClient implements AutoCloseable {
       return "it redirects (" + status + "), as a login page does";
     }
     if (status == 400) {
-      return "status 400, the query or a regular expression in it is invalid there";
+      return INVALID;
     }
     return status == 401 || status == 403
         ? "it refuses our credentials (" + status + ")"

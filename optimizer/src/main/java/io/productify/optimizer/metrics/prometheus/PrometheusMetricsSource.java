@@ -115,7 +115,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     LoadQueries load = queries(query.target(), client.dialect());
     return query.currentReplicas() == 0 || window.present().contains(Series.REQUEST_RATE)
         ? Uni.createFrom().item(Optional.of(new Search(load.counterNames(), load.remedy())))
-        : missingLoad.explain(query.target().app(), load, query.now()).map(Optional::of);
+        : missingLoad.explain(query.target(), load, query.now()).map(Optional::of);
   }
 
   private Uni<MetricsWindow> window(ScalingTarget target, TimeGrid whole) {

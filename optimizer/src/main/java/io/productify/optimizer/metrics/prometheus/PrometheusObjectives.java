@@ -8,7 +8,6 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
-import io.productify.optimizer.metrics.load.NamedLoad;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -124,12 +123,8 @@ public final class PrometheusObjectives implements Objectives.Source {
   private Objectives objectives(
       ScalingTarget target, Optional<Learned> learned, OptionalDouble budgetLeft) {
     if (learned.filter(Learned::lacksHistogram).isPresent()) {
-      NamedLoad load = target.identity().loadOrDefault();
       throw new Objectives.MissingHistogramException(
-          load.source().equals(NamedLoad.DEFAULT)
-              ? names.missingHistogram()
-              : "the load %s has no buckets in Prometheus: export them, or remove latency_ms"
-                  .formatted(load.text()));
+          names.missingHistogram(target.identity().loadOrDefault()));
     }
     return new Objectives(
         learned.flatMap(Learned::capacity),

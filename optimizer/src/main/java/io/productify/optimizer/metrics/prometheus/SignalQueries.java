@@ -99,7 +99,8 @@ final class SignalQueries {
                 load.ofCounters(
                     requests ->
                         "count(sum by (%s) (%s)%s)"
-                            .formatted(MetricNames.INSTANCE_LABEL, requests, condition)));
+                            .formatted(
+                                MetricNames.INSTANCE_LABEL, PromQl.selector(requests), condition)));
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */

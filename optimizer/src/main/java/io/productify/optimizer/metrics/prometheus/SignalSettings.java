@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.load.NamedLoad;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,7 +30,11 @@ public record SignalSettings(Map<String, String> names, String nodeLabel) {
   }
 
   /** Says that the histogram of response times is missing, and how to mend that. */
-  public String missingHistogram() {
+  public String missingHistogram(NamedLoad load) {
+    if (!load.source().equals(NamedLoad.DEFAULT)) {
+      return "Prometheus has no buckets of the load %s: export them, or name a load that has them"
+          .formatted(load.text());
+    }
     SignalSeries histogram = SignalSeries.RESPONSE_TIME_BUCKET;
     return "Prometheus has no %s: export it, or set optimizer.signals.%s"
         .formatted(nameOf(histogram).orElseThrow(), histogram.key());

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -128,8 +127,8 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
   }
 
   @Override
-  public Optional<String> ofCounters(UnaryOperator<String> expression) {
-    return firstWithData(each -> Optional.of(expression.apply(PromQl.selector(each.requests()))));
+  public Optional<String> ofCounters(Function<Selector, String> expression) {
+    return firstWithData(each -> Optional.of(expression.apply(each.requests())));
   }
 
   @Override

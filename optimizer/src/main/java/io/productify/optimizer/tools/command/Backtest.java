@@ -2,7 +2,9 @@ package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.app.PrometheusWiring;
 import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.recorded.Trace;
 import io.productify.optimizer.metrics.recorded.UnreadableTraceException;
 import io.productify.optimizer.tools.Tool;
@@ -46,7 +48,7 @@ public final class Backtest extends Tool {
       paramLabel = "FILE.csv|prometheus",
       description = {
         "Files with the header timestamp_seconds,value;",
-        "or prometheus, to read the load of --app from there."
+        "or prometheus, to read the load of --load or --app from there."
       })
   private @Nullable List<String> sources;
 
@@ -127,9 +129,8 @@ public final class Backtest extends Tool {
     List<Contender> contenders = conditions.contenders();
     int step = files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS);
     if (read.contains(PROMETHEUS)) {
-      prometheus.target();
+      prometheus.target("", prometheus.settings(PrometheusWiring.environment()));
       prometheus.steps(step);
-      prometheus.settings(PrometheusWiring.environment());
     }
     require(
         replayed > 0 && replayed < 1, "--replayed must be above 0 and below 1, was " + replayed);
@@ -165,10 +166,9 @@ public final class Backtest extends Tool {
   private PlayedTrace trace(String source) throws UnreadableTraceException {
     if (source.equals(PROMETHEUS)) {
       TimeGrid steps = prometheus.steps(files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS));
-      return played(
-          prometheus.target().app(),
-          PrometheusReader.load(
-              prometheus.settings(PrometheusWiring.environment()), prometheus.target(), steps));
+      PrometheusSettings settings = prometheus.settings(PrometheusWiring.environment());
+      ScalingTarget target = prometheus.target("", settings);
+      return played(target.name(), PrometheusReader.load(settings, target, steps));
     }
     Path file = Path.of(source);
     return played(String.valueOf(file.getFileName()).replaceFirst("\\.csv$", ""), files.read(file));

@@ -7,6 +7,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory;
+import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
 import io.productify.optimizer.tools.Tool;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
       "Estimates the capacity and the startup delay of a replica from the history in Prometheus,"
           + " shows the data behind them, and prints a strategy block to paste into a policy. If the"
           + " history is not enough, it prints the reason instead of a guess.",
-      "Needs --app and --group.",
+      "Needs --group, and --load or --app.",
       "Exit code: 0; 1 if the history cannot be read or is not enough for either estimate, 2 if an"
           + " option is wrong."
     })
@@ -38,7 +39,8 @@ public final class Calibrate extends Tool {
   @Option(
       names = "--task",
       paramLabel = "NAME",
-      description = "Nomad task; default: the name of the application.")
+      description =
+          "Nomad task; default: all with --load or --job, else the name of the application.")
   private @Nullable String task;
 
   @Option(
@@ -77,7 +79,7 @@ public final class Calibrate extends Tool {
     OptimizerConfig config = checked(PrometheusWiring::environment);
     PrometheusSettings settings = checked(() -> prometheus.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
-    ScalingTarget target = checked(this::target);
+    ScalingTarget target = checked(() -> target(settings));
     TimeGrid grid = checked(() -> prometheus.steps(settings.window().scrapeIntervalSeconds()));
     TargetLoad targetLoad = checked(() -> new TargetLoad(utilization, slowdown));
     double requestWeight = checked(() -> requestWeight(config));
@@ -88,10 +90,12 @@ public final class Calibrate extends Tool {
       history = PrometheusReader.usage(settings, signals, target, grid);
       if (millis.isPresent()) {
         TimeGrid steps = prometheus.steps(LatencyCapacity.STEP_SECONDS);
-        withinLatency =
-            LatencyCapacity.of(
-                PrometheusReader.latencies(settings, signals, target, steps),
-                millis.getAsDouble() / 1000);
+        UsageHistory latencies = PrometheusReader.latencies(settings, signals, target, steps);
+        require(
+            latencies.has(Usage.LATENCY_SECONDS),
+            "--latency-ms needs a histogram of response times, and "
+                + signals.missingHistogram(target.identity().loadOrDefault()));
+        withinLatency = LatencyCapacity.of(latencies, millis.getAsDouble() / 1000);
       }
     } catch (IllegalArgumentException e) {
       return failed(e.getMessage());
@@ -120,10 +124,10 @@ public final class Calibrate extends Tool {
     return latencyMs == null ? OptionalDouble.empty() : OptionalDouble.of(latencyMs);
   }
 
-  private ScalingTarget target() {
-    ScalingTarget target = prometheus.target();
+  private ScalingTarget target(PrometheusSettings settings) {
+    ScalingTarget target = prometheus.target(task == null ? "" : task, settings);
     require(!target.group().isBlank(), "--group must not be empty");
-    return ScalingTarget.of(target.group(), target.app(), task == null ? "" : task);
+    return target;
   }
 
   /** Returns the demand units per second of request work that arrives in one second. */

@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.command;
 
 import static io.productify.optimizer.tools.command.TextTable.four;
 
+import io.productify.optimizer.api.PolicyBlock;
 import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -87,9 +88,7 @@ record CalibrationReport(
   /** Returns the strategy block in HCL; it has only the settings that could be estimated. */
   String policy() {
     StringBuilder text = new StringBuilder("strategy \"productify-scaler\" {\n");
-    setting(text, "metric_app_name", quoted(target.app()));
-    setting(text, "group", quoted(target.group()));
-    setting(text, "task", quoted(target.task()));
+    PolicyBlock.keys(target).forEach((key, value) -> setting(text, key, PolicyBlock.quoted(value)));
     text.append("  # min and max: repeat those of the policy\n");
     latencyMs.ifPresent(millis -> setting(text, "latency_ms", four(millis)));
     Optional<ReplicaLoad> byProcessor = calibration.load().known();
@@ -126,7 +125,7 @@ record CalibrationReport(
     setting(text, "override_startup_delay", String.valueOf(delaySteps(delay)));
     int grace = (int) Math.min(LONGEST_GRACE_SECONDS, 30 * Math.ceil(1.5 * seconds / 30));
     if (grace > STANDARD_GRACE_SECONDS) {
-      setting(text, "startup_grace", quoted(grace + "s"));
+      setting(text, "startup_grace", PolicyBlock.quoted(grace + "s"));
     }
   }
 
@@ -135,16 +134,11 @@ record CalibrationReport(
   }
 
   /** Escapes a string, with the templates of HCL, which begin with a dollar or percent sign. */
-  private static String quoted(String value) {
-    String escaped =
-        value.replace("\\", "\\\\").replace("\"", "\\\"").replace("${", "$${").replace("%{", "%%{");
-    return '"' + escaped + '"';
-  }
 
   /** Returns the document that {@code calibrate --json} prints. */
   Map<String, @Nullable Object> json() {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("app", target.app());
+    json.put("app", target.name());
     json.put("group", target.group());
     json.put("task", target.task());
     json.put("from", time(grid.startEpochSecond()));

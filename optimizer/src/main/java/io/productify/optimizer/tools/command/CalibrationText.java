@@ -48,9 +48,9 @@ record CalibrationText(CalibrationReport report) {
     TimeGrid grid = report.grid();
     return line(
             "%s, group %s, task %s: %s to %s, %d points of %d s",
-            report.target().app(),
+            report.target().name(),
             report.target().group(),
-            report.target().task(),
+            report.target().task().isEmpty() ? "(all)" : report.target().task(),
             Instant.ofEpochSecond(grid.startEpochSecond()),
             Instant.ofEpochSecond(grid.endEpochSecond()),
             grid.length(),

@@ -1,12 +1,18 @@
 package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.metrics.HistorySource;
+import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
+import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.prometheus.PrometheusLoads;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
@@ -29,8 +35,8 @@ import java.util.stream.DoubleStream;
 /**
  * Reads days or weeks from Prometheus, in several queries.
  *
- * <p>All methods throw an {@code IllegalArgumentException} if Prometheus does not answer or has no
- * load of the application; the message gives the reason.
+ * <p>All methods throw an {@code IllegalArgumentException} if Prometheus does not answer, or a
+ * history has no load of the application; the message gives the reason.
  */
 final class PrometheusReader {
 
@@ -62,7 +68,7 @@ final class PrometheusReader {
         Arrays.stream(rates).anyMatch(Double::isFinite),
         "Prometheus has no load of %s from %s to %s"
             .formatted(
-                target.app(),
+                described(target),
                 Instant.ofEpochSecond(steps.startEpochSecond()),
                 Instant.ofEpochSecond(ends.endEpochSecond())));
     return new Trace(steps, rates);
@@ -82,11 +88,14 @@ final class PrometheusReader {
           UsageHistory history = joined(grid, parts);
           Tool.require(
               history.has(Usage.REQUEST_RATE),
-              "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
-                  .formatted(
-                      target.app(),
-                      settings.series().requestCounter(),
-                      settings.series().appLabel()));
+              target.identity().load().isPresent()
+                  ? "Prometheus has no requests of %s in this time: check --from and --to; optimizer doctor lists the loads"
+                      .formatted(described(target))
+                  : "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
+                      .formatted(
+                          target.name(),
+                          settings.series().requestCounter(),
+                          settings.series().appLabel()));
           return history;
         });
   }
@@ -99,15 +108,36 @@ final class PrometheusReader {
         vertx -> {
           try (PrometheusSignals source =
               new PrometheusSignals(vertx, settings, signals, () -> {})) {
-            UsageHistory history =
-                joined(grid, parts(grid, part -> source.latencies(target, part)));
-            Tool.require(
-                history.has(Usage.LATENCY_SECONDS),
-                "--latency-ms needs a histogram of response times, and "
-                    + signals.missingHistogram());
-            return history;
+            return joined(grid, parts(grid, part -> source.latencies(target, part)));
           }
         });
+  }
+
+  /** Returns the loads of all sources, the highest first. */
+  static List<FoundLoad> loads(PrometheusSettings settings, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusLoads source = new PrometheusLoads(vertx, settings)) {
+            return awaited(source.find(now));
+          }
+        });
+  }
+
+  /** Returns what a plan with a given capacity would read; it may hold no load. */
+  static MetricsReading reading(PrometheusSettings settings, ScalingTarget target, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return awaited(source.read(new MetricsQuery(target, 1, now, Size.OPTIONAL)));
+          }
+        });
+  }
+
+  private static String described(ScalingTarget target) {
+    return target.identity().load().map(NamedLoad::text).orElse(target.name());
   }
 
   private static UsageHistory joined(TimeGrid grid, List<UsageHistory> parts) {
@@ -141,16 +171,20 @@ final class PrometheusReader {
     for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
       int length = Math.min(POINTS_PER_QUERY, grid.length() - from);
       TimeGrid part = new TimeGrid(grid.epochSecondAt(from), grid.stepSeconds(), length);
-      try {
-        answers.add(query.apply(part).toCompletableFuture().join());
-      } catch (CompletionException e) {
-        if (e.getCause() instanceof MetricsUnavailableException unavailable) {
-          throw new IllegalArgumentException(unavailable.getMessage(), e);
-        }
-        throw e;
-      }
+      answers.add(awaited(query.apply(part)));
     }
     return answers;
+  }
+
+  private static <A> A awaited(CompletionStage<A> answer) {
+    try {
+      return answer.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof MetricsUnavailableException unavailable) {
+        throw new IllegalArgumentException(unavailable.getMessage(), e);
+      }
+      throw e;
+    }
   }
 
   /** Returns the points of a column, {@code NaN} if it is absent. */

@@ -8,13 +8,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** A Prometheus process of its own, under a path prefix. */
 public final class RealPrometheus implements AutoCloseable {
 
-  private static final String EXECUTABLE = "/usr/bin/prometheus";
+  private static final String EXECUTABLE = System.getProperty("prometheus", "/usr/bin/prometheus");
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private static final String TOOL = "/usr/bin/promtool";
@@ -36,17 +38,21 @@ public final class RealPrometheus implements AutoCloseable {
             .formatted(exporterPort));
   }
 
-  private RealPrometheus(Path directory, String configuration) throws IOException {
+  private RealPrometheus(Path directory, String configuration, String... flags) throws IOException {
     Path config = directory.resolve("prometheus.yml");
     Files.writeString(config, configuration);
-    process =
-        new ProcessBuilder(
+    List<String> command =
+        new ArrayList<>(
+            List.of(
                 EXECUTABLE,
                 "--config.file=" + config,
                 "--storage.tsdb.path=" + directory.resolve("data"),
                 "--web.listen-address=127.0.0.1:" + port,
                 "--web.external-url=http://127.0.0.1:" + port + "/prom",
-                "--log.level=error")
+                "--log.level=error"));
+    command.addAll(List.of(flags));
+    process =
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("prometheus.log").toFile())
             .start();
@@ -78,6 +84,18 @@ public final class RealPrometheus implements AutoCloseable {
       throw new AssertionError("promtool made no blocks: " + Files.readString(log));
     }
     RealPrometheus prometheus = new RealPrometheus(directory, "scrape_configs: []\n");
+    await("Prometheus is ready", prometheus::ready);
+    return prometheus;
+  }
+
+  /** Starts one that takes samples and native histograms from a {@link RemoteWrite}. */
+  public static RealPrometheus receiving(Path directory) throws IOException, InterruptedException {
+    RealPrometheus prometheus =
+        new RealPrometheus(
+            directory,
+            "scrape_configs: []\n",
+            "--web.enable-remote-write-receiver",
+            "--enable-feature=native-histograms");
     await("Prometheus is ready", prometheus::ready);
     return prometheus;
   }

@@ -1,0 +1,88 @@
+package io.productify.optimizer.api;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes the HCL that a user pastes into a Nomad job. Names from Prometheus stay text in it. */
+public final class PolicyBlock {
+
+  private static final String SCALING =
+      """
+      scaling {
+        min = 1
+        max = 20
+
+        policy {
+          cooldown = "10s"
+
+          check "load" {
+            source = "prometheus"
+            query  = %s
+
+            strategy "productify-scaler" {
+      %s        service_level                   = 99.9
+              requests_per_second_per_replica = 100 # replace with what one replica serves
+            }
+          }
+        }
+      }
+      """;
+
+  private PolicyBlock() {}
+
+  /** Returns the block {@code scaling} of a group that serves a load. */
+  public static String of(FoundLoad found) {
+    String name = Identity.nameFor(found.load(), "");
+    return of(
+        ScalingTarget.of(
+            "", new Identity(name, "", "", Optional.of(found.load()), found.matchers()), ""));
+  }
+
+  /** Returns the block {@code scaling} of a target. */
+  public static String of(ScalingTarget target) {
+    StringBuilder lines = new StringBuilder();
+    keys(target)
+        .forEach(
+            (key, value) -> lines.append("        %-31s = %s\n".formatted(key, quoted(value))));
+    String query =
+        target
+            .identity()
+            .load()
+            .filter(NamedLoad::isQuery)
+            .map(NamedLoad::name)
+            .orElse("vector(0)");
+    return SCALING.formatted(quoted(query), lines);
+  }
+
+  /** Returns the keys of a strategy block that name a target, without those that it implies. */
+  public static Map<String, String> keys(ScalingTarget target) {
+    Identity identity = target.identity();
+    Optional<String> implied = identity.load().map(load -> Identity.nameFor(load, identity.job()));
+    boolean taskImplied =
+        implied.isPresent() && target.equals(ScalingTarget.of(target.group(), identity, ""));
+    Map<String, String> keys = new LinkedHashMap<>();
+    identity.load().ifPresent(load -> keys.put("load", load.text()));
+    keys.put("load_matchers", LabelMatcher.text(identity.matchers()));
+    keys.put(
+        "metric_app_name", implied.equals(Optional.of(identity.name())) ? "" : identity.name());
+    keys.put("namespace", identity.namespace());
+    keys.put("job", identity.job());
+    keys.put("group", target.group());
+    keys.put("task", taskImplied ? "" : target.task());
+    keys.values().removeIf(String::isEmpty);
+    return keys;
+  }
+
+  /** Writes a string of HCL, on one line and without interpolation. */
+  public static String quoted(String value) {
+    String escaped =
+        value.replace("\\", "\\\\").replace("\"", "\\\"").replace("${", "$${").replace("%{", "%%{");
+    return '"' + Excerpt.line(escaped) + '"';
+  }
+}

@@ -1,0 +1,35 @@
+package io.productify.optimizer.metrics.load;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A load that the store of metrics has now.
+ *
+ * @param load as a policy names it
+ * @param matchers tell it from others of the same name; none if it is the only one
+ * @param scrapeIntervalSeconds time between its samples; empty if it could not be read
+ */
+public record FoundLoad(
+    NamedLoad load,
+    List<LabelMatcher> matchers,
+    double requestsPerSecond,
+    OptionalInt scrapeIntervalSeconds) {
+
+  public FoundLoad {
+    matchers = List.copyOf(matchers);
+  }
+
+  /** Port: finds the loads of all sources. */
+  @FunctionalInterface
+  public interface Finder {
+
+    /**
+     * Returns the loads, the highest first. The stage fails with a {@code
+     * MetricsUnavailableException} if the store cannot be read.
+     */
+    CompletionStage<List<FoundLoad>> find(Instant now);
+  }
+}

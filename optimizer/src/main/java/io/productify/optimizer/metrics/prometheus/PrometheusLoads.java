@@ -1,0 +1,174 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource.Convention;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.load.Selector;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.core.Vertx;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the loads that Prometheus has, with one query after the other for each convention. */
+public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
+
+  /** Spans of a rate: the short one follows a new counter, the long one has two slow scrapes. */
+  private static final int SHORT_SECONDS = 60;
+
+  private static final int LONG_SECONDS = 600;
+
+  private final SeriesSettings settings;
+  private final PrometheusClient client;
+
+  /** A name, and the values of its scope labels. */
+  private record Key(String name, List<LabelMatcher> scope) {}
+
+  /** Opens no connection yet. */
+  public PrometheusLoads(Vertx vertx, PrometheusSettings settings) {
+    this.settings = settings.series();
+    this.client = new PrometheusClient(vertx, settings.endpoint(), () -> {});
+  }
+
+  @Override
+  public CompletionStage<List<FoundLoad>> find(Instant now) {
+    return Multi.createFrom()
+        .iterable(conventions())
+        .onItem()
+        .transformToUniAndConcatenate(each -> find(each.getKey(), each.getValue(), now))
+        .collect()
+        .asList()
+        .map(PrometheusLoads::distinct)
+        .subscribeAsCompletionStage();
+  }
+
+  private List<Map.Entry<String, Convention>> conventions() {
+    List<Map.Entry<String, Convention>> all = new ArrayList<>();
+    settings
+        .sources()
+        .all()
+        .forEach(
+            source -> source.conventions().forEach(one -> all.add(Map.entry(source.name(), one))));
+    Convention configured =
+        new Convention(
+            List.of(settings.appLabel()),
+            List.of(NomadSeries.NAMESPACE),
+            new Selector(settings.requestCounter(), List.of()),
+            List.of(),
+            Optional.empty());
+    all.add(Map.entry(NamedLoad.DEFAULT, configured));
+    return all;
+  }
+
+  private Uni<List<FoundLoad>> find(String source, Convention convention, Instant now) {
+    Selector counter =
+        convention.requests().where(settings.matchers().stream().map(PromQl::configured).toList());
+    return client
+        .inDialect(
+            dialect -> {
+              String rate =
+                  "sum %1$s (%2$s) or sum %1$s (%3$s)"
+                      .formatted(
+                          grouping(convention, dialect),
+                          PromQl.rate(counter, SHORT_SECONDS, dialect),
+                          PromQl.rate(counter, LONG_SECONDS, dialect));
+              return client.instant(List.of(counter.metric()), rate, now);
+            })
+        .map(answer -> byKey(convention, answer, Double::sum))
+        .flatMap(
+            rates ->
+                rates.isEmpty()
+                    ? Uni.createFrom().item(List.of())
+                    : intervals(convention, counter, now)
+                        .map(intervals -> loads(source, rates, intervals)));
+  }
+
+  /** The interval is only a remark, so a load is also listed if this query fails. */
+  private Uni<Map<Key, Double>> intervals(Convention convention, Selector counter, Instant now) {
+    String query = PromQl.scrapeInterval(counter, grouping(convention, client.dialect()));
+    return client
+        .instant(List.of(counter.metric()), query, now)
+        .onFailure()
+        .recoverWithItem(PrometheusAnswer.NONE)
+        .map(answer -> byKey(convention, answer, Math::max));
+  }
+
+  private static String grouping(Convention convention, Dialect dialect) {
+    return Stream.concat(convention.nameLabels().stream(), convention.scopeLabels().stream())
+        .filter(label -> dialect.dottedLabels() || !label.contains("."))
+        .map(label -> label.contains(".") ? PromQl.quoted(label) : label)
+        .collect(Collectors.joining(",", "by (", ")"));
+  }
+
+  private static Map<Key, Double> byKey(
+      Convention convention, PrometheusAnswer answer, BinaryOperator<Double> merge) {
+    Map<Key, Double> values = new HashMap<>();
+    for (SampleSeries series : answer.series()) {
+      List<LabelMatcher> scope = first(convention.scopeLabels(), series).stream().toList();
+      first(convention.nameLabels(), series)
+          .ifPresent(
+              name ->
+                  PrometheusAnswer.finite(List.of(series))
+                      .forEach(value -> values.merge(new Key(name.value(), scope), value, merge)));
+    }
+    return values;
+  }
+
+  private static Optional<LabelMatcher> first(List<String> labels, SampleSeries series) {
+    return labels.stream()
+        .filter(label -> !series.label(label).isEmpty())
+        .findFirst()
+        .map(label -> new LabelMatcher(label, "=", series.label(label)));
+  }
+
+  private static List<FoundLoad> loads(
+      String source, Map<Key, Double> rates, Map<Key, Double> intervals) {
+    Map<String, Long> namesakes =
+        rates.keySet().stream().collect(Collectors.groupingBy(Key::name, Collectors.counting()));
+    return rates.entrySet().stream()
+        .map(
+            rate -> {
+              Key key = rate.getKey();
+              Double seconds = intervals.get(key);
+              return new FoundLoad(
+                  new NamedLoad(source, key.name()),
+                  namesakes.getOrDefault(key.name(), 1L) > 1 ? key.scope() : List.of(),
+                  rate.getValue(),
+                  seconds == null
+                      ? OptionalInt.empty()
+                      : OptionalInt.of((int) Math.round(seconds)));
+            })
+        .toList();
+  }
+
+  /** Of several conventions of a source, a plan reads the first. */
+  private static List<FoundLoad> distinct(List<List<FoundLoad>> byConvention) {
+    Map<List<Object>, FoundLoad> loads = new LinkedHashMap<>();
+    byConvention.stream()
+        .flatMap(List::stream)
+        .forEach(found -> loads.putIfAbsent(List.of(found.load(), found.matchers()), found));
+    return loads.values().stream()
+        .sorted(
+            Comparator.comparingDouble(FoundLoad::requestsPerSecond)
+                .reversed()
+                .thenComparing(found -> found.load().text() + found.matchers()))
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

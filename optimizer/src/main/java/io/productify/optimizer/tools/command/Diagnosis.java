@@ -1,0 +1,181 @@
+package io.productify.optimizer.tools.command;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsSource.Search;
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
+import io.productify.optimizer.metrics.prometheus.SignalSettings;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Checks one application with the queries that its plans would send. */
+record Diagnosis(
+    PrometheusSettings settings, SignalSettings signals, ScalingTarget target, Instant now) {
+
+  /** A load is there if most of this many newest points are. */
+  private static final int NEWEST_POINTS = 3;
+
+  private static final int MOST_SUGGESTIONS = 5;
+
+  /** The effect of a finding. */
+  enum State {
+    OK,
+    /** A feature is not available, or a count may be too high. */
+    NOTE,
+    /** There is no plan. */
+    FAULT;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The result of one check; unless it is ok, the text has the remedy. */
+  record Finding(State state, String subject, String text) {}
+
+  /**
+   * Reads Prometheus.
+   *
+   * @param loads all loads that it has
+   */
+  List<Finding> findings(List<FoundLoad> loads) {
+    MetricsReading reading = PrometheusReader.reading(settings, target, now);
+    List<FoundLoad> own =
+        loads.stream()
+            .filter(each -> each.load().equals(target.identity().loadOrDefault()))
+            .toList();
+    Optional<Double> rate =
+        reading
+            .window()
+            .median(Series.REQUEST_RATE, 1)
+            .or(() -> reading.window().median(Series.REQUEST_RATE, NEWEST_POINTS));
+    List<Finding> findings = new ArrayList<>();
+    Optional<Finding> interval = scrapeInterval(own);
+    if (rate.isPresent()) {
+      findings.add(new Finding(State.OK, "load", TextTable.decimal(rate.get(), 1) + " requests/s"));
+    } else if (interval.filter(finding -> finding.state() == State.FAULT).isEmpty()) {
+      findings.add(noLoad(reading, own.isEmpty() ? loads : List.of()));
+    }
+    interval.ifPresent(findings::add);
+    namesakes(own).ifPresent(findings::add);
+    if (rate.isPresent()) {
+      findings.add(responseTime(reading.window()));
+      findings.add(histogram());
+    }
+    findings.add(allocations(reading));
+    return findings;
+  }
+
+  private Finding noLoad(MetricsReading reading, List<FoundLoad> others) {
+    String name = target.identity().loadOrDefault().name().toLowerCase(Locale.ROOT);
+    String similar =
+        others.stream()
+            .filter(
+                each -> {
+                  String other = each.load().name().toLowerCase(Locale.ROOT);
+                  return other.contains(name) || name.contains(other);
+                })
+            .map(each -> "load = \"%s\"".formatted(each.load().text()))
+            .distinct()
+            .limit(MOST_SUGGESTIONS)
+            .collect(Collectors.joining(" or "));
+    Search search = reading.search().orElseThrow();
+    return new Finding(
+        State.FAULT,
+        "load",
+        "no request rate from %s; %s"
+            .formatted(
+                String.join(", ", search.series()),
+                similar.isEmpty() ? search.remedy() : "Prometheus has a similar name: " + similar));
+  }
+
+  private Optional<Finding> scrapeInterval(List<FoundLoad> own) {
+    int configured = settings.window().scrapeIntervalSeconds();
+    return own.stream()
+        .flatMap(each -> each.scrapeIntervalSeconds().stream().boxed())
+        .max(Integer::compare)
+        .map(
+            seconds ->
+                seconds <= configured
+                    ? new Finding(State.OK, "scrape interval", seconds + " s")
+                    : new Finding(
+                        State.FAULT,
+                        "scrape interval",
+                        "%d s, and a rate needs two scrapes within %d s: set optimizer.scrape-interval-seconds=%d"
+                            .formatted(seconds, 2 * configured, seconds)));
+  }
+
+  private Optional<Finding> namesakes(List<FoundLoad> own) {
+    Identity identity = target.identity();
+    if (own.size() < 2 || !identity.matchers().isEmpty() || !identity.namespace().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            State.NOTE,
+            "name",
+            "%d applications have it, and their loads add up: set load_matchers to %s"
+                .formatted(
+                    own.size(),
+                    own.stream()
+                        .map(each -> LabelMatcher.text(each.matchers()))
+                        .filter(text -> !text.isEmpty())
+                        .limit(MOST_SUGGESTIONS)
+                        .collect(Collectors.joining(" or ")))));
+  }
+
+  private static Finding responseTime(MetricsWindow window) {
+    return window
+        .level(Series.RESPONSE_TIME)
+        .map(time -> new Finding(State.OK, "response time", TextTable.four(1000 * time) + " ms"))
+        .orElse(
+            new Finding(
+                State.NOTE,
+                "response time",
+                "not measured, so requests that wait are not noticed: set requests_per_second_per_replica, or name a load that has a histogram"));
+  }
+
+  private Finding histogram() {
+    int step = LatencyCapacity.STEP_SECONDS;
+    TimeGrid newest = new TimeGrid(now.getEpochSecond() - step, step, 2);
+    return PrometheusReader.latencies(settings, signals, target, newest).has(Usage.LATENCY_SECONDS)
+        ? new Finding(State.OK, "histogram", "has buckets")
+        : new Finding(
+            State.NOTE, "histogram", "no buckets with requests: export them if you set latency_ms");
+  }
+
+  private static Finding allocations(MetricsReading reading) {
+    String subject = "Nomad's series";
+    return reading
+        .sizeDoubt()
+        .map(why -> new Finding(State.NOTE, subject, why))
+        .or(
+            () ->
+                reading
+                    .allocation()
+                    .map(
+                        size ->
+                            "a replica has %s MHz and %s MiB"
+                                .formatted(
+                                    TextTable.four(size.cpuMhz()),
+                                    TextTable.four(size.memoryBytes() / (1 << 20))))
+                    .map(text -> new Finding(State.OK, subject, text)))
+        .orElse(
+            new Finding(
+                State.NOTE,
+                subject,
+                "none; a plan with requests_per_second_per_replica needs none. For latency_ms and the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
+  }
+}

@@ -1,0 +1,127 @@
+package io.productify.optimizer.tools.command;
+
+import io.productify.optimizer.api.Excerpt;
+import io.productify.optimizer.api.PolicyBlock;
+import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
+import io.productify.optimizer.metrics.prometheus.SignalSettings;
+import io.productify.optimizer.tools.Tool;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code doctor}: finds the loads in Prometheus, and checks one of them. */
+@Command(
+    name = "doctor",
+    description = {
+      "Lists the loads that Prometheus has under any source, and prints a policy to paste. Given one"
+          + " application, it says what is missing and which setting mends it.",
+      "It reads the same configuration as the service.",
+      "Exit code: 0; 1 if Prometheus cannot be read, has no load, or a plan would fail; 2 if an"
+          + " option is wrong."
+    })
+public final class Doctor extends Tool {
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "LOAD",
+      description = "The same as --load or, without a source, as --app.")
+  private @Nullable String named;
+
+  @Mixin private final ApplicationOptions application = new ApplicationOptions();
+
+  @Option(names = "--task", paramLabel = "NAME", description = "Nomad task.")
+  private @Nullable String task;
+
+  private final Clock clock;
+
+  /**
+   * @param clock gives the time of the samples
+   */
+  public Doctor(Clock clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public Integer call() {
+    OptimizerConfig config = checked(PrometheusWiring::environment);
+    PrometheusSettings settings = checked(() -> application.settings(config));
+    SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
+    Optional<ScalingTarget> target = checked(() -> target(settings));
+    Instant now = clock.instant();
+    try {
+      List<FoundLoad> loads = PrometheusReader.loads(settings, now);
+      return target
+          .map(one -> report(new Diagnosis(settings, signals, one, now), loads))
+          .orElseGet(() -> list(loads, settings));
+    } catch (IllegalArgumentException e) {
+      return failed(e.getMessage() + "; OPTIMIZER_PROMETHEUS_URL or --prometheus names Prometheus");
+    }
+  }
+
+  private Optional<ScalingTarget> target(PrometheusSettings settings) {
+    Optional.ofNullable(named).ifPresent(application::name);
+    return application.isGiven() || task != null
+        ? Optional.of(application.target(task == null ? "" : task, settings))
+        : Optional.empty();
+  }
+
+  private int list(List<FoundLoad> loads, PrometheusSettings settings) {
+    if (loads.isEmpty()) {
+      return failed(
+          "Prometheus at %s has no counter of requests with two samples in the last ten minutes, under any of the sources %s. Let it scrape your proxy or service, and send a request; for other series set optimizer.load-sources-file, or load = \"query\""
+              .formatted(settings.endpoint().url(), settings.series().sources().names()));
+    }
+    print(table(loads));
+    int slowest =
+        loads.stream().flatMapToInt(each -> each.scrapeIntervalSeconds().stream()).max().orElse(0);
+    int configured = settings.window().scrapeIntervalSeconds();
+    if (slowest > configured) {
+      print(
+          "\nA load that is scraped less often than every %d s cannot be planned: set optimizer.scrape-interval-seconds=%d.\n"
+              .formatted(configured, slowest));
+    }
+    print(
+        "\nPaste this into the group that serves %s. optimizer doctor --load LOAD checks one load, and prints its block.\n\n%s"
+            .formatted(Excerpt.line(loads.get(0).load().text()), PolicyBlock.of(loads.get(0))));
+    return 0;
+  }
+
+  private static String table(List<FoundLoad> loads) {
+    boolean narrowed = loads.stream().anyMatch(each -> !each.matchers().isEmpty());
+    TextTable table = new TextTable(2);
+    table.row("load", narrowed ? "load_matchers" : "", "requests/s", "scraped every");
+    for (FoundLoad each : loads) {
+      table.row(
+          Excerpt.line(each.load().text()),
+          Excerpt.line(LabelMatcher.text(each.matchers())),
+          TextTable.decimal(each.requestsPerSecond(), 1),
+          each.scrapeIntervalSeconds().stream().mapToObj(s -> s + " s").findAny().orElse("-"));
+    }
+    return table.toString();
+  }
+
+  private int report(Diagnosis diagnosis, List<FoundLoad> loads) {
+    List<Diagnosis.Finding> findings = diagnosis.findings(loads);
+    TextTable table = new TextTable(3);
+    findings.forEach(
+        finding ->
+            table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
+    print(table.toString());
+    if (findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
+      return failed("there would be no plan");
+    }
+    print("\n" + PolicyBlock.of(diagnosis.target()));
+    return 0;
+  }
+}

@@ -1,0 +1,158 @@
+package io.productify.optimizer.tools.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.FreePorts;
+import io.productify.optimizer.metrics.prometheus.RealPrometheus;
+import io.productify.optimizer.metrics.prometheus.RemoteWrite;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** The command {@code doctor}, and the option {@code --load}, on a real Prometheus. */
+@Tag("real-prometheus")
+class RealDoctorTest {
+
+  private static final Instant NOW =
+      Instant.ofEpochSecond(Instant.now().getEpochSecond() / 60 * 60);
+
+  @TempDir private static Path directory;
+  private static RealPrometheus prometheus;
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(directory);
+    new RemoteWrite(NOW)
+        .counter("traefik_router_requests_total{service=shop@nomad}", 250)
+        .histogram("traefik_router_request_duration_seconds{service=shop@nomad}", 250, 0.04)
+        .counter("http_requests_total{app=cart,namespace=prod}", 40)
+        .counter("http_requests_total{app=cart,namespace=staging}", 1)
+        .counter("http_requests_total{app='${evil}\"\u001b'}", 0.5)
+        .scrapedEvery(60)
+        .counter("http_server_request_duration_seconds_count{job=pushed}", 7)
+        .to(prometheus);
+  }
+
+  @AfterAll
+  static void stop() {
+    prometheus.close();
+  }
+
+  private static Outcome doctor(Instant at, String url, String arguments) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        new CommandLine(new Doctor(Clock.fixed(at, ZoneOffset.UTC)))
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(err, true))
+            .execute(("--prometheus " + url + " " + arguments).strip().split(" ", -1));
+    return new Outcome(code, out.toString(), err.toString());
+  }
+
+  private static Outcome doctor(String arguments) {
+    return doctor(NOW, prometheus.url(), arguments);
+  }
+
+  @Test
+  void listsEveryLoadWithItsRateAndIntervalAndPrintsABlock() {
+    Outcome outcome = doctor("");
+
+    assertThat(outcome.code()).isZero();
+    assertThat(outcome.out().replaceAll(" +", " "))
+        .containsSubsequence(
+            "traefik:shop@nomad 250.0 15 s\n",
+            "http:cart namespace=prod 40.0 15 s\n",
+            "otel:pushed 7.0 60 s\n",
+            "http:cart namespace=staging 1.0 15 s\n",
+            "optimizer.scrape-interval-seconds=60",
+            "load = \"traefik:shop@nomad\"\n")
+        .doesNotContain("\u001b");
+  }
+
+  @Test
+  void aHealthyApplicationGetsItsBlock() {
+    Outcome outcome = doctor("traefik:shop@nomad --job shop --namespace prod");
+
+    assertThat(outcome.code()).isZero();
+    assertThat(outcome.out().replaceAll(" +", " "))
+        .contains("ok load 250.0 requests/s", "ok response time 40 ms", "ok histogram")
+        .contains("namespace = \"prod\"", "job = \"shop\"")
+        .doesNotContain("metric_app_name", "task ");
+  }
+
+  @Test
+  void aNameStaysTextInTheBlock() {
+    assertThat(doctor("--load http:${evil}\"\u001b").out())
+        .contains("\"http:$${evil}\\\"\\u001b\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "--load traefik:shop;1;load = \"traefik:shop@nomad\"",
+        "shop;1;load = \"traefik:shop@nomad\"",
+        "--load otel:pushed;1;optimizer.scrape-interval-seconds=60",
+        "--load http:cart --load-matchers env=prod;1;with env=prod",
+        "--load http:cart;0;set load_matchers to namespace=prod or namespace=staging"
+      })
+  void saysWhichSettingMendsAnApplication(String arguments, int code, String remedy) {
+    Outcome outcome = doctor(arguments);
+
+    assertThat(outcome.out()).contains(remedy);
+    assertThat(outcome.code()).isEqualTo(code);
+  }
+
+  @Test
+  void aPrometheusWithoutLoadOrOutOfReachIsOneLine() {
+    Outcome empty = doctor(NOW.minusSeconds(86_400), prometheus.url(), "");
+    Outcome away = doctor(NOW, "http://127.0.0.1:" + FreePorts.next(), "");
+
+    assertThat(empty.err()).hasLineCount(1).contains("traefik, envoy", "load-sources-file");
+    assertThat(away.err()).hasLineCount(1).contains("cannot be reached", "--prometheus");
+    assertThat(List.of(empty.code(), away.code())).containsOnly(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--load trafik:shop, known are traefik",
+    "--load query, --query",
+    "--load http:cart --query up, --query needs --load query",
+    "--job shop, --load"
+  })
+  void aWrongOptionIsNamed(String arguments, String message) {
+    Outcome outcome = doctor(arguments);
+
+    assertThat(outcome.code()).isEqualTo(2);
+    assertThat(outcome.err().lines().findFirst().orElseThrow()).contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backtest --trace prometheus --step-seconds 15 --capacity 100 --engine exact, \"trace\" : \"shop@nomad\"",
+    "calibrate --group web, \"app\" : \"shop@nomad\""
+  })
+  void otherCommandsReadANamedLoad(String command, String printed) {
+    String span = " --from %s --to %s".formatted(NOW.minusSeconds(1700), NOW);
+    String line = command + " --json --load traefik:shop@nomad --prometheus " + prometheus.url();
+
+    Outcome outcome = Outcome.of(List.of((line + span).split(" ", -1)));
+
+    assertThat(outcome.out().replaceAll(" +", " "))
+        .as(outcome.err())
+        .contains(printed.replaceAll(" +", " "));
+  }
+}
