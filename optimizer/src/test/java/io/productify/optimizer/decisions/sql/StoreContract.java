@@ -12,7 +12,10 @@ import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.Direction;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
@@ -64,6 +67,45 @@ abstract class StoreContract {
     try (Store store = new Store(database())) {
       store.write(rows, List.of());
     }
+  }
+
+  @Test
+  void namesakesKeepTheirOwnDecisionsAndFacts() {
+    Identity identity =
+        new Identity(
+            "shop",
+            "staging",
+            "front",
+            Optional.of(new NamedLoad("caddy", "shop:443")),
+            LabelMatcher.parseAll("path!='/a,b'"));
+    ScalingTarget staging = ScalingTarget.of("web", identity, "server");
+    ScalingTarget plain = ScalingTarget.of("web", "shop", "server");
+    write(Decisions.of(1, plain, 5), Decisions.of(2, staging, 2));
+    Fact[] facts = {
+      new Fact.ReplicaSize("web", plain.sizeOwner(), "server", new Allocation(500, 64)),
+      new Fact.ReplicaSize("web", staging.sizeOwner(), "server", new Allocation(4000, 64)),
+      new Fact.HeadroomState(plain, "1"),
+      new Fact.HeadroomState(staging, "2")
+    };
+
+    try (Store store = new Store(database())) {
+      store.write(List.of(), known(NOW, facts));
+      assertThat(facts(store, 10)).containsExactlyInAnyOrder(facts);
+    }
+    assertThat(log().find(ofApp(staging.app())).decisions())
+        .extracting(decision -> decision.target().identity())
+        .containsExactly(identity);
+    assertThat(found(ofApp("shop"))).containsExactly(Decisions.id(2), Decisions.id(1));
+  }
+
+  private static DecisionQuery ofApp(String app) {
+    return new DecisionQuery(
+        Optional.empty(),
+        Optional.of(app),
+        DecisionQuery.Span.ALL,
+        Optional.empty(),
+        Optional.empty(),
+        10);
   }
 
   private List<String> found(DecisionQuery query) {
