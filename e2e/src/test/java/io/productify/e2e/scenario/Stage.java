@@ -131,7 +131,7 @@ final class Stage implements AutoCloseable {
         HclText.read(scene.parts().policies().resolve("files/" + file))
             .setText("evaluation_interval", "1s")
             .setText("cooldown", "3s")
-            .set("cache_size", "3")
+            .set("cache_size", "3\n        order_interval = \"2s\"")
             .replace(job, group.job());
     return new HclText(group.job() + ".hcl", policy.text());
   }
