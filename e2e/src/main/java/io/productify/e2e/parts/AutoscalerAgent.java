@@ -95,21 +95,12 @@ public final class AutoscalerAgent {
     return process;
   }
 
-  /** Returns the launcher of the strategy. The agent starts it once. */
+  /** Returns the launcher of the strategy, not that of the source. The agent starts it once. */
   public ProcessHandle plugin() {
-    return launcher(false);
-  }
-
-  /** Returns the launcher of the plugin's second process, which runs the queries of the checks. */
-  public ProcessHandle source() {
-    return launcher(true);
-  }
-
-  private ProcessHandle launcher(boolean ofSource) {
     try (Stream<ProcessHandle> children = process.children()) {
       return children
           .filter(ProcessHandle::isAlive)
-          .filter(child -> child.info().commandLine().orElse("").endsWith(" source") == ofSource)
+          .filter(child -> !child.info().commandLine().orElse("").endsWith(" source"))
           .findFirst()
           .orElseThrow(() -> new IllegalStateException("the agent runs no plugin"));
     }
