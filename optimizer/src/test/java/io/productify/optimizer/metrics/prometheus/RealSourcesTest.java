@@ -43,8 +43,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Tag("real-prometheus")
 class RealSourcesTest {
 
-  private static final Instant NOW =
-      Instant.ofEpochSecond(Instant.now().getEpochSecond() / 60 * 60);
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
   private static final TimeGrid HISTORY = TimeGrid.endingAt(NOW, 300, 3);
   private static final String ODD_NAME = "a\\\"} or vector(7) #.*";
 

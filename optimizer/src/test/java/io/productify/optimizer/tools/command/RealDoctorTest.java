@@ -26,8 +26,7 @@ import picocli.CommandLine;
 @Tag("real-prometheus")
 class RealDoctorTest {
 
-  private static final Instant NOW =
-      Instant.ofEpochSecond(Instant.now().getEpochSecond() / 60 * 60);
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
 
   @TempDir private static Path directory;
   private static RealPrometheus prometheus;
