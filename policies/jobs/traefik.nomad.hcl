@@ -36,6 +36,9 @@ job "cart" {
             service_level                   = 99.9
             requests_per_second_per_replica = 250
 
+            # A short dip of the load removes no replica: it would take a deployment and a start to return.
+            scale_down_stabilization = "1m"
+
             # The rest is optional. The agent tells the plugin neither the job nor the limits. The names
             # tell this application from its namesakes; with the limits, the console shows when they bind.
             namespace = "default"
