@@ -27,7 +27,8 @@ public final class PolicyBlock {
 
             strategy "productify-scaler" {
       %s        service_level                   = 99.9
-              requests_per_second_per_replica = 100 # replace with what one replica serves
+              # Replace with what one replica serves:
+              requests_per_second_per_replica = 100
             }
           }
         }

@@ -24,7 +24,7 @@ record CheckQuery(String query) implements LoadQueries {
 
   @Override
   public List<String> counterNames() {
-    return List.of("the query of the check");
+    return List.of("the load of the check");
   }
 
   @Override

@@ -30,7 +30,9 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads signals, nodes and usage histories from Prometheus. Each signal has its own query, and all
@@ -81,20 +83,13 @@ public final class PrometheusSignals
   @Override
   public CompletionStage<SignalReading> read(ScalingTarget target, Instant now) {
     Dialect assumed = client.dialect();
-    return reading(queries(assumed), target, now)
-        .flatMap(
-            first ->
-                client.dialect().equals(assumed)
-                    ? Uni.createFrom().item(first)
-                    : reading(queries(client.dialect()), target, now))
-        .subscribeAsCompletionStage();
-  }
-
-  private Uni<SignalReading> reading(SignalQueries queries, ScalingTarget target, Instant now) {
+    SignalQueries queries = queries(assumed);
     Map<Signal, String> asked = queries.of(target);
+    Function<Dialect, Map<Signal, String>> written =
+        dialect -> dialect.equals(assumed) ? asked : queries(dialect).of(target);
     List<Uni<PrometheusAnswer>> calls =
-        asked.entrySet().stream()
-            .map(query -> find(query.getKey().label(), query.getValue(), now))
+        asked.keySet().stream()
+            .map(signal -> find(signal.label(), dialect -> written.apply(dialect).get(signal), now))
             .toList();
     Map<String, String> about = new LinkedHashMap<>();
     queries.newestSample(target).ifPresent(query -> about.put(MEASURED_AT, query));
@@ -109,7 +104,8 @@ public final class PrometheusSignals
               long measuredAt = Double.isNaN(seconds) ? now.getEpochSecond() : (long) seconds;
               SignalReading reading = reading(List.copyOf(asked.keySet()), found, measuredAt, now);
               return value(allocations.series(JOBS)) > 1 ? ofSeveralJobs(target, reading) : reading;
-            });
+            })
+        .subscribeAsCompletionStage();
   }
 
   /** Signals of several jobs are partial: a mean may be that of an idle namesake. */
@@ -172,8 +168,18 @@ public final class PrometheusSignals
   }
 
   private Uni<PrometheusAnswer> find(String name, String query, Instant now) {
+    return find(name, dialect -> query, now);
+  }
+
+  /** Finds nothing if the query fails, or the store's dialect has none. */
+  private Uni<PrometheusAnswer> find(
+      String name, Function<Dialect, @Nullable String> query, Instant now) {
     return client
-        .instant(List.of(name), query, now)
+        .inDialect(
+            dialect ->
+                Optional.ofNullable(query.apply(dialect))
+                    .map(text -> client.instant(List.of(name), text, now))
+                    .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE)))
         .onFailure()
         .invoke(failure -> log.warn("signal " + name, name + " cannot be read: " + failure))
         .onFailure()

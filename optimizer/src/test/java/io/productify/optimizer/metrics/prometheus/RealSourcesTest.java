@@ -421,7 +421,7 @@ class RealSourcesTest {
   @Test
   void anInvalidQueryIsNamedAsTheCause() {
     assertThatThrownBy(() -> read(target("query", "rate(http_requests_total)", "")))
-        .hasMessageContaining("the query of the check")
+        .hasMessageContaining("the load of the check")
         .hasMessageContaining("invalid");
   }
 
