@@ -1,5 +1,6 @@
-"""Mends values whose rules OpenAPI cannot state: pairs that must be in order, and the time zone of a schedule."""
+"""Mends values whose rules OpenAPI cannot state: pairs that must be in order, the time zone of a schedule, a load."""
 
+import re
 from datetime import datetime
 
 import schemathesis
@@ -20,12 +21,23 @@ def put_in_order(values, low, high, key):
         del values[high]
 
 
+def name_the_application(check: dict) -> None:
+    for field, longest, valid in (("load", 512, "http:shop"), ("load_matchers", 1024, "env=prod")):
+        text = check.get(field)
+        if isinstance(text, str) and re.fullmatch("[^\x00-\x1f\x7f-\x9f\u2028\u2029]{1,%d}" % longest, text):
+            check[field] = valid
+    if check.get("metric_app_name") in (None, ""):
+        check["metric_app_name"] = "shop"
+
+
 @schemathesis.hook
 def before_call(context, case, kwargs):
     if case.path == "/decisions" and case.query:
         put_in_order(case.query, "from", "to", moment)
     if case.path == "/optimize" and isinstance(case.body, dict) and case.body.get("max_replicas"):
         put_in_order(case.body, "min_replicas", "max_replicas", lambda count: count + 0)
+    if case.path == "/optimize" and isinstance(case.body, dict) and isinstance(case.body.get("check"), dict):
+        name_the_application(case.body["check"])
     overrides = case.body.get("overrides") if isinstance(case.body, dict) else None
     if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):
         overrides["schedule"] = "Mon-Fri 08:00-20:00 min 2 max 5; Europe/Berlin"
