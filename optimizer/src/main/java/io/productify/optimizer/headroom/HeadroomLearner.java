@@ -266,6 +266,7 @@ final class HeadroomLearner {
     errors.remember(Math.floorDiv(end, stepSeconds) + 1, task.medians());
     int steps = task.startupSteps() + Math.min(MOST_PLAYED, task.answerSteps());
     Outlook outlook = outlook(task, steps);
+    highs.holdAtLeast(task.pace().returnSteps());
     for (int row = 0; row < Outlook.ROWS; row++) {
       highs.observe(row, end, outlook.row(row)[task.startupSteps()]);
     }

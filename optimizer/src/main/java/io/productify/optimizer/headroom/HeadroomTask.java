@@ -12,9 +12,8 @@ import io.productify.optimizer.metrics.TimeGrid;
  * @param window recent load; the next step begins at its last point
  * @param past history and calendar
  * @param medians median forecast of the next steps, requests per second
- * @param startupSteps steps until a replica that is ordered now serves, at least 0
+ * @param pace how soon the count can follow the load
  * @param perReplica requests per second that one replica serves, above 0
- * @param answerSteps steps that the answer covers, at least 1
  * @param mostServed requests per second that the highest allowed count serves
  * @param running running replicas
  * @param serviceLevel promised share of the load, percent
@@ -27,9 +26,8 @@ public record HeadroomTask(
     LoadWindow window,
     ForecastTask.Past past,
     double[] medians,
-    int startupSteps,
+    Pace pace,
     double perReplica,
-    int answerSteps,
     double mostServed,
     int running,
     double serviceLevel,
@@ -37,15 +35,37 @@ public record HeadroomTask(
     double leastOffered,
     boolean certain) {
 
+  /**
+   * How soon the count can follow the load.
+   *
+   * @param startupSteps steps until a replica that is ordered now serves, at least 0
+   * @param answerSteps steps that the answer covers, at least 1
+   * @param orderSteps steps from an order until the next one can take effect; 0 if none blocks
+   */
+  public record Pace(int startupSteps, int answerSteps, int orderSteps) {
+
+    /** Returns the steps until a removed replica may serve again; 0 if no order blocks the next. */
+    int returnSteps() {
+      return orderSteps == 0 ? 0 : orderSteps + startupSteps;
+    }
+  }
+
+  int startupSteps() {
+    return pace.startupSteps();
+  }
+
+  int answerSteps() {
+    return pace.answerSteps();
+  }
+
   /** Returns the same terms for another time of the load. */
   HeadroomTask at(LoadWindow other, double[] otherMedians, int otherStartupSteps) {
     return new HeadroomTask(
         other,
         past,
         otherMedians,
-        otherStartupSteps,
+        new Pace(otherStartupSteps, 1, 0),
         perReplica,
-        1,
         mostServed,
         running,
         serviceLevel,
@@ -68,9 +88,8 @@ public record HeadroomTask(
         new LoadWindow(stretched, rates),
         new ForecastTask.Past(LoadHistory.fromFirstRate(stretched, rates), LocalCalendar.UTC),
         medians,
-        startupSteps,
+        pace,
         perReplica,
-        answerSteps,
         mostServed,
         running,
         serviceLevel,

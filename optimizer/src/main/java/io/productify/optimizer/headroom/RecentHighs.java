@@ -19,13 +19,20 @@ final class RecentHighs {
 
   private final long[] epochSeconds;
 
-  private final int holdSeconds;
+  private final int stepSeconds;
+  private long holdSeconds;
 
   /** Holds each value for five minutes, and for at least one step. */
   RecentHighs(int rows, int stepSeconds) {
+    this.stepSeconds = stepSeconds;
     this.holdSeconds = Math.max(HOLD_SECONDS, stepSeconds);
     this.highs = new float[2 * rows];
     this.epochSeconds = new long[2 * rows];
+  }
+
+  /** Holds each value for these steps from now on, if that is longer than five minutes. */
+  void holdAtLeast(int steps) {
+    holdSeconds = Math.max(HOLD_SECONDS, (long) Math.max(1, steps) * stepSeconds);
   }
 
   /** Learns the value that a row asks for at a time. */

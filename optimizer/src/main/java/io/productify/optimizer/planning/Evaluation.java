@@ -100,15 +100,18 @@ public record Evaluation(
     boolean demandPresent = problem.workload().demand()[0] > 0 || request.check().demandPresent();
     Optional<String> doubt = load.flatMap(expected -> expected.observed().doubt());
     int atLeast = load.map(expected -> expected.observed().answers().atLeast()).orElse(0);
-    int orderSteps =
-        Horizon.ceilDivide(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
     return new ServedSteps(
         horizon.firstStep(),
         horizon.answerSteps(),
         demandPresent,
         doubt.or(this::doubt),
         atLeast,
-        orderSteps);
+        orderSteps());
+  }
+
+  /** Returns the steps from an order until the next one can take effect. */
+  int orderSteps() {
+    return Horizon.ceilDivide(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
   }
 
   private Optional<String> doubt() {

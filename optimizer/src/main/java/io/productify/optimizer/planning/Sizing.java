@@ -120,9 +120,11 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
             new LoadWindow(observed.load().grid(), samples),
             observed.load().past(),
             medians,
-            parameters.startupDelaySteps(),
+            new HeadroomTask.Pace(
+                parameters.startupDelaySteps(),
+                evaluation.horizon().answerSteps(),
+                evaluation.orderSteps()),
             perReplica,
-            evaluation.horizon().answerSteps(),
             perReplica * (double) most(evaluation, replica),
             evaluation.request().counts().current(),
             parameters.serviceLevel(),

@@ -59,7 +59,17 @@ class RecurringLoadTest {
       double[] medians = {window.latest(), window.latest()};
       HeadroomTask task =
           new HeadroomTask(
-              window, past, medians, 1, 100, 1, 100.0 * max, running, 99.9, 7, 0, true);
+              window,
+              past,
+              medians,
+              new HeadroomTask.Pace(1, 1, 0),
+              100,
+              100.0 * max,
+              running,
+              99.9,
+              7,
+              0,
+              true);
       double[] needed =
           book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
               .requestsPerSecond();
@@ -70,6 +80,30 @@ class RecurringLoadTest {
       replicasOfLastDay += minute >= rates.length - 1440 ? running / 1440.0 : 0;
       running = ordered;
     }
+  }
+
+  /**
+   * The load falls from 950 to 800 requests/s. A replica starts in two minutes, so with orders that
+   * block for six it is back after eight.
+   */
+  @ParameterizedTest(name = "orders block for {0} minutes, {1} minutes after the fall: {2}")
+  @CsvSource({"0, 5, true", "0, 6, false", "1, 5, true", "6, 8, true", "6, 9, false"})
+  void aHighIsHeldUntilARemovedReplicaCouldServeAgain(int orderSteps, int minutes, boolean held) {
+    HeadroomLearner learner = new HeadroomLearner();
+    int fall = 3 * 1440;
+    double needed = 0;
+    for (int known = fall; known <= fall + minutes; known++) {
+      double[] rates = IntStream.range(0, known).mapToDouble(i -> i < fall ? 950 : 800).toArray();
+      LoadWindow window = new LoadWindow(new TimeGrid(START, 60, known), rates);
+      double[] medians = {window.latest(), window.latest(), window.latest()};
+      HeadroomTask.Pace pace = new HeadroomTask.Pace(2, 1, orderSteps);
+      HeadroomTask task =
+          new HeadroomTask(
+              window, ForecastTask.Past.NONE, medians, pace, 100, 2000, 10, 99.9, 7, 0, true);
+      learner.observe(task);
+      needed = learner.serve(task, 1).requestsPerSecond()[2];
+    }
+    assertThat(needed > 949).as("room for %s requests/s", needed).isEqualTo(held);
   }
 
   /** A working day needs 4.75 replicas on average. */
@@ -136,7 +170,18 @@ class RecurringLoadTest {
       double[] medians = new double[12];
       Arrays.fill(medians, window.latest());
       HeadroomTask task =
-          new HeadroomTask(window, past, medians, 3, 100, 1, 2000, 1, 99.9, 7, 0, true);
+          new HeadroomTask(
+              window,
+              past,
+              medians,
+              new HeadroomTask.Pace(3, 1, 0),
+              100,
+              2000,
+              1,
+              99.9,
+              7,
+              0,
+              true);
       needed =
           book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
               .requestsPerSecond();
