@@ -27,7 +27,7 @@ public final class NomadBench {
   private static final Replica REPLICA =
       new Replica(6, Duration.ofSeconds(15), Duration.ofSeconds(10), 100);
 
-  private static final List<Double> TARGETS = List.of(0.7, 0.5, 0.3, 0.2);
+  private static final List<Double> TARGETS = List.of(0.7, 0.5, 0.3, 0.25, 0.2);
 
   /** The smallest count above the daily peak, and one that shows the losses of the stand itself. */
   private static final List<Integer> FIXED_COUNTS = List.of(7, 10);
@@ -71,15 +71,8 @@ public final class NomadBench {
 
   private static Map<String, JobFile> files() {
     Map<String, JobFile> files = new LinkedHashMap<>();
-    String promise =
-        POLICIES.promise(
-            "traefik:shop@nomad",
-            "min = " + POLICIES.min(),
-            "max = " + POLICIES.max(),
-            "cache_size = " + STEP.toSeconds(),
-            // The warm-up, and a step until Traefik has found the replica.
-            "override_startup_delay = " + REPLICA.warmUp().plus(STEP).dividedBy(STEP));
-    files.put("Productify 99.9", scaled("shop", POLICIES.of(promise, POLICIES.guard("shop"))));
+    files.put("Productify", promising("shop", "1m"));
+    files.put("Productify unstabilized", promising("plain", "0s"));
     for (double target : TARGETS) {
       String name = "target-" + Math.round(100 * target);
       files.put(
@@ -89,6 +82,20 @@ public final class NomadBench {
       files.put("fixed " + count, JobFile.of("fixed-" + count, count, REPLICA, ""));
     }
     return files;
+  }
+
+  /** Returns a job with the checks of the shipped example, whose stabilization is a minute. */
+  private static JobFile promising(String name, String stabilization) {
+    String promise =
+        POLICIES.promise(
+            "traefik:" + name + "@nomad",
+            "scale_down_stabilization = \"" + stabilization + '"',
+            "min = " + POLICIES.min(),
+            "max = " + POLICIES.max(),
+            "cache_size = " + STEP.toSeconds(),
+            // The warm-up, and a step until Traefik has found the replica.
+            "override_startup_delay = " + REPLICA.warmUp().plus(STEP).dividedBy(STEP));
+    return scaled(name, POLICIES.of(promise, POLICIES.guard(name)));
   }
 
   private static JobFile scaled(String name, String scaling) {
@@ -107,7 +114,7 @@ public final class NomadBench {
 
   private static String table(List<Arm> arms, Days days) {
     StringBuilder table = new StringBuilder("\ngood: 2xx within 1 s\n");
-    String row = "%-17s %26s   %26s   %s\n";
+    String row = "%-23s %26s   %26s   %s\n";
     table.append(row.formatted("", "all days", "from day 3, without burst", "not good"));
     String columns = "good  replica-seconds";
     table.append(row.formatted("", columns, columns, "on each day"));
