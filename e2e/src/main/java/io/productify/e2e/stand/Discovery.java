@@ -6,6 +6,9 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,6 +24,7 @@ final class Discovery implements AutoCloseable {
   private final PrometheusServer prometheus;
   private final List<Map<String, String>> fixed;
   private final Future<?> repeated;
+  private final Set<String> lost = ConcurrentHashMap.newKeySet();
   private List<Map<String, String>> told = List.of();
 
   /** Starts it; the fixed targets are scraped too. */
@@ -36,6 +40,13 @@ final class Discovery implements AutoCloseable {
     return Map.of("job", job, "__address__", "127.0.0.1:" + port);
   }
 
+  /** Takes some replicas of a job out of the scrape. They go on serving. */
+  void lose(JobFile job, int count) {
+    replicas(job.namespace(), job.name()).stream()
+        .limit(count)
+        .forEach(target -> lost.add(Objects.requireNonNull(target.get("__address__"))));
+  }
+
   private void refresh() {
     List<Map<String, String>> found = new ArrayList<>(fixed);
     try {
@@ -49,6 +60,7 @@ final class Discovery implements AutoCloseable {
       // The old targets stay until Nomad answers again.
       return;
     }
+    found.removeIf(target -> lost.contains(target.get("__address__")));
     if (!found.equals(told)) {
       prometheus.discover(found);
       told = found;

@@ -35,6 +35,7 @@ public final class NomadStand {
   private final Traefik traefik;
   private final PrometheusServer prometheus;
   private final OptimizerService optimizer;
+  private final Discovery discovery;
   private final AutoscalerAgent agent;
 
   /**
@@ -52,7 +53,7 @@ public final class NomadStand {
     all.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
     all.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
     this.optimizer = OptimizerService.start(scene, TOKEN, all);
-    scene.own(new Discovery(nomad, prometheus, fixedTargets()));
+    this.discovery = scene.own(new Discovery(nomad, prometheus, fixedTargets()));
     Addresses to = new Addresses(nomad.address(), prometheus.address(), optimizer.address(), TOKEN);
     scene.emptyDirectory("agent/policies");
     // By default the agent reads only the policies of the default namespace.
@@ -89,6 +90,11 @@ public final class NomadStand {
             file.text(scene.parts().standService()));
     nomad.command("job", "run", "-detach", written.toString());
     return new Job(nomad, file);
+  }
+
+  /** Stops the scrapes of some replicas of a job, which go on serving. */
+  public void loseScrapes(Job job, int replicas) {
+    discovery.lose(job.file(), replicas);
   }
 
   /** Waits until a request through Traefik is served. */

@@ -150,6 +150,39 @@ class NomadStandTest {
   }
 
   @Test
+  void replicasThatLoseTheirScrapeLowerNoCountAndFailNoRequest() {
+    Policies upToSeven = new Policies(1, 7, STEP, STEP);
+    String check = upToSeven.promise("micrometer:ledger", "max = 7");
+    // The deployment keeps the count until the load is measured.
+    Replica replica = new Replica(REPLICA.queue(), STEP, Duration.ofSeconds(15), 100);
+    Job job = stand.run(JobFile.of("ledger", 7, replica, upToSeven.of(check)));
+    try (Visitors visitors = new Visitors(stand, job, BUSY)) {
+      Await.until("a plan for seven measured replicas", LIMIT, () -> isSteadyAtSeven(job));
+      visitors.awaitAllServed();
+
+      Instant lostAt = Instant.now();
+      stand.loseScrapes(job, 5);
+      Await.until(
+          "the doubt", LIMIT, () -> reasonOf("ledger").contains("2 of 7 replicas are measured"));
+      visitors.awaitAnswers(Instant.now());
+
+      assertThat(visitors.since(lostAt)).isNotEmpty().allMatch(Answer::isServed);
+      assertThat(job.count()).isEqualTo(7);
+    }
+  }
+
+  private static boolean isSteadyAtSeven(Job job) {
+    return job.running() == 7
+        && !job.isDeploying()
+        && applications("micrometer:ledger").stream()
+            .anyMatch(row -> row.path("status").asText().equals("steady"));
+  }
+
+  private static String reasonOf(String name) {
+    return stand.askOptimizer("/applications/-/" + name).path("reason").asText();
+  }
+
+  @Test
   void anIdleNamesakeWithLargerReplicasChangesNothingAndStaysSmall() {
     stand.nomad().command("namespace", "apply", "staging");
     Replica large = new Replica(REPLICA.queue(), STEP, REPLICA.minHealthyTime(), 4000);

@@ -49,7 +49,7 @@ public final class ReadingRules {
 
   /**
    * Returns the reading if it is complete. Odd request rates are missing in it. If no replica runs
-   * and only the activator has samples, the request rate is zero.
+   * and the activator has samples, the request rate is zero after its last sample.
    *
    * @throws MetricsUnavailableException naming every series that is missing or stale
    */
@@ -77,7 +77,7 @@ public final class ReadingRules {
       throw new MetricsUnavailableException(String.join("; ", remedies), missing);
     }
     MetricsWindow fresh = withoutStaleLevels(query, window);
-    MetricsWindow admitted = rateAnswers ? withoutOddRates(query, fresh) : atRest(fresh);
+    MetricsWindow admitted = restsAtZero ? atRest(fresh) : withoutOddRates(query, fresh);
     return admitted == window ? reading : reading.with(admitted, reading.allocation());
   }
 

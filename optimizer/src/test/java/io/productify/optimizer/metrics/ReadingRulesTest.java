@@ -126,7 +126,7 @@ class ReadingRulesTest {
   }
 
   @Test
-  void withoutReplicasAStaleRateIsZeroAfterItsLastSample() {
+  void withoutReplicasTheRateIsZeroAfterItsLastSample() {
     MetricsReading reading =
         window()
             .endingWith(Series.REQUEST_RATE, 5, NONE, 6, NONE, NONE, NONE)
@@ -136,8 +136,8 @@ class ReadingRulesTest {
     assertThat(rules.admit(query(0, now), reading).window().column(Series.REQUEST_RATE).get())
         .endsWith(5, NONE, 6, 0, 0, 0);
     assertThat(rules.admit(query(0, now - 1), reading).window().column(Series.REQUEST_RATE).get())
-        .as("a fresh one is left as it is")
-        .endsWith(5, NONE, 6, NONE, NONE, NONE);
+        .as("also just after the last replica has gone")
+        .endsWith(5, NONE, 6, 0, 0, 0);
   }
 
   @Test

@@ -104,7 +104,11 @@ record PrometheusAnswer(List<String> asked, List<SampleSeries> series, List<Stri
     for (Object element : expect(JsonArray.class, data.getValue("result"), "result")) {
       series.add(samples(expect(JsonObject.class, element, "a series"), range));
     }
-    return new PrometheusAnswer(asked, series, warnings(root.getValue("warnings")));
+    List<String> warnings = warnings(root.getValue("warnings"));
+    if (Boolean.TRUE.equals(root.getValue("isPartial"))) {
+      warnings.add("isPartial: a storage node of VictoriaMetrics did not answer");
+    }
+    return new PrometheusAnswer(asked, series, warnings);
   }
 
   /** The failure has no cause, which would quote the body. */

@@ -42,6 +42,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final WindowCache windows;
   private final DoubleScrapes doubleScrapes;
   private final NewReplicas newReplicas = new NewReplicas();
+  private final Reporters reporters = new Reporters();
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /**
@@ -70,7 +71,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   private Uni<MetricsReading> reading(MetricsQuery query) {
-    Uni<MetricsWindow> window = window(query.target(), span.gridEndingAt(query.now()));
+    Uni<MetricsWindow> window = window(query, span.gridEndingAt(query.now()));
     return Uni.combine()
         .all()
         .unis(window, allocations(query))
@@ -83,7 +84,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   private MetricsReading reading(
       MetricsQuery query,
-      MetricsWindow load,
+      MetricsWindow read,
       PrometheusAnswer allocations,
       Optional<Search> search) {
     ScalingTarget target = query.target();
@@ -95,11 +96,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
               .formatted(target.task(), target.group()));
     }
     boolean required = query.size() == Size.REQUIRED;
+    boolean byProxy = queries(target, client.dialect()).isCountedByProxy();
+    MetricsWindow load = reporters.judged(target.app(), read, byProxy);
     // A proxy counts the requests of a new replica from the first one on.
     Optional<String> unmeasured =
-        queries(target, client.dialect()).isCountedByProxy()
-            ? Optional.empty()
-            : newReplicas.doubt(query, load, sizes.ids());
+        byProxy ? Optional.empty() : newReplicas.doubt(query, load, sizes.ids());
     return new MetricsReading(
         load.doubted(allocations.doubt().filter(partial -> required)).doubted(unmeasured),
         sizes.median(),
@@ -118,7 +119,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         : missingLoad.explain(query.target(), load, query.now()).map(Optional::of);
   }
 
-  private Uni<MetricsWindow> window(ScalingTarget target, TimeGrid whole) {
+  private Uni<MetricsWindow> window(MetricsQuery query, TimeGrid whole) {
+    ScalingTarget target = query.target();
     if (windows.isAheadOf(whole)) {
       List<String> requests = queries(target, client.dialect()).counterNames();
       return Uni.createFrom()
@@ -130,35 +132,43 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     }
     TimeGrid part = windows.toRead(target.app(), whole);
     if (part.equals(whole)) {
-      return wholeWindow(target, whole);
+      return wholeWindow(query, whole);
     }
-    return load(target, part)
+    return load(query, part)
         .flatMap(
             tail ->
                 windows
                     .join(target.app(), tail, whole)
                     .map(joined -> Uni.createFrom().item(joined))
-                    .orElseGet(() -> wholeWindow(target, whole)));
+                    .orElseGet(() -> wholeWindow(query, whole)));
   }
 
-  private Uni<MetricsWindow> wholeWindow(ScalingTarget target, TimeGrid whole) {
-    return load(target, whole).invoke(window -> windows.keep(target.app(), window));
+  private Uni<MetricsWindow> wholeWindow(MetricsQuery query, TimeGrid whole) {
+    return load(query, whole).invoke(window -> windows.keep(query.target().app(), window));
   }
 
-  private Uni<MetricsWindow> load(ScalingTarget target, TimeGrid grid) {
+  private Uni<MetricsWindow> load(MetricsQuery query, TimeGrid grid) {
+    return client.inDialect(dialect -> load(query, grid, dialect));
+  }
+
+  private Uni<MetricsWindow> load(MetricsQuery query, TimeGrid grid, Dialect dialect) {
+    LoadQueries load = queries(query.target(), dialect);
+    Map<String, String> queries = new LinkedHashMap<>();
+    load.window(span.rateWindowSeconds())
+        .forEach((metric, text) -> queries.put(series.nameOf(metric), text));
+    List<String> asked =
+        load instanceof DefaultSeriesQueries ? List.copyOf(queries.keySet()) : load.counterNames();
+    load.reporters(span.rateWindowSeconds(), dialect)
+        .ifPresent(text -> queries.put(Reporters.QUERY, text));
     return client
-        .inDialect(
-            dialect -> {
-              LoadQueries load = queries(target, dialect);
-              Map<String, String> queries = new LinkedHashMap<>();
-              load.window(span.rateWindowSeconds())
-                  .forEach((metric, query) -> queries.put(series.nameOf(metric), query));
-              List<String> asked =
-                  load instanceof DefaultSeriesQueries
-                      ? List.copyOf(queries.keySet())
-                      : load.counterNames();
-              return client.range(asked, PromQl.together(queries), grid);
-            })
+        .range(asked, PromQl.together(queries), grid)
+        .invoke(
+            answer ->
+                reporters.count(
+                    query,
+                    grid,
+                    SampleSeries.sum(answer.series(Reporters.QUERY), grid),
+                    load.isCountedByProxy()))
         .map(answer -> answer.window(series, grid));
   }
 

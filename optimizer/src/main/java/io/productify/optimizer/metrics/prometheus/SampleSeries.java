@@ -44,8 +44,9 @@ record SampleSeries(Map<String, String> labels, double[] epochSeconds, double[] 
   /**
    * Sums several series on a grid.
    *
-   * <p>A gap in one series is a gap in the sum, which would be too low otherwise. A series adds
-   * nothing before its first sample and more than five minutes after its last.
+   * <p>A gap in one series is a gap in the sum, which would be too low otherwise, unless the others
+   * alone reach the last sum: a rise still counts. A series adds nothing before its first sample
+   * and more than five minutes after its last.
    */
   static double[] sum(List<SampleSeries> parts, TimeGrid grid) {
     double[] sum = missing(grid);
@@ -56,11 +57,18 @@ record SampleSeries(Map<String, String> labels, double[] epochSeconds, double[] 
       int last = lastSample(column) + LOOK_BACK_SECONDS / grid.stepSeconds();
       for (int i = first; i <= Math.min(last, column.length - 1); i++) {
         gap[i] |= Double.isNaN(column[i]);
-        sum[i] = Double.isNaN(sum[i]) ? column[i] : sum[i] + column[i];
+        if (!Double.isNaN(column[i])) {
+          sum[i] = Double.isNaN(sum[i]) ? column[i] : sum[i] + column[i];
+        }
       }
     }
+    double lastWhole = Double.NaN;
     for (int i = 0; i < sum.length; i++) {
-      sum[i] = gap[i] ? Double.NaN : sum[i];
+      if (!gap[i]) {
+        lastWhole = sum[i];
+      } else if (!(sum[i] >= lastWhole)) {
+        sum[i] = Double.NaN;
+      }
     }
     return sum;
   }

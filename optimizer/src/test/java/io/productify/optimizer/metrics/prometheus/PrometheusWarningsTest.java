@@ -104,6 +104,20 @@ class PrometheusWarningsTest {
   }
 
   @Test
+  void aPartialAnswerOfVictoriaMetricsIsAWarningAndPutsTheLoadInDoubt() {
+    String partial =
+        FakePrometheus.matrix("[1700000040,\"5\"]")
+            .replace("\"success\"", "\"success\",\"isPartial\":true");
+    prometheus.load("pfy_total_requests", okJson(partial));
+    try (PrometheusMetricsSource source = source()) {
+      MetricsQuery query =
+          new MetricsQuery(task("web", "server"), 1, Instant.ofEpochSecond(1_700_000_040));
+      assertThat(source.read(query).toCompletableFuture().join().window().doubt()).isPresent();
+    }
+    assertThat(logged).singleElement().asString().contains("isPartial");
+  }
+
+  @Test
   void differentAllocationSizesAreLoggedOncePerTask() {
     prometheus.allocations(MetricNames.ALLOCS_CPU_ALLOCATED, 500, 505.1);
     readTwice(task("web", "server"), task("web", "proxy"));

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
 
 /** Half an hour of series with constant rates, for Prometheus' remote write protocol. */
 public final class RemoteWrite {
@@ -26,6 +27,7 @@ public final class RemoteWrite {
   private final UnknownFieldSet.Builder request = UnknownFieldSet.newBuilder();
   private final Instant end;
   private int scrapeSeconds = 15;
+  private LongPredicate lost = ago -> false;
 
   public RemoteWrite(Instant end) {
     this.end = end;
@@ -34,6 +36,12 @@ public final class RemoteWrite {
   /** Sets the time between the samples of the series that follow. */
   public RemoteWrite scrapedEvery(int seconds) {
     scrapeSeconds = seconds;
+    return this;
+  }
+
+  /** Leaves out samples of the series that follow, by their seconds before the end. */
+  public RemoteWrite without(LongPredicate secondsAgo) {
+    lost = secondsAgo;
     return this;
   }
 
@@ -82,7 +90,9 @@ public final class RemoteWrite {
             one.mergeField(
                 1, nested(message().mergeField(1, text(name)).mergeField(2, text(value)))));
     for (long age = scrapeSeconds; age <= SECONDS; age += scrapeSeconds) {
-      one.mergeField(field, nested(sample.apply(age)));
+      if (!lost.test(SECONDS - age)) {
+        one.mergeField(field, nested(sample.apply(age)));
+      }
     }
     request.mergeField(1, nested(one));
     return this;

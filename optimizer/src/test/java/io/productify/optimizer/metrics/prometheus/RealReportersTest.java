@@ -1,0 +1,161 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import io.vertx.mutiny.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Seven reporters count 10 requests a second each, and Prometheus lacks samples of three. */
+@Tag("real-prometheus")
+class RealReportersTest {
+
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
+
+  @TempDir private static Path directory;
+  private static RealPrometheus prometheus;
+  private static Vertx vertx;
+
+  private PrometheusMetricsSource source;
+
+  @BeforeEach
+  void begin() {
+    source =
+        new PrometheusMetricsSource(
+            vertx,
+            new PrometheusSettings(
+                new Endpoint(prometheus.url(), 30_000, Optional.empty(), Access.open()),
+                new WindowSettings(15, 20, 600),
+                new SeriesSettings("app", List.of(), Map.of(), Map.of("blue", List.of("green")))),
+            () -> {});
+  }
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(directory);
+    RemoteWrite series = new RemoteWrite(NOW);
+    seven(series, "http_requests_total{app=lost", 10, ago -> ago < 360);
+    seven(series, "pfy_total_requests{app=lost", 10, ago -> ago < 360);
+    seven(series, "http_requests_total{app=late", 10, ago -> ago == 0);
+    seven(series, "http_requests_total{app=once", 10, ago -> ago == 15);
+    seven(series, "http_requests_total{app=back", 10, ago -> ago > 60 && ago < 360);
+    seven(series, "http_requests_total{app=idle", 0, ago -> ago < 360);
+    seven(series, "traefik_router_requests_total{service=lost", 10, ago -> ago < 360);
+    seven(series, "traefik_router_requests_total{service=removed", 10, ago -> ago < 900);
+    seven(series, "http_requests_total{app=grown", 10, ago -> ago < 360);
+    for (int i = 7; i < 10; i++) {
+      series
+          .without(ago -> ago > 60)
+          .counter("http_requests_total{app=grown,instance=i" + i + "}", 10);
+    }
+    series.without(ago -> ago < 120).counter("pfy_total_requests{app=blue}", 70);
+    series.without(ago -> ago > 90).counter("pfy_total_requests{app=green}", 140);
+    series.to(prometheus);
+    vertx = Vertx.vertx();
+  }
+
+  private static void seven(RemoteWrite series, String start, double each, LongPredicate lost) {
+    for (int i = 0; i < 7; i++) {
+      series.without(i < 3 ? lost : ago -> false).counter(start + ",instance=i" + i + "}", each);
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    vertx.closeAndAwait();
+    prometheus.close();
+  }
+
+  private MetricsWindow read(String load, int replicas, int secondsAgo) {
+    Identity identity =
+        new Identity("shop", "", "", Optional.of(NamedLoad.parse(load, "")), List.of());
+    MetricsQuery query =
+        new MetricsQuery(
+            ScalingTarget.of("web", identity, ""), replicas, NOW.minusSeconds(secondsAgo));
+    return source.read(query).toCompletableFuture().join().window();
+  }
+
+  private static double newest(MetricsWindow window) {
+    double[] filled = MetricsWindow.filled(window.column(Series.REQUEST_RATE).orElseThrow());
+    return filled[filled.length - 1];
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http:lost", "default:lost"})
+  void replicasThatRunAndAreNotScrapedPutTheLoadInDoubtAlsoAfterARestart(String load) {
+    assertThat(read(load, 7, 0).doubt()).hasValue("4 of 7 replicas are measured");
+  }
+
+  @Test
+  void noReadingOfALossIsBothLowAndTrusted() {
+    for (int ago = 420; ago >= 0; ago -= 15) {
+      MetricsWindow window = read("http:lost", 7, ago);
+      assertThat(window.doubt().isPresent() || newest(window) > 69.9).as("%d s ago", ago).isTrue();
+    }
+  }
+
+  @Test
+  void replicasThatWereRemovedAreNotMissing() {
+    for (int ago = 420; ago >= 0; ago -= 15) {
+      MetricsWindow window = read("http:lost", ago > 345 ? 7 : 4, ago);
+      assertThat(window.doubt()).as("%d s ago", ago).isEmpty();
+    }
+    assertThat(newest(read("http:lost", 4, 0))).isCloseTo(40, within(1e-6));
+  }
+
+  @Test
+  void newReplicasDoNotStandInForMissingOnes() {
+    read("http:grown", 7, 120);
+    assertThat(read("http:grown", 10, 0).doubt()).hasValue("7 of 10 replicas are measured");
+  }
+
+  @Test
+  void aRemovalExplainsOnlyAsManyAsItTook() {
+    assertThat(read("http:lost", 6, 0).doubt()).hasValue("4 of 6 replicas are measured");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http:late", "http:once", "http:back"})
+  void lateSamplesOneLostScrapeAndALossThatIsOverLeaveTheWholeLoad(String load) {
+    MetricsWindow window = read(load, 7, 0);
+
+    assertThat(window.doubt()).isEmpty();
+    assertThat(newest(window)).isCloseTo(70, within(1e-6));
+  }
+
+  @Test
+  void anIdleServiceMayShrinkAlthoughSomeReplicasHaveNoCounter() {
+    assertThat(read("http:idle", 7, 0).doubt()).isEmpty();
+  }
+
+  @Test
+  void aProxyIsMissedWhateverTheCountAndTakenAsRemovedAfterTenMinutes() {
+    assertThat(read("traefik:lost", 2, 0).doubt()).hasValue("4 of 7 proxies are measured");
+    assertThat(read("traefik:removed", 20, 0).doubt()).isEmpty();
+  }
+
+  @Test
+  void aRiseCountsAlthoughAnAliasHasJustEnded() {
+    assertThat(newest(read("default:blue", 1, 0))).isCloseTo(140, within(1e-6));
+  }
+}
