@@ -40,12 +40,7 @@ class LoadWiring {
     }
     PrometheusSettings settings = PrometheusWiring.prometheus(config);
     Endpoint plans = settings.endpoint();
-    Endpoint patient =
-        new Endpoint(
-            plans.url(),
-            Math.max(SEARCH_TIMEOUT_MS, plans.timeoutMs()),
-            plans.caFile(),
-            plans.access());
+    Endpoint patient = plans.at(plans.url(), Math.max(SEARCH_TIMEOUT_MS, plans.timeoutMs()));
     return new PrometheusLoads(
         vertx, new PrometheusSettings(patient, settings.window(), settings.series()));
   }

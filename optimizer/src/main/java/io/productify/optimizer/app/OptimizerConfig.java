@@ -99,6 +99,18 @@ public interface OptimizerConfig {
   /** PEM file with the trusted certificates for Prometheus. */
   Optional<Path> prometheusCaFile();
 
+  /** PEM file with our certificate, for a Prometheus that asks for one. */
+  Optional<Path> prometheusCertFile();
+
+  /** PEM file with the key of this certificate, without a password. */
+  Optional<Path> prometheusKeyFile();
+
+  /** HTTP proxy on the way to Prometheus, as {@code http://host:port}. */
+  Optional<String> prometheusProxyUrl();
+
+  /** Further parameters of every query, as in an address: {@code latency_offset=1s}. */
+  Optional<String> prometheusQueryParameters();
+
   /** Bearer token for Prometheus. */
   Optional<String> prometheusBearerToken();
 

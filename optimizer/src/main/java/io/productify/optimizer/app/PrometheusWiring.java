@@ -2,6 +2,7 @@ package io.productify.optimizer.app;
 
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.http.Connection;
 import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.metrics.prometheus.Access;
 import io.productify.optimizer.metrics.prometheus.Endpoint;
@@ -107,8 +108,13 @@ public final class PrometheusWiring {
     return new Endpoint(
         config.prometheusUrl(),
         config.prometheusTimeoutMs(),
-        config.prometheusCaFile(),
-        access(config));
+        new Connection(
+            config.prometheusCaFile(),
+            config.prometheusCertFile(),
+            config.prometheusKeyFile(),
+            config.prometheusProxyUrl()),
+        access(config),
+        config.prometheusQueryParameters().orElse(""));
   }
 
   private static Supplier<Access> access(OptimizerConfig config) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.nomad;
 
+import io.productify.optimizer.metrics.http.Connection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ public record NomadAccess(
     try {
       URI uri = new URI(address);
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      if (http && uri.getHost() != null && uri.getRawUserInfo() == null) {
+      if (http && Connection.hasPlainHost(uri)) {
         return address.replaceAll("/+$", "");
       }
     } catch (URISyntaxException e) {

@@ -1,11 +1,17 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.http.Connection;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +19,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url base address, with the path prefix under which {@code /api/v1/query} lies, if any
  * @param timeoutMs time limit of one query, 1 to 60000 milliseconds
- * @param caFile certificates to trust instead of the platform's, PEM
+ * @param connection certificates and proxy
  * @param access credentials, read again for each query
+ * @param parameters added to every query, as in {@code a=1&b=2}; may be empty
  */
-public record Endpoint(String url, int timeoutMs, Optional<Path> caFile, Supplier<Access> access) {
+public record Endpoint(
+    String url, int timeoutMs, Connection connection, Supplier<Access> access, String parameters) {
 
   private static final String KEY = "optimizer.prometheus-";
+
+  /**
+   * A parameter that is not one of the query itself. Only a percent sign and & are special in it.
+   */
+  private static final Pattern PARAMETER =
+      Pattern.compile("(?!(query|time|start|end|step)=)[\\w.\\[\\]-]+=([^%]|%\\p{XDigit}{2})*+");
 
   public Endpoint {
     url = checked(url);
@@ -26,14 +40,39 @@ public record Endpoint(String url, int timeoutMs, Optional<Path> caFile, Supplie
       throw new IllegalArgumentException(
           KEY + "timeout-ms must be 1 to 60000 milliseconds, was " + timeoutMs);
     }
-    if (caFile.filter(file -> !Files.isReadable(file)).isPresent()) {
-      throw new IllegalArgumentException(KEY + "ca-file must be readable, was " + caFile.get());
+    Optional<String> mistake = connection.mistake(KEY);
+    if (mistake.isPresent()) {
+      throw new IllegalArgumentException(mistake.get());
     }
+    if (!parameters.isEmpty()
+        && !Stream.of(parameters.split("&", -1)).allMatch(PARAMETER.asMatchPredicate())) {
+      throw new IllegalArgumentException(
+          KEY
+              + "query-parameters must be name=value, joined by &, and none of query, time, start, end and step");
+    }
+  }
+
+  /** Returns the further parameters, each with its name and its decoded value. */
+  List<Map.Entry<String, String>> furtherParameters() {
+    return Stream.of(parameters.split("&", -1))
+        .filter(pair -> !pair.isEmpty())
+        .map(pair -> pair.split("=", 2))
+        .map(
+            pair ->
+                Map.entry(
+                    pair[0],
+                    URLDecoder.decode(pair[1].replace("+", "%2B"), StandardCharsets.UTF_8)))
+        .toList();
+  }
+
+  /** Returns this endpoint with another address and time limit. */
+  public Endpoint at(String otherUrl, int otherTimeoutMs) {
+    return new Endpoint(otherUrl, otherTimeoutMs, connection, access, parameters);
   }
 
   /** An endpoint with constant credentials. */
   public Endpoint(String url, int timeoutMs, Optional<Path> caFile, Access access) {
-    this(url, timeoutMs, caFile, () -> access);
+    this(url, timeoutMs, Connection.trusting(caFile), () -> access, "");
   }
 
   /** An endpoint without credentials and with a time limit of 1000 milliseconds. */
@@ -45,9 +84,8 @@ public record Endpoint(String url, int timeoutMs, Optional<Path> caFile, Supplie
     try {
       URI uri = new URI(url);
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      boolean plain =
-          uri.getRawUserInfo() == null && uri.getRawQuery() == null && uri.getRawFragment() == null;
-      if (http && uri.getHost() != null && plain) {
+      boolean plain = uri.getRawQuery() == null && uri.getRawFragment() == null;
+      if (http && Connection.hasPlainHost(uri) && plain) {
         return url.replaceAll("/+$", "");
       }
     } catch (URISyntaxException e) {

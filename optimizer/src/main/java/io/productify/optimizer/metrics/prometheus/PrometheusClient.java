@@ -9,7 +9,6 @@ import io.smallrye.mutiny.vertx.UniHelper;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -56,6 +56,10 @@ final class PrometheusClient implements AutoCloseable {
   private static final String INVALID =
       "status 400, the query or a regular expression in it is invalid there";
 
+  /** No count changes during a pause, so a longer one is cut short. */
+  private static final int LONGEST_PAUSE_SECONDS = 60;
+
+  private final AtomicInteger pauses = new AtomicInteger();
   private final Vertx vertx;
   private final AtomicReference<Dialect> dialect = new AtomicReference<>(Dialect.NEWEST);
   private final Endpoint endpoint;
@@ -76,10 +80,7 @@ final class PrometheusClient implements AutoCloseable {
             .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
             .setIdleTimeout(1 + endpoint.timeoutMs() / 1000)
             .setMaxPoolSize(CONNECTIONS);
-    endpoint
-        .caFile()
-        .ifPresent(
-            file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+    endpoint.connection().configure(options);
     this.web = WebClient.create(vertx.getDelegate(), options);
   }
 
@@ -140,6 +141,9 @@ final class PrometheusClient implements AutoCloseable {
 
   private Uni<PrometheusAnswer> ask(
       List<String> asked, boolean range, boolean compressed, Map<String, String> parameters) {
+    if (pauses.get() > 0) {
+      return Uni.createFrom().failure(unusable(asked, "it has asked us to wait (Retry-After)"));
+    }
     String path = range ? "/api/v1/query_range" : "/api/v1/query";
     boolean inAddress = parameters.getOrDefault("query", "").length() <= LONGEST_QUERY_IN_ADDRESS;
     HttpRequest<Buffer> request =
@@ -149,6 +153,9 @@ final class PrometheusClient implements AutoCloseable {
     if (!compressed) {
       request.putHeader("Accept-Encoding", "identity");
     }
+    endpoint
+        .furtherParameters()
+        .forEach(each -> request.addQueryParam(each.getKey(), each.getValue()));
     if (inAddress) {
       parameters.forEach(request::addQueryParam);
     } else {
@@ -194,6 +201,9 @@ final class PrometheusClient implements AutoCloseable {
     if (response.statusCode() == 400 || response.statusCode() == 422) {
       learnDialect(known -> known.without(String.valueOf(response.bodyAsString())));
     }
+    if (response.statusCode() == 429 || response.statusCode() == 503) {
+      pause(String.valueOf(response.getHeader("Retry-After")).strip());
+    }
     if (response.statusCode() != 200) {
       throw unusable(asked, meaningOf(response.statusCode()));
     }
@@ -205,6 +215,15 @@ final class PrometheusClient implements AutoCloseable {
       return answer;
     } catch (DecodeException e) {
       throw unusable(asked, e.getMessage());
+    }
+  }
+
+  /** Sends no query for the seconds that a store has named. A date is not read. */
+  private void pause(String retryAfter) {
+    if (retryAfter.matches("0*[1-9][0-9]{0,8}")) {
+      pauses.incrementAndGet();
+      long seconds = Math.min(LONGEST_PAUSE_SECONDS, Long.parseLong(retryAfter));
+      vertx.setTimer(Duration.ofSeconds(seconds).toMillis(), timer -> pauses.decrementAndGet());
     }
   }
 

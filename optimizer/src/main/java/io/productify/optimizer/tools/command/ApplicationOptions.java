@@ -131,9 +131,7 @@ class ApplicationOptions {
     String address = url == null ? endpoint.url() : url;
     try {
       return new PrometheusSettings(
-          new Endpoint(address, TIMEOUT_MS, endpoint.caFile(), endpoint.access()),
-          configured.window(),
-          configured.series());
+          endpoint.at(address, TIMEOUT_MS), configured.window(), configured.series());
     } catch (IllegalArgumentException e) {
       String reason = String.valueOf(e.getMessage());
       throw new IllegalArgumentException(

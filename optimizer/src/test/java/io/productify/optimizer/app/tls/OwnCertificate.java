@@ -18,12 +18,12 @@ import java.util.List;
  * @param cert the certificate in PEM form
  * @param key the key in the PEM form of PKCS #8
  */
-record OwnCertificate(Path cert, Path key) {
+public record OwnCertificate(Path cert, Path key) {
 
   private static final char[] PASSWORD = "changeit".toCharArray();
 
   /** Makes a certificate for a name, with a key of type RSA or EC. */
-  static OwnCertificate make(Path folder, String name, String algorithm)
+  public static OwnCertificate make(Path folder, String name, String algorithm)
       throws IOException, InterruptedException, GeneralSecurityException {
     Path store = folder.resolve(name + ".p12");
     Process keytool =
