@@ -1,25 +1,38 @@
 package io.productify.e2e.scenario;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.productify.e2e.process.LocalServer;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * The part of the EC2 Auto Scaling API that the agent's target {@code aws-asg} uses, for one group
  * of machines. New machines run at once.
+ *
+ * <p>Head and body of an answer leave in one write, which the JDK's server cannot do. The agent's
+ * AWS client may close its connection as soon as it has the head. It then takes an order for
+ * failed, starts no cooldown, and orders again.
  */
 final class AutoscalingGroup implements AutoCloseable {
+  private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
+  private static final int PATIENCE_MILLIS = 5000;
+
   private final String name;
-  private final HttpServer server;
+  private final ServerSocket server;
   private final List<Integer> orders = new CopyOnWriteArrayList<>();
   private volatile int machines;
 
@@ -27,15 +40,20 @@ final class AutoscalingGroup implements AutoCloseable {
   AutoscalingGroup(String name, int machines) {
     this.name = name;
     this.machines = machines;
-    server = LocalServer.open();
-    server.createContext("/", this::answer);
-    server.start();
+    try {
+      server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Thread thread = new Thread(this::serve, "autoscaling-group");
+    thread.setDaemon(true);
+    thread.start();
   }
 
   /** Returns the environment variables with which an AWS client uses this API. */
   Map<String, String> environment() {
     return Map.of(
-        "AWS_ENDPOINT_URL", "http://127.0.0.1:" + server.getAddress().getPort(),
+        "AWS_ENDPOINT_URL", "http://127.0.0.1:" + server.getLocalPort(),
         "AWS_REGION", "eu-central-1",
         "AWS_ACCESS_KEY_ID", "nobody",
         "AWS_SECRET_ACCESS_KEY", "nothing",
@@ -47,8 +65,35 @@ final class AutoscalingGroup implements AutoCloseable {
     return List.copyOf(orders);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+  private void serve() {
+    while (!server.isClosed()) {
+      try (Socket client = server.accept()) {
+        client.setSoTimeout(PATIENCE_MILLIS);
+        String body = answer(formOf(client));
+        String head = "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + body.length();
+        client.getOutputStream().write((head + "\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        // The server is closed, or a client has left without a request.
+      }
+    }
+  }
+
+  private static String formOf(Socket client) throws IOException {
+    InputStream in = new BufferedInputStream(client.getInputStream());
+    StringBuilder head = new StringBuilder();
+    while (head.indexOf("\r\n\r\n") < 0) {
+      int next = in.read();
+      if (next < 0) {
+        throw new EOFException();
+      }
+      head.append((char) next);
+    }
+    Matcher length = CONTENT_LENGTH.matcher(head);
+    int bytes = length.find() ? Integer.parseInt(length.group(1)) : 0;
+    return new String(in.readNBytes(bytes), StandardCharsets.UTF_8);
+  }
+
+  private String answer(String form) {
     Map<String, String> asked =
         Arrays.stream(form.split("&"))
             .map(pair -> pair.split("=", 2))
@@ -64,15 +109,7 @@ final class AutoscalingGroup implements AutoCloseable {
           case "UpdateAutoScalingGroup" -> ordered(Integer.parseInt(asked.get("DesiredCapacity")));
           default -> throw new IllegalStateException("not served here: " + action);
         };
-    byte[] body =
-        "<%1$sResponse><%1$sResult>%2$s</%1$sResult></%1$sResponse>"
-            .formatted(action, result)
-            .getBytes(StandardCharsets.UTF_8);
-    try (exchange) {
-      exchange.getResponseHeaders().set("Content-Type", "text/xml");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
+    return "<%1$sResponse><%1$sResult>%2$s</%1$sResult></%1$sResponse>".formatted(action, result);
   }
 
   private String ordered(int wanted) {
@@ -99,6 +136,10 @@ final class AutoscalingGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    server.stop(0);
+    try {
+      server.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -46,11 +46,7 @@ class HostSignalTest {
               stage.reactivePolicy(shop),
               hosts(stage));
       agent.awaitEvaluation(shop, 0, line -> line.from() == 3);
-      // The agent's AWS client can lose its first answer; the agent tries again at a reload.
-      if (agent.log().lines().stream()
-          .anyMatch(line -> line.contains("error starting the policy"))) {
-        agent.process().signal("HUP");
-      }
+
       Await.until("that the signal is down", Stage.LIMIT, () -> wanted(stage).equals("0"));
       AtomicInteger checks = new AtomicInteger();
       assertThat(
