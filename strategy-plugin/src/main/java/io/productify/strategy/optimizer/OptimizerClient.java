@@ -4,12 +4,11 @@ import com.google.gson.JsonParseException;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Kind;
 import io.productify.strategy.optimizer.PlanReply.Planned;
+import io.productify.strategy.policy.HostNames;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -106,10 +105,12 @@ public final class OptimizerClient implements Optimizer {
     try {
       StrategyConfig config = request.config();
       Optional<String> token = config.token(warn);
-      lookUp(config.optimizerUrl());
+      // The JDK's client resolves names on a thread that all addresses share, and must not block
+      // it.
+      URI uri = HostNames.resolved(config.optimizeUri());
       int cacheSeconds = config.planning().cacheSeconds();
       CompletableFuture<HttpResponse<byte[]>> exchange =
-          http.get().sendAsync(httpRequest(request, token), info -> new BoundedBody());
+          http.get().sendAsync(httpRequest(request, uri, token), info -> new BoundedBody());
       var unused =
           exchange
               .thenApply(
@@ -122,15 +123,9 @@ public final class OptimizerClient implements Optimizer {
     }
   }
 
-  // The JDK's client resolves names on a thread that all addresses share. This call fills the JDK's
-  // cache before, so that the client does not block there.
-  private static void lookUp(URI url) throws UnknownHostException {
-    InetAddress unused = InetAddress.getByName(url.getHost());
-  }
-
-  private static HttpRequest httpRequest(OptimizeRequest request, Optional<String> token) {
+  private static HttpRequest httpRequest(OptimizeRequest request, URI uri, Optional<String> token) {
     HttpRequest.Builder builder =
-        HttpRequest.newBuilder(request.config().optimizeUri())
+        HttpRequest.newBuilder(uri)
             .header("Content-Type", "application/json")
             .header("Accept", "application/json")
             .header(APPLICATION, application(request.identity().application()))

@@ -81,7 +81,7 @@ final class OptimizerKeys {
       boolean web = "http".equalsIgnoreCase(url.getScheme()) || isEncrypted(url);
       boolean bare =
           url.getRawUserInfo() == null && url.getRawQuery() == null && url.getRawFragment() == null;
-      return web && bare && url.getHost() != null && url.getPort() != 0 && url.getPort() <= 65535
+      return web && bare && HostNames.hasHost(url) && url.getPort() != 0 && url.getPort() <= 65535
           ? Optional.of(url)
           : Optional.empty();
     } catch (URISyntaxException e) {

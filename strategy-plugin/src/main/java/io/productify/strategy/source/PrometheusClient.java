@@ -2,9 +2,11 @@ package io.productify.strategy.source;
 
 import io.productify.strategy.optimizer.BoundedBody;
 import io.productify.strategy.plan.Evaluation.Sample;
+import io.productify.strategy.policy.HostNames;
 import io.productify.strategy.policy.SourceConfig;
 import java.net.URI;
 import java.net.URLEncoder;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -42,8 +44,18 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
       return CompletableFuture.completedFuture(
           List.of(new Sample(to, Double.parseDouble(constant.group(1)))));
     }
+    URI address;
+    try {
+      address =
+          config.address().getHost() == null
+              ? HostNames.resolved(config.address())
+              : config.address();
+    } catch (UnknownHostException e) {
+      return CompletableFuture.failedFuture(
+          new QueryFailedException("Prometheus at " + config.address() + words(e)));
+    }
     CompletableFuture<HttpResponse<byte[]>> exchange =
-        http.get().sendAsync(request(query, from, to), info -> new BoundedBody());
+        http.get().sendAsync(request(address, query, from, to), info -> new BoundedBody());
     return exchange
         .copy()
         .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -55,10 +67,10 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
         .thenApply(response -> QueryJson.samples(response.statusCode(), response.body()));
   }
 
-  private HttpRequest request(String query, Instant from, Instant to) {
+  private HttpRequest request(URI address, String query, Instant from, Instant to) {
     boolean instant = from.equals(to);
     String when = instant ? "&time=" + to : "&start=" + from + "&end=" + to + "&step=1";
-    String base = config.address().toString().replaceFirst("/$", "");
+    String base = address.toString().replaceFirst("/$", "");
     HttpRequest.Builder builder =
         HttpRequest.newBuilder(URI.create(base + "/api/v1/query" + (instant ? "" : "_range")))
             .header("Content-Type", "application/x-www-form-urlencoded")
