@@ -6,7 +6,6 @@
 # and publish_allocation_metrics = true in their telemetry block.
 
 global:
-  # Set OPTIMIZER_SCRAPE_INTERVAL_SECONDS of the optimizer to the same value.
   scrape_interval: 15s
 
 # docs/runbook.md explains each alert.

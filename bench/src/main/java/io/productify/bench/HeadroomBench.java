@@ -8,6 +8,7 @@ import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.forecast.trees.TreeModel;
 import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.headroom.HeadroomTask;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.lang.ref.Reference;
@@ -96,7 +97,7 @@ public final class HeadroomBench {
             99.9,
             7,
             0,
-            true);
+            DataQuality.COMPLETE);
     double[] millis = new double[APPLICATIONS];
     for (int app = 0; app < APPLICATIONS; app++) {
       long start = System.nanoTime();

@@ -10,6 +10,7 @@ import io.productify.optimizer.engine.policy.PolicyBook;
 import io.productify.optimizer.metrics.NodeSource;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
+import io.productify.optimizer.metrics.http.Connection;
 import io.productify.optimizer.metrics.nomad.NomadAccess;
 import io.productify.optimizer.metrics.nomad.NomadNodes;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
@@ -65,7 +66,11 @@ class GuardWiring {
     OptimizerConfig.NomadKeys keys = config.nomad();
     return new NomadNodes(
         vertx,
-        new NomadAccess(keys.address(), nomadToken(keys), keys.caFile(), keys.nodeMeta()),
+        new NomadAccess(
+            keys.address(),
+            nomadToken(keys),
+            new Connection(keys.caFile(), keys.certFile(), keys.keyFile(), Optional.empty()),
+            keys.nodeMeta()),
         clock,
         NOMAD_RETRY);
   }

@@ -92,9 +92,17 @@ public interface OptimizerConfig {
   @WithDefault("http://127.0.0.1:9090")
   String prometheusUrl();
 
-  /** Time limit of one query in milliseconds. */
+  /** Time limit of a query that a plan waits for, in milliseconds. */
   @WithDefault("1000")
   int prometheusTimeoutMs();
+
+  /** Time limit of a query for a history or for an older part of a window, in milliseconds. */
+  @WithDefault("30000")
+  int prometheusBackgroundTimeoutMs();
+
+  /** Seconds by which the newest load is read earlier, for a store whose samples come late. */
+  @WithDefault("0")
+  int prometheusQueryOffsetSeconds();
 
   /** PEM file with the trusted certificates for Prometheus. */
   Optional<Path> prometheusCaFile();
@@ -133,7 +141,7 @@ public interface OptimizerConfig {
   @WithDefault("60")
   int readyGraceSeconds();
 
-  /** Seconds between two scrapes of the application. */
+  /** Seconds of a step. The scrape interval of each application is found from its samples. */
   @WithDefault("15")
   int scrapeIntervalSeconds();
 
@@ -364,6 +372,14 @@ public interface OptimizerConfig {
     /** PEM file with the trusted certificates for Nomad. */
     @WithDefault("${NOMAD_CACERT:}")
     Optional<Path> caFile();
+
+    /** PEM file with a client certificate, for a Nomad with {@code verify_https_client}. */
+    @WithDefault("${NOMAD_CLIENT_CERT:}")
+    Optional<Path> certFile();
+
+    /** PEM file with the key of this certificate. */
+    @WithDefault("${NOMAD_CLIENT_KEY:}")
+    Optional<Path> keyFile();
 
     /**
      * Whether to read the metadata of the nodes, for policies that filter by it; this takes one

@@ -8,6 +8,7 @@ import io.productify.optimizer.metrics.prometheus.Access;
 import io.productify.optimizer.metrics.prometheus.Endpoint;
 import io.productify.optimizer.metrics.prometheus.LoadSourceFile;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
+import io.productify.optimizer.metrics.prometheus.ReadLimits;
 import io.productify.optimizer.metrics.prometheus.SeriesSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
@@ -49,7 +50,14 @@ public final class PrometheusWiring {
   }
 
   public static PrometheusSettings prometheus(OptimizerConfig config) {
-    return new PrometheusSettings(endpoint(config), window(config), series(config));
+    return new PrometheusSettings(
+        endpoint(config),
+        window(config),
+        series(config),
+        new ReadLimits(
+            config.prometheusBackgroundTimeoutMs(),
+            config.prometheusQueryOffsetSeconds(),
+            config.servingCapacity()));
   }
 
   static RecordedSettings recorded(OptimizerConfig config) {
@@ -104,7 +112,7 @@ public final class PrometheusWiring {
     return given;
   }
 
-  private static Endpoint endpoint(OptimizerConfig config) {
+  static Endpoint endpoint(OptimizerConfig config) {
     return new Endpoint(
         config.prometheusUrl(),
         config.prometheusTimeoutMs(),

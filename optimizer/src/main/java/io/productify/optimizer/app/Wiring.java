@@ -88,7 +88,10 @@ class Wiring {
       return new RecordedMetricsSource(PrometheusWiring.recorded(config), clock.instant());
     }
     return new PrometheusMetricsSource(
-        vertx, PrometheusWiring.prometheus(config), contact::answered);
+        vertx,
+        PrometheusWiring.prometheus(config),
+        PrometheusWiring.signals(config),
+        contact::answered);
   }
 
   void close(@Disposes MetricsSource source) throws Exception {
@@ -262,7 +265,11 @@ class Wiring {
             config.daySeconds() < LocalCalendar.DAY_SECONDS ? 0 : config.historyDays(),
             config.historyStepSeconds(),
             config.historyRefreshSeconds());
-    return new HistoryMemory(histories, settings, config.servingCapacity());
+    return new HistoryMemory(
+        histories,
+        settings,
+        config.servingCapacity(),
+        PrometheusWiring.endpoint(config).patience());
   }
 
   @Produces

@@ -130,6 +130,14 @@ public record DemandModel(Map<Series, Double> weights) {
       return get(Series.QUEUE_ARRIVAL_RATE) > 0 || get(Series.QUEUE_PROCESSED_RATE) > 0;
     }
 
+    /** Tells whether the queue works, or items, logins or requests wait. */
+    public boolean hasOtherWork() {
+      return queueWorks()
+          || get(Series.QUEUE_WAITING) > 0
+          || get(Series.AUTHENTICATION_AWAITING_USERS) > 0
+          || get(Series.ACTIVATOR_PENDING_REQUESTS) > 0;
+    }
+
     double get(Series series) {
       return values.getOrDefault(series, 0.0);
     }

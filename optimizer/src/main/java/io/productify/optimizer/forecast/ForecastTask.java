@@ -1,5 +1,6 @@
 package io.productify.optimizer.forecast;
 
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.ScalingTarget;
 
 /**
@@ -9,15 +10,14 @@ import io.productify.optimizer.metrics.ScalingTarget;
  * @param load its recent request rate; the forecast starts one step after the last point
  * @param past history and calendar
  * @param wanted horizon and upper quantile
- * @param inDoubt whether a part of the load may be missing from the window; no model is fitted to
- *     it then
+ * @param quality of the window
  */
 public record ForecastTask(
-    ScalingTarget target, LoadWindow load, Past past, Wanted wanted, boolean inDoubt) {
+    ScalingTarget target, LoadWindow load, Past past, Wanted wanted, DataQuality quality) {
 
   /** A task whose window holds the whole load. */
   public ForecastTask(ScalingTarget target, LoadWindow load, Past past, Wanted wanted) {
-    this(target, load, past, wanted, false);
+    this(target, load, past, wanted, DataQuality.COMPLETE);
   }
 
   /**
@@ -52,6 +52,6 @@ public record ForecastTask(
 
   /** Returns this task for another window and past. */
   public ForecastTask with(LoadWindow otherLoad, Past otherPast) {
-    return new ForecastTask(target, otherLoad, otherPast, wanted, inDoubt);
+    return new ForecastTask(target, otherLoad, otherPast, wanted, quality);
   }
 }

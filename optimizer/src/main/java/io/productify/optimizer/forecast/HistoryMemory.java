@@ -9,6 +9,7 @@ import io.productify.optimizer.metrics.TimeGrid;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** A cache for the load of the last weeks of each application. Thread-safe. */
 public final class HistoryMemory {
@@ -17,16 +18,24 @@ public final class HistoryMemory {
   private final HistorySettings settings;
   private final RefreshingCache<String, LoadHistory> histories;
 
+  /** Creates an empty cache for a source that answers at once. */
+  public HistoryMemory(HistorySource source, HistorySettings settings, int capacity) {
+    this(source, settings, capacity, RefreshingCache.ENDLESS_PATIENCE);
+  }
+
   /**
    * Creates an empty cache.
    *
    * @param capacity number of applications, at least 1
+   * @param patience runs a task when the first plan of an application must go on without a history
    */
-  public HistoryMemory(HistorySource source, HistorySettings settings, int capacity) {
+  public HistoryMemory(
+      HistorySource source, HistorySettings settings, int capacity, Executor patience) {
 
     this.source = source;
     this.settings = settings;
-    this.histories = new RefreshingCache<>(capacity, history -> settings.refreshSeconds());
+    this.histories =
+        new RefreshingCache<>(capacity, history -> settings.refreshSeconds(), patience);
   }
 
   /** Returns the history of the application; the stage never fails. */

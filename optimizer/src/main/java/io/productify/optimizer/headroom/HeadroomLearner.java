@@ -2,6 +2,7 @@ package io.productify.optimizer.headroom;
 
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
@@ -155,8 +156,10 @@ final class HeadroomLearner {
     } else if (!historyPlayed && isOlder(task.past().history()) && earlierPoints(task) > 0) {
       playPast(task);
     }
-    served.book(task, peaks.highest());
-    if (task.certain()) {
+    if (!task.quality().has(DataQuality.Defect.UNCONFIRMED)) {
+      served.book(task, peaks.highest());
+    }
+    if (task.quality().isComplete()) {
       lastOutlook = learn(task, lastOutlook.map(Outlook::unpacked)).map(Outlook::packed);
     }
   }
@@ -326,6 +329,7 @@ final class HeadroomLearner {
     if (promise.learning()) {
       needs.whileLearning();
     }
+    needs.whileSteady();
     needs.forEvents();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(

@@ -4,6 +4,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.TimeGrid;
 
 /**
@@ -20,7 +21,7 @@ import io.productify.optimizer.metrics.TimeGrid;
  * @param windowDays days over which the share is measured
  * @param leastOffered requests per second that seem to be asked for, if more wait than are
  *     answered; else 0
- * @param certain whether the load is complete, so that rules may be judged by it
+ * @param quality of the load
  */
 public record HeadroomTask(
     LoadWindow window,
@@ -33,7 +34,7 @@ public record HeadroomTask(
     double serviceLevel,
     int windowDays,
     double leastOffered,
-    boolean certain) {
+    DataQuality quality) {
 
   /**
    * How soon the count can follow the load.
@@ -71,7 +72,7 @@ public record HeadroomTask(
         serviceLevel,
         windowDays,
         0,
-        true);
+        DataQuality.COMPLETE);
   }
 
   /** Stretches the short days of a demo to 24 hours, so that rules know only one kind of day. */
@@ -95,7 +96,7 @@ public record HeadroomTask(
         serviceLevel,
         windowDays,
         leastOffered,
-        certain);
+        quality);
   }
 
   /** Returns the smallest whole number of replicas that serves a load, at least 1. */

@@ -1,6 +1,7 @@
 package io.productify.optimizer.headroom;
 
 import io.productify.optimizer.forecast.CalendarCursor;
+import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
 import java.util.List;
@@ -14,11 +15,11 @@ final class Needs {
   /** While the rules still learn, the load is at most this share of the capacity. */
   private static final double LEARNING_UTILIZATION = 0.6;
 
-  /** Without any load for so long, an application may have no replica. */
-  private static final int IDLE_SECONDS = 900;
+  /** The time over which a load must have no trend; fewer points tell no trend from noise. */
+  private static final int STEADY_SECONDS = 1800;
 
-  /** A forecast below this share of the highest load is none. */
-  private static final double NO_LOAD = 1e-3;
+  private static final int MIN_STEADY_POINTS = 20;
+  private static final double MAX_TOLERANCE = 0.1;
 
   private final HeadroomTask task;
   private final double[] needed;
@@ -38,9 +39,39 @@ final class Needs {
 
   /** Adds a generous headroom, because too little load is known to trust a rule. */
   void whileLearning() {
-    double guess = task.window().latest() / LEARNING_UTILIZATION;
+    double guess = RecentHighs.ofLoad(task.window()) / LEARNING_UTILIZATION;
     for (int step = 0; step < needed.length; step++) {
       raise(step, guess, "the newest load and two thirds more");
+    }
+  }
+
+  /**
+   * Keeps a replica that is spare only by noise: while the load has no trend, a need within two
+   * usual changes of the load, and at most a tenth, of the next higher count stays at that count.
+   */
+  void whileSteady() {
+    int stepSeconds = task.window().grid().stepSeconds();
+    int points = Math.min(task.window().length(), STEADY_SECONDS / stepSeconds);
+    if (points < MIN_STEADY_POINTS) {
+      return;
+    }
+    int length = task.window().length();
+    LoadWindow recent =
+        new LoadWindow(
+            task.window().grid().part(length - points, length),
+            Arrays.copyOfRange(task.window().requestsPerSecond(), length - points, length));
+    double level = recent.recentMean(points);
+    double tolerance = Math.min(MAX_TOLERANCE, 2 * recent.meanChange() / level);
+    double fewer = (task.running() - 1) * task.perReplica();
+    boolean steady = recent.recentMean(points / 4) >= (1 - tolerance / 3) * level;
+    for (int step = 0; steady && step < needed.length; step++) {
+      if (needed[step] <= fewer) {
+        double tolerated = (1 + tolerance) * needed[step];
+        raise(
+            step,
+            tolerated > fewer ? Math.min(tolerated, fewer + task.perReplica()) : 0,
+            "a steady load and its noise");
+      }
     }
   }
 
@@ -64,11 +95,12 @@ final class Needs {
    */
   void noneWhileIdle(double peak) {
     double[] rates = task.window().requestsPerSecond();
-    int from = rates.length - Math.max(1, IDLE_SECONDS / task.window().grid().stepSeconds());
+    int seconds = task.window().grid().stepSeconds();
     boolean idle =
-        from >= 0 && Arrays.stream(rates, from, rates.length).allMatch(rate -> rate == 0);
+        rates.length >= Idleness.SECONDS / seconds
+            && Arrays.stream(Idleness.recentRates(rates, seconds)).allMatch(rate -> rate == 0);
     for (int step = 0; idle && step < needed.length; step++) {
-      boolean expected = jumps[step] > 0 || task.medians()[step] > NO_LOAD * peak;
+      boolean expected = jumps[step] > 0 || Idleness.isExpected(task.medians()[step], peak);
       if (!expected && needed[step] <= task.perReplica()) {
         needed[step] = 0;
         grounds[step] = "no request for 15 minutes";

@@ -1,5 +1,6 @@
 package io.productify.optimizer.headroom;
 
+import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.metrics.TimeGrid;
 
 /**
@@ -28,6 +29,18 @@ final class RecentHighs {
     this.holdSeconds = Math.max(HOLD_SECONDS, stepSeconds);
     this.highs = new float[2 * rows];
     this.epochSeconds = new long[2 * rows];
+  }
+
+  /** Returns the highest load of the last five minutes, or since its last deep fall. */
+  static double ofLoad(LoadWindow window) {
+    double[] rates = window.requestsPerSecond();
+    double latest = window.latest();
+    double highest = latest;
+    int first = Math.max(0, rates.length - 1 - HOLD_SECONDS / window.grid().stepSeconds());
+    for (int i = rates.length - 1; i >= first && !(latest < DEEP_FALL * rates[i]); i--) {
+      highest = rates[i] > highest ? rates[i] : highest;
+    }
+    return highest;
   }
 
   /** Holds each value for these steps from now on, if that is longer than five minutes. */

@@ -24,6 +24,7 @@ public final class LastKnown {
   private final Map<TaskKey, Allocation> allocations;
   private final Map<String, UsualResponseTime> responseTimes;
   private final Map<ScalingTarget, Relief> reliefs;
+  private final Map<ScalingTarget, LoadImputation> imputations;
   private final Map<ScalingTarget, SignalReading.Sample> processors;
 
   /** Requests per second of one replica, by target and latency. */
@@ -87,6 +88,7 @@ public final class LastKnown {
     this.allocations = BoundedMap.leastRecentlyUsed(capacity);
     this.responseTimes = BoundedMap.leastRecentlyUsed(capacity);
     this.latencyLimits = BoundedMap.leastRecentlyUsed(capacity);
+    this.imputations = BoundedMap.leastRecentlyUsed(capacity);
     this.reliefs = BoundedMap.leastRecentlyUsed(capacity);
     this.processors = BoundedMap.leastRecentlyUsed(capacity);
   }
@@ -166,6 +168,15 @@ public final class LastKnown {
   /** Returns the usual response time of the application, seconds per request. */
   public synchronized Optional<Double> responseTimeSeconds(String app) {
     return Optional.ofNullable(responseTimes.get(app)).map(UsualResponseTime::seconds);
+  }
+
+  /** Returns the counts and reporters of the last windows. */
+  public synchronized LoadImputation imputation(ScalingTarget target) {
+    return imputations.getOrDefault(target, LoadImputation.NEW);
+  }
+
+  public synchronized void remember(ScalingTarget target, LoadImputation imputation) {
+    imputations.put(target, imputation);
   }
 
   /** Remembers the last scale-up because answers were slow. */

@@ -23,12 +23,15 @@ public interface MetricsSource {
    * @param currentReplicas running replicas, at least 0; with 0 there are no allocation metrics
    * @param now end of the window
    * @param size whether the size of a replica must be read
+   * @param signals whether the signals are wanted too, if the source gets them without a further
+   *     query
    */
-  public record MetricsQuery(ScalingTarget target, int currentReplicas, Instant now, Size size) {
+  public record MetricsQuery(
+      ScalingTarget target, int currentReplicas, Instant now, Size size, boolean signals) {
 
     /** Creates a query for both. */
     public MetricsQuery(ScalingTarget target, int currentReplicas, Instant now) {
-      this(target, currentReplicas, now, Size.REQUIRED);
+      this(target, currentReplicas, now, Size.REQUIRED, false);
     }
   }
 
@@ -57,21 +60,32 @@ public interface MetricsSource {
    * @param allocation size of one replica; empty if there are no allocation metrics
    * @param sizeDoubt why this size may be that of another job; empty if there is no doubt
    * @param search empty if the load has a newest sample, or the source has no more to say
+   * @param reporters whose rates the window adds up; empty for a recorded load, which is whole
+   * @param signals empty if they were not wanted, or must be read from their own source
    */
   public record MetricsReading(
       MetricsWindow window,
       Optional<Allocation> allocation,
       Optional<String> sizeDoubt,
-      Optional<Search> search) {
+      Optional<Search> search,
+      Optional<Reporters> reporters,
+      Optional<SignalReading> signals) {
 
     /** Creates a reading without remarks. */
     public MetricsReading(MetricsWindow window, Optional<Allocation> allocation) {
-      this(window, allocation, Optional.empty(), Optional.empty());
+      this(
+          window,
+          allocation,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     /** Returns this reading with other values. */
     public MetricsReading with(MetricsWindow otherWindow, Optional<Allocation> otherAllocation) {
-      return new MetricsReading(otherWindow, otherAllocation, sizeDoubt, search);
+      return new MetricsReading(
+          otherWindow, otherAllocation, sizeDoubt, search, reporters, signals);
     }
   }
 }

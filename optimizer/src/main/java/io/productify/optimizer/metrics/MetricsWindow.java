@@ -12,15 +12,12 @@ import java.util.Set;
  *
  * <p>A missing or infinite sample is {@code NaN}, never zero. A series without any sample is absent
  * from the window.
- *
- * <p>A window is in doubt if Prometheus answered only in part, so that there may be more load than
- * it shows. It can cause a scale-up but no scale-down, and no model is fitted to it.
  */
 public final class MetricsWindow {
 
   private final TimeGrid grid;
   private final EnumMap<Series, double[]> columns = new EnumMap<>(Series.class);
-  private final Optional<String> doubt;
+  private final DataQuality quality;
 
   /**
    * Copies the columns, except those without a finite sample.
@@ -28,17 +25,13 @@ public final class MetricsWindow {
    * @throws IllegalArgumentException if a column's length differs from the grid's
    */
   public MetricsWindow(TimeGrid grid, Map<Series, double[]> columns) {
-    this(grid, columns, Optional.empty());
+    this(grid, columns, DataQuality.COMPLETE);
   }
 
-  /**
-   * Copies the columns as the other constructor does.
-   *
-   * @param doubt why there may be more load than the window shows; empty if there is no doubt
-   */
-  public MetricsWindow(TimeGrid grid, Map<Series, double[]> columns, Optional<String> doubt) {
+  /** Copies the columns as the other constructor does. */
+  public MetricsWindow(TimeGrid grid, Map<Series, double[]> columns, DataQuality quality) {
     this.grid = grid;
-    this.doubt = doubt;
+    this.quality = quality;
     columns.forEach(
         (series, values) -> {
           if (values.length != grid.length()) {
@@ -88,14 +81,13 @@ public final class MetricsWindow {
     return grid;
   }
 
-  /** Returns why there may be more load than the window shows; empty if there is no doubt. */
-  public Optional<String> doubt() {
-    return doubt;
+  public DataQuality quality() {
+    return quality;
   }
 
-  /** Returns this window in doubt; an earlier doubt stays. */
-  public MetricsWindow doubted(Optional<String> why) {
-    return doubt.isPresent() || why.isEmpty() ? this : new MetricsWindow(grid, columns, why);
+  /** Returns this window with further defects. */
+  public MetricsWindow with(DataQuality further) {
+    return further.isComplete() ? this : new MetricsWindow(grid, columns, quality.and(further));
   }
 
   /** Returns the series that have at least one sample. */
@@ -171,7 +163,7 @@ public final class MetricsWindow {
     Map<Series, double[]> changed = new EnumMap<>(Series.class);
     changed.putAll(columns);
     changed.put(series, values);
-    return new MetricsWindow(grid, changed, doubt);
+    return new MetricsWindow(grid, changed, quality);
   }
 
   /** Returns this window without some columns. */
@@ -179,7 +171,7 @@ public final class MetricsWindow {
     Map<Series, double[]> kept = new EnumMap<>(Series.class);
     kept.putAll(columns);
     kept.keySet().removeAll(absent);
-    return new MetricsWindow(grid, kept, doubt);
+    return new MetricsWindow(grid, kept, quality);
   }
 
   @Override

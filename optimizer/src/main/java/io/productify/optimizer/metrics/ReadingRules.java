@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsSource.Search;
 import io.productify.optimizer.metrics.MetricsSource.Size;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,8 @@ import java.util.Set;
  * <p>The request rate must be fresh and, while replicas run and no capacity is given, the
  * allocation must be known: a missing series never counts as zero. While no replica runs, nothing
  * counts requests. The activator's pending requests must then be fresh instead, and the request
- * rate is zero.
+ * rate is zero. Work that waits or arrives in another series may raise a count without a request
+ * rate.
  */
 public final class ReadingRules {
 
@@ -24,6 +26,13 @@ public final class ReadingRules {
 
   /** Accepted difference between the clocks of the optimizer and of Prometheus. */
   private static final int CLOCK_DIFFERENCE_SECONDS = 60;
+
+  private static final Set<Series> OTHER_WORK =
+      EnumSet.of(
+          Series.QUEUE_ARRIVAL_RATE,
+          Series.QUEUE_WAITING,
+          Series.AUTHENTICATION_AWAITING_USERS,
+          Series.ACTIVATOR_PENDING_REQUESTS);
 
   private final String requestRateMetric;
   private final int stalenessSeconds;
@@ -58,9 +67,10 @@ public final class ReadingRules {
     boolean rateAnswers = isFresh(Series.REQUEST_RATE, query, window);
     boolean restsAtZero =
         query.currentReplicas() == 0 && isFresh(Series.ACTIVATOR_PENDING_REQUESTS, query, window);
+    boolean otherWorkOnly = !rateAnswers && !restsAtZero && hasOtherWork(query, window);
     List<String> missing = new ArrayList<>();
     List<String> remedies = new ArrayList<>();
-    if (!rateAnswers && !restsAtZero) {
+    if (!rateAnswers && !restsAtZero && !otherWorkOnly) {
       missing.addAll(reading.search().map(Search::series).orElse(List.of(requestRateMetric)));
       reading.search().map(Search::remedy).ifPresent(remedies::add);
     }
@@ -77,8 +87,26 @@ public final class ReadingRules {
       throw new MetricsUnavailableException(String.join("; ", remedies), missing);
     }
     MetricsWindow fresh = withoutStaleLevels(query, window);
+    if (otherWorkOnly) {
+      return reading.with(withoutRate(fresh), reading.allocation());
+    }
     MetricsWindow admitted = restsAtZero ? atRest(fresh) : withoutOddRates(query, fresh);
     return admitted == window ? reading : reading.with(admitted, reading.allocation());
+  }
+
+  private boolean hasOtherWork(MetricsQuery query, MetricsWindow window) {
+    return OTHER_WORK.stream()
+        .filter(series -> isFresh(series, query, window))
+        .anyMatch(series -> window.level(series).orElse(0.0) > 0);
+  }
+
+  /** A plan needs one request rate. It is the least one, and lowers no count. */
+  private static MetricsWindow withoutRate(MetricsWindow window) {
+    double[] rates = new double[window.grid().length()];
+    Arrays.fill(rates, 0, rates.length - 1, Double.NaN);
+    return window
+        .with(Series.REQUEST_RATE, rates)
+        .with(DataQuality.of(DataQuality.Defect.PARTIAL, "no request rate is measured"));
   }
 
   /**

@@ -5,15 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
  * A cache for values that change slowly and take long to read.
  *
- * <p>Only the first request for a key waits for a read. Later reads run in the background. After a
- * failure the old value stays, and the next attempt follows after {@value #RETRY_SECONDS} seconds.
- * The least recently used key is dropped when the cache is full. Thread-safe.
+ * <p>Only the first request for a key waits for a read, and only as long as its patience lasts.
+ * Later reads run in the background. After a failure the old value stays, and the next attempt
+ * follows after {@value #RETRY_SECONDS} seconds. The least recently used key is dropped when the
+ * cache is full. Thread-safe.
  */
 public final class RefreshingCache<K, V> {
 
@@ -22,8 +24,12 @@ public final class RefreshingCache<K, V> {
   /** Maximum number of concurrent reads in the background, so that they do not delay requests. */
   public static final int MOST_REFRESHES = 16;
 
+  /** The patience of a request that waits until its read has ended. */
+  public static final Executor ENDLESS_PATIENCE = task -> {};
+
   private final Map<K, Entry<V>> entries;
   private final ToIntFunction<V> lifetimeSeconds;
+  private final Executor patience;
   private int refreshes;
 
   /** The value of one key; guarded by the cache. */
@@ -40,13 +46,20 @@ public final class RefreshingCache<K, V> {
     }
   }
 
+  /** Creates an empty cache whose first requests wait until their read has ended. */
+  public RefreshingCache(int capacity, ToIntFunction<V> lifetimeSeconds) {
+    this(capacity, lifetimeSeconds, ENDLESS_PATIENCE);
+  }
+
   /**
    * Creates an empty cache.
    *
    * @param capacity number of keys, at least 1
    * @param lifetimeSeconds age at which a value is read again
+   * @param patience runs a task when a first request has waited long enough
    */
-  public RefreshingCache(int capacity, ToIntFunction<V> lifetimeSeconds) {
+  public RefreshingCache(int capacity, ToIntFunction<V> lifetimeSeconds, Executor patience) {
+    this.patience = patience;
     if (capacity < 1) {
       throw new IllegalArgumentException("capacity must be at least 1, was " + capacity);
     }
@@ -77,6 +90,9 @@ public final class RefreshingCache<K, V> {
           .thenCompose(source)
           .handle((value, failure) -> Optional.ofNullable(failure == null ? value : null))
           .thenAccept(value -> keep(entry, value, now));
+      if (!entry.first.isDone()) {
+        patience.execute(() -> entry.first.complete(true));
+      }
     }
     return answer;
   }

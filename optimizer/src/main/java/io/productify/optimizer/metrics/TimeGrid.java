@@ -49,6 +49,11 @@ public record TimeGrid(long startEpochSecond, int stepSeconds, int length) {
     return startEpochSecond + (long) index * stepSeconds;
   }
 
+  /** Returns the points from one index up to, but without, another. */
+  public TimeGrid part(int from, int until) {
+    return new TimeGrid(epochSecondAt(from), stepSeconds, until - from);
+  }
+
   /** Returns the UTC epoch second of the last point. */
   public long endEpochSecond() {
     return epochSecondAt(length - 1);

@@ -2,6 +2,8 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.metrics.CurrentResponseTime;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Relief;
@@ -37,9 +39,6 @@ import java.util.OptionalDouble;
 public record Answers(
     double seconds, double usualSeconds, double requestsPerSecond, int replicas, double capacity) {
 
-  /** The response time now is the median of the samples at so many points of the window. */
-  private static final int NEWEST_POINTS = 4;
-
   /** An overloaded replica always works on a request; half of that leaves room for errors. */
   private static final double FEWEST_IN_PROGRESS = 0.5;
 
@@ -63,12 +62,12 @@ public record Answers(
    *
    * @param note remark for the operator; empty if the response time is as usual
    * @param atLeast fewest replicas; 0 if the load alone decides
-   * @param lowerBound whether more requests may be waiting than are answered
+   * @param quality saturated if more requests may be waiting than are answered
    */
-  public record Finding(Optional<Plan.Note> note, int atLeast, boolean lowerBound) {
+  public record Finding(Optional<Plan.Note> note, int atLeast, DataQuality quality) {
 
     private static Finding planned(String text, int atLeast) {
-      return new Finding(Optional.of(Plan.Note.responseTime(text)), atLeast, false);
+      return new Finding(Optional.of(Plan.Note.responseTime(text)), atLeast, DataQuality.COMPLETE);
     }
   }
 
@@ -81,7 +80,7 @@ public record Answers(
       Evaluation evaluation, MetricsWindow window, double usualSeconds, double workPerRequest) {
     OptionalDouble capacity = evaluation.parameters().capacityPerReplica(workPerRequest);
     return new Answers(
-        window.median(Series.RESPONSE_TIME, NEWEST_POINTS).orElse(usualSeconds),
+        CurrentResponseTime.of(window, usualSeconds),
         usualSeconds,
         window.level(Series.REQUEST_RATE).orElse(0.0),
         evaluation.request().counts().current(),
@@ -120,7 +119,7 @@ public record Answers(
     int atLeast = Math.min(kept, most(evaluation.fleet()));
     return slow() || fast()
         ? Finding.planned(comparison() + ": planned with " + millis(usualSeconds), atLeast)
-        : new Finding(Optional.empty(), atLeast, false);
+        : new Finding(Optional.empty(), atLeast, DataQuality.COMPLETE);
   }
 
   /**
@@ -149,7 +148,7 @@ public record Answers(
             ? Plan.Note.noRelief(comparison() + ", and more replicas did not help")
             : Plan.Note.responseTime(comparison() + ": more requests may be waiting");
     int atLeast = Math.min(relief.wanted(requestsPerSecond), most);
-    return new Finding(Optional.of(note), atLeast, true);
+    return new Finding(Optional.of(note), atLeast, DataQuality.SATURATED);
   }
 
   /** Keeps the replicas that the processor use needs, but none that were added in vain. */
@@ -174,7 +173,7 @@ public record Answers(
   private Relief relief(Evaluation evaluation, Optional<Relief> last) {
     Relief next =
         new Relief(replicas, most(evaluation.fleet()), requestsPerSecond, now(evaluation));
-    int settling = NEWEST_POINTS * evaluation.horizon().stepSeconds();
+    int settling = CurrentResponseTime.NEWEST_POINTS * evaluation.horizon().stepSeconds();
     return last.map(relief -> relief.then(next, settling, patience(evaluation))).orElse(next);
   }
 

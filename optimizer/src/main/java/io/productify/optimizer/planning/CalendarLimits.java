@@ -64,7 +64,7 @@ final class CalendarLimits {
     int blockedSeconds = evaluation.request().reported().orderIntervalSeconds();
     long ordered = start - (long) stepsAhead * horizon.stepSeconds() - blockedSeconds;
     long stepsLeft = Math.max(0, Math.floorDiv(ordered - now, horizon.stepSeconds()));
-    int ramp = Math.max(1, evaluation.parameters().ramp().maxUp());
+    int ramp = Math.max(1, evaluation.parameters().leastScaleUp());
     return (int) Math.max(0, event.leastReplicas() - stepsLeft * ramp);
   }
 

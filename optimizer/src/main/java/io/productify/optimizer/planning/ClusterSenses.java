@@ -64,10 +64,16 @@ public record ClusterSenses(
 
   @Override
   public CompletionStage<Senses> read(PlanRequest request, Set<Need> needs, Instant now) {
+    return read(request, needs, now, Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Senses> read(
+      PlanRequest request, Set<Need> needs, Instant now, Optional<SignalReading> known) {
     Map<PolicyField, Object> policy = policy(request);
     CompletionStage<Optional<Situation>> situation =
         needs.contains(Need.SIGNALS)
-            ? situation(request, new ReactivePolicy(policy), now).thenApply(Optional::of)
+            ? situation(request, new ReactivePolicy(policy), now, known).thenApply(Optional::of)
             : CompletableFuture.completedStage(Optional.empty());
     CompletionStage<Optional<NodeView>> view =
         needs.contains(Need.NODES)
@@ -134,8 +140,9 @@ public record ClusterSenses(
   }
 
   private CompletionStage<Situation> situation(
-      PlanRequest request, ReactivePolicy policy, Instant now) {
+      PlanRequest request, ReactivePolicy policy, Instant now, Optional<SignalReading> known) {
     return reported(request, now)
+        .or(() -> known)
         .map(CompletableFuture::completedStage)
         .orElseGet(() -> sources.signals().read(request.target(), now))
         .exceptionally(failure -> SignalReading.NONE)

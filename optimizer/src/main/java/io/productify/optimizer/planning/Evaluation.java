@@ -6,6 +6,7 @@ import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
@@ -28,8 +29,7 @@ import java.util.function.LongSupplier;
  * @param parameters the planning parameters of this request
  * @param horizon length of the plan
  * @param timer measures the stages
- * @param mayFall whether replicas may be removed: only if the last decisions of the other instances
- *     are known, and the load of a promise
+ * @param quality of the inputs beside the load
  * @param calendarLimits lowest and highest count that calendar, schedule and a reset count ask for;
  *     0 for none
  */
@@ -41,7 +41,7 @@ public record Evaluation(
     PlanningParameters parameters,
     Horizon horizon,
     StageTimer timer,
-    boolean mayFall,
+    DataQuality quality,
     Limits calendarLimits) {
 
   /** Time to answer after the solver, which exceeds its limit by up to 80 ms. */
@@ -49,12 +49,20 @@ public record Evaluation(
 
   Evaluation knowingOthers(boolean known) {
     return new Evaluation(
-        request, stamp, engine, route, parameters, horizon, timer, known, calendarLimits);
+        request,
+        stamp,
+        engine,
+        route,
+        parameters,
+        horizon,
+        timer,
+        known ? quality : quality.and(unread("the decisions of the other instances")),
+        calendarLimits);
   }
 
   Evaluation withCalendarLimits(Limits limits) {
     return new Evaluation(
-        request, stamp, engine, route, parameters, horizon, timer, mayFall, limits);
+        request, stamp, engine, route, parameters, horizon, timer, quality, limits);
   }
 
   /** Returns the evaluation with the engine that stands in if the load was not read. */
@@ -67,7 +75,7 @@ public record Evaluation(
         parameters,
         horizon,
         timer,
-        mayFall && !keepsReplicas,
+        keepsReplicas ? unread("the load").and(quality) : quality,
         calendarLimits);
   }
 
@@ -79,7 +87,7 @@ public record Evaluation(
         new PlanRequest(
             request.target(), request.check(), counts, request.options(), request.reported());
     return new Evaluation(
-        limited, stamp, engine, route, parameters, horizon, timer, mayFall, calendarLimits);
+        limited, stamp, engine, route, parameters, horizon, timer, quality, calendarLimits);
   }
 
   /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
@@ -98,13 +106,13 @@ public record Evaluation(
   /** Returns the steps to answer, and whether replicas may be removed in them. */
   ServedSteps served(Optional<ExpectedLoad> load, PlanProblem problem) {
     boolean demandPresent = problem.workload().demand()[0] > 0 || request.check().demandPresent();
-    Optional<String> doubt = load.flatMap(expected -> expected.observed().doubt());
+    Optional<String> doubt = load.flatMap(expected -> expected.observed().load().quality().doubt());
     int atLeast = load.map(expected -> expected.observed().answers().atLeast()).orElse(0);
     return new ServedSteps(
         horizon.firstStep(),
         horizon.answerSteps(),
         demandPresent,
-        doubt.or(this::doubt),
+        doubt.or(quality::doubt),
         atLeast,
         orderSteps());
   }
@@ -114,10 +122,8 @@ public record Evaluation(
     return Horizon.ceilDivide(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
   }
 
-  private Optional<String> doubt() {
-    String missing =
-        engine.name().equals(route.engine()) ? "the decisions of the other instances" : "the load";
-    return mayFall ? Optional.empty() : Optional.of(missing + " could not be read");
+  private static DataQuality unread(String input) {
+    return DataQuality.of(DataQuality.Defect.MISSING_INPUT, input + " could not be read");
   }
 
   /** Returns the problem with the time limit that is left, for the rescue engine. */
@@ -193,7 +199,8 @@ public record Evaluation(
     Evaluation evaluation(PlanRequest request, DecisionStamp stamp, StageTimer timer) {
       EngineRoute route = engines.route(request.options().engine(), request.target());
       PlanningParameters parameters =
-          new PlanningParameters(configured, request.options().overrides());
+          new PlanningParameters(configured, request.options().overrides())
+              .forCount(request.counts().limits().clamp(request.counts().current()));
       Horizon horizon = Horizon.of(request.options().cacheSeconds(), stepSeconds, parameters);
       return new Evaluation(
           request,
@@ -203,7 +210,7 @@ public record Evaluation(
           parameters,
           horizon,
           timer,
-          true,
+          DataQuality.COMPLETE,
           Limits.NONE);
     }
   }

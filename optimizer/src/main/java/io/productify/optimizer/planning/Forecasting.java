@@ -32,7 +32,7 @@ public record Forecasting(Forecaster forecaster, ForecastRecord record, boolean 
     // This comes first, because it drops a fit that has drifted, which is then fitted again.
     Standing standing = record.observe(target, load);
     Forecast forecast = forecaster.forecast(task(evaluation, load));
-    if (!evaluation.request().options().dryRun() && load.isWhole()) {
+    if (!evaluation.request().options().dryRun() && load.quality().measuresLoad()) {
       record.remember(target, load, forecast);
     }
     boolean surging = surgeGuard && load.latest() > forecast.upper()[0];
@@ -50,7 +50,7 @@ public record Forecasting(Forecaster forecaster, ForecastRecord record, boolean 
         new LoadWindow(load.grid(), load.samples()),
         load.past(),
         new ForecastTask.Wanted(evaluation.horizon().steps(), record.bandQuantile(target, wanted)),
-        load.doubt().isPresent());
+        load.quality());
   }
 
   /**

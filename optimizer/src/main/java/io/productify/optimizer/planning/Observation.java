@@ -11,7 +11,9 @@ import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.LastKnown;
+import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
@@ -22,8 +24,11 @@ import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.Signal;
+import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Evaluation.Stage;
+import io.productify.optimizer.safety.SafePlan;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -111,36 +116,61 @@ public record Observation(
    * @param evaluation the request
    * @param observed the load; empty if the engine does not use it
    * @param senses signals and nodes; empty if the engine does not use them
+   * @param absentLoad the error for a load that the store does not have, if signals stand in for it
    */
-  record Reading(Evaluation evaluation, Optional<Observed> observed, Senses senses) {}
+  record Reading(
+      Evaluation evaluation,
+      Optional<Observed> observed,
+      Senses senses,
+      Optional<MetricsUnavailableException> absentLoad) {
+
+    /** Throws the error for an absent load, unless the signals alone have raised the count. */
+    void requireLoadUnlessRaised(SafePlan plan) {
+      if (absentLoad.isPresent() && plan.desired()[0] <= evaluation.fleet().withPending()) {
+        throw absentLoad.get();
+      }
+    }
+  }
 
   /** Reads the load, signals and nodes that the engine needs, and the calendar. */
   CompletionStage<Reading> read(Evaluation asked) {
     Evaluation evaluation = limited(asked);
     Set<Need> needs = evaluation.engine().needs();
-    Instant now = evaluation.stamp().now();
-    CompletionStage<Senses> senses =
-        Set.of(Need.LOAD).containsAll(needs)
-            ? CompletableFuture.completedStage(Senses.NONE)
-            : sources.senses().read(evaluation.request(), needs, now);
-    CompletionStage<Optional<Observed>> load =
-        needs.contains(Need.LOAD)
-            ? load(evaluation)
-                .thenApply(Optional::of)
-                .exceptionallyCompose(failure -> withoutLoad(evaluation, failure))
-            : CompletableFuture.completedStage(Optional.empty());
-    // If the load cannot be read, the request fails at once, without waiting for the signals.
-    return load.thenCompose(
-            observed ->
-                senses.thenApply(
-                    sensed ->
-                        new Reading(
-                            observed.isPresent()
-                                ? evaluation
-                                : evaluation.withoutLoad(hasLostItsLoad(evaluation)),
-                            observed,
-                            sensed)))
-        .whenComplete((reading, failure) -> evaluation.timer().enter(Stage.QUEUE));
+    CompletionStage<Reading> reading;
+    if (needs.contains(Need.LOAD)) {
+      MetricsQuery query = query(evaluation);
+      CompletionStage<MetricsReading> window = sources.windows().read(query);
+      CompletionStage<Senses> senses =
+          query.signals()
+              ? window.thenCompose(read -> senses(evaluation, read.signals()))
+              : senses(evaluation, Optional.empty());
+      reading =
+          load(evaluation, query, window)
+              .thenCompose(
+                  load ->
+                      senses.thenApply(
+                          sensed ->
+                              new Reading(evaluation, Optional.of(load), sensed, Optional.empty())))
+              .exceptionallyCompose(failure -> withoutLoad(evaluation, failure, senses));
+    } else {
+      reading =
+          senses(evaluation, Optional.empty())
+              .thenApply(
+                  sensed ->
+                      new Reading(
+                          evaluation.withoutLoad(false),
+                          Optional.empty(),
+                          sensed,
+                          Optional.empty()));
+    }
+    return reading.whenComplete((read, failure) -> evaluation.timer().enter(Stage.QUEUE));
+  }
+
+  private CompletionStage<Senses> senses(Evaluation evaluation, Optional<SignalReading> known) {
+    Set<Need> needs = evaluation.engine().needs();
+    return Set.of(Need.LOAD).containsAll(needs)
+        ? CompletableFuture.completedStage(Senses.NONE)
+        : sources.senses().read(evaluation.request(), needs, evaluation.stamp().now(), known);
   }
 
   /** Applies the limits of calendar and schedule, and restores a count that a deploy has reset. */
@@ -163,29 +193,52 @@ public record Observation(
 
   /** Tells whether replicas may be the headroom of a promise, which only the load can explain. */
   private boolean hasLostItsLoad(Evaluation evaluation) {
-    return evaluation.engine().needs().contains(Need.LOAD)
-        && evaluation.parameters().serviceLevel() > 0
+    return evaluation.parameters().serviceLevel() > 0
         && lastKnown.responseTimeSeconds(evaluation.request().target().app()).isPresent();
   }
 
-  /** Goes on without the load if the engine can plan from the caller's signals alone. */
-  private static CompletionStage<Optional<Observed>> withoutLoad(
-      Evaluation evaluation, Throwable failure) {
-    boolean bySignals =
-        failure.getCause() instanceof MetricsUnavailableException
-            && evaluation.request().reported().signals().isPresent()
-            && evaluation.engine().standIn().isPresent();
-    return bySignals
-        ? CompletableFuture.completedStage(Optional.empty())
-        : CompletableFuture.failedStage(failure);
+  /**
+   * Goes on without the load if the engine can plan from signals alone. Those of the store may only
+   * raise the count, so that a misnamed load stays an error.
+   */
+  private CompletionStage<Reading> withoutLoad(
+      Evaluation evaluation, Throwable failure, CompletionStage<Senses> senses) {
+    if (!(failure.getCause() instanceof MetricsUnavailableException absent)
+        || evaluation.engine().standIn().isEmpty()) {
+      return CompletableFuture.failedStage(failure);
+    }
+    boolean reported = evaluation.request().reported().signals().isPresent();
+    return senses.thenApply(
+        sensed ->
+            new Reading(
+                evaluation.withoutLoad(!reported || hasLostItsLoad(evaluation)),
+                Optional.empty(),
+                sensed,
+                reported ? Optional.empty() : Optional.of(absent)));
+  }
+
+  private static MetricsQuery query(Evaluation evaluation) {
+    PlanRequest request = evaluation.request();
+    boolean signals =
+        evaluation.engine().needs().contains(Need.SIGNALS)
+            && request.reported().signals().isEmpty();
+    return new MetricsQuery(
+        request.target(),
+        request.counts().current(),
+        evaluation.stamp().now(),
+        size(evaluation),
+        signals);
   }
 
   CompletionStage<Observed> load(Evaluation evaluation) {
+    MetricsQuery query = query(evaluation);
+    return load(evaluation, query, sources.windows().read(query));
+  }
+
+  private CompletionStage<Observed> load(
+      Evaluation evaluation, MetricsQuery query, CompletionStage<MetricsReading> window) {
     PlanRequest request = evaluation.request();
     Instant now = evaluation.stamp().now();
-    MetricsQuery query =
-        new MetricsQuery(request.target(), request.counts().current(), now, size(evaluation));
-    CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<LoadHistory> history = sources.histories().history(request.target(), now);
     CompletionStage<Objectives> objectives =
         sources.objectives().read(request.target(), evaluation.parameters().latencySeconds(), now);
@@ -194,7 +247,7 @@ public record Observation(
         .thenApply(reading -> admitted(evaluation, query, reading))
         .thenCompose(
             read ->
-                finding(evaluation, read.answers())
+                finding(evaluation, read)
                     .thenCompose(
                         answers ->
                             history.thenCombine(
@@ -227,15 +280,32 @@ public record Observation(
         request
             .check()
             .samples()
-            .joinedTo(reading.window(), request.target().identity(), defaults.requestRateMetric());
+            .joinedTo(
+                imputed(request, reading),
+                request.target().identity(),
+                defaults.requestRateMetric());
     MetricsReading admitted =
         rules.admit(
             query, reading.with(joined, request.reported().allocation().or(reading::allocation)));
-    if (joined.doubt().isEmpty()) {
+    if (admitted.window().quality().measuresLoad()) {
       lastKnown.remember(request.target(), admitted);
     }
     return new Admitted(
         query, admitted, reading.window().present(), answers(evaluation, admitted.window()));
+  }
+
+  private MetricsWindow imputed(PlanRequest request, MetricsReading reading) {
+    if (reading.reporters().isEmpty()) {
+      return reading.window();
+    }
+    LoadImputation.Imputed imputed =
+        lastKnown
+            .imputation(request.target())
+            .impute(reading.window(), reading.reporters().get(), request.counts().current());
+    if (!request.options().dryRun()) {
+      lastKnown.remember(request.target(), imputed.next());
+    }
+    return imputed.window();
   }
 
   private Answers answers(Evaluation evaluation, MetricsWindow window) {
@@ -248,11 +318,17 @@ public record Observation(
   }
 
   /** Reads the processor use of the replicas, but only if requests may be waiting. */
-  private CompletionStage<Answers.Finding> finding(Evaluation evaluation, Answers answers) {
+  private CompletionStage<Answers.Finding> finding(Evaluation evaluation, Admitted read) {
+    Answers answers = read.answers();
     return answers.mayWait(evaluation, lastKnown)
-        ? sources
-            .senses()
-            .processorPercent(evaluation.request(), evaluation.stamp().now())
+        ? read.reading()
+            .signals()
+            .map(signals -> CompletableFuture.completedStage(signals.whole(Signal.AVERAGE_CPU)))
+            .orElseGet(
+                () ->
+                    sources
+                        .senses()
+                        .processorPercent(evaluation.request(), evaluation.stamp().now()))
             .thenApply(percent -> answers.waiting(evaluation, percent, lastKnown))
         : CompletableFuture.completedStage(answers.withoutWaiting(evaluation, lastKnown));
   }
@@ -275,14 +351,17 @@ public record Observation(
             MetricsWindow.filled(samples),
             samples,
             past,
-            window.doubt(),
-            answers.lowerBound()),
+            window
+                .quality()
+                .and(
+                    DataQuality.ofInput(
+                        negativeSeries(window).or(() -> sizeDoubt).or(objectives::doubt)))
+                .and(answers.quality())),
         Levels.of(window, read.answers().usualSeconds()),
         lastKnown.allocationFor(read.query(), read.reading()),
         read.present(),
         answers,
-        objectives,
-        window.doubt().or(() -> negativeSeries(window)).or(() -> sizeDoubt).or(objectives::doubt));
+        objectives);
   }
 
   private static Optional<String> negativeSeries(MetricsWindow window) {
@@ -300,8 +379,6 @@ public record Observation(
    * @param present the series that Prometheus has
    * @param answers the conclusion from the response time
    * @param objectives latency and error budget of the team
-   * @param doubt why there may be more work than this, in requests or in another series; empty if
-   *     there is no doubt
    */
   public record Observed(
       Load load,
@@ -309,8 +386,7 @@ public record Observation(
       Allocation allocation,
       Set<Series> present,
       Answers.Finding answers,
-      Objectives objectives,
-      Optional<String> doubt) {
+      Objectives objectives) {
 
     /**
      * The request rate on a regular grid.
@@ -319,27 +395,19 @@ public record Observation(
      * @param requestsPerSecond at least 1 value, oldest first, with gaps filled
      * @param samples the measured values, {@code NaN} for a gap
      * @param past history and calendar
-     * @param doubt why there may be more requests than this; empty if there is no doubt
-     * @param lowerBound whether the replicas seem to be overloaded, so that more requests may be
-     *     waiting than are answered
+     * @param quality of the request rate, and of the other inputs that go with it
      */
     public record Load(
         TimeGrid grid,
         double[] requestsPerSecond,
         double[] samples,
         ForecastTask.Past past,
-        Optional<String> doubt,
-        boolean lowerBound) {
+        DataQuality quality) {
 
       /** Creates a load that was measured as a whole. */
       public Load(
           TimeGrid grid, double[] requestsPerSecond, double[] samples, ForecastTask.Past past) {
-        this(grid, requestsPerSecond, samples, past, Optional.empty(), false);
-      }
-
-      /** Tells whether this is the whole load, so that forecasts can be compared with it. */
-      public boolean isWhole() {
-        return doubt.isEmpty() && !lowerBound;
+        this(grid, requestsPerSecond, samples, past, DataQuality.COMPLETE);
       }
 
       /** Returns the grid step, seconds. */
@@ -372,6 +440,12 @@ public record Observation(
 
     /** Reads the needed values. Never fails: a value that cannot be read is missing. */
     CompletionStage<Senses> read(PlanRequest request, Set<Need> needs, Instant now);
+
+    /** Reads them, unless the signals are known already. */
+    default CompletionStage<Senses> read(
+        PlanRequest request, Set<Need> needs, Instant now, Optional<SignalReading> known) {
+      return read(request, needs, now);
+    }
 
     /**
      * Reads the mean processor use of the replicas, percent of their allocation. Never fails: a

@@ -37,9 +37,11 @@ public enum Parameter {
   SHUTDOWN_COST(number(0, 1e6), 0.1),
   /** Cost units per demand unit of backlog and step; defaults to {@code sla_soft}. */
   CARRY_COST(number(0, 1e6), null),
-  /** Maximum number of replicas added in one step. */
+  /** Maximum number of replicas added in one step; by default half of the count, at least 5. */
   MAX_SCALE_UP(whole(0, 10_000), 5),
-  /** Maximum number of replicas removed in one step. */
+  /**
+   * Maximum number of replicas removed in one step; by default a tenth of the count, at least 2.
+   */
   MAX_SCALE_DOWN(whole(0, 10_000), 2),
   /** Startup delay: steps until a replica ordered now serves load. */
   STARTUP_DELAY(whole(0, 120), 1),

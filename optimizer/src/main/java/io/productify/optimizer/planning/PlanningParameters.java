@@ -75,6 +75,40 @@ public final class PlanningParameters {
     return changed;
   }
 
+  /**
+   * Returns these parameters with a ramp that fits a number of replicas, unless it is set: a step
+   * may add half of them and remove a tenth.
+   */
+  PlanningParameters forCount(int replicas) {
+    PlanningParameters fitted = new PlanningParameters(this);
+    fitted.raiseDefault(Parameter.MAX_SCALE_UP, replicas / 2);
+    fitted.raiseDefault(Parameter.MAX_SCALE_DOWN, replicas / 10);
+    return fitted;
+  }
+
+  private void raiseDefault(Parameter parameter, int value) {
+    if (isDefault(parameter) && value > whole(parameter)) {
+      put(parameter, value, Origin.DEFAULT);
+    }
+  }
+
+  private boolean isDefault(Parameter parameter) {
+    return Optional.ofNullable(values.get(parameter))
+        .filter(set -> set.origin() == Origin.DEFAULT)
+        .isPresent();
+  }
+
+  /** Returns the value of a parameter as it is set, which for the ramp is its least one. */
+  private Object setting(Parameter parameter) {
+    boolean ramp = parameter == Parameter.MAX_SCALE_UP || parameter == Parameter.MAX_SCALE_DOWN;
+    return (ramp && isDefault(parameter) ? parameter.standard() : value(parameter)).orElseThrow();
+  }
+
+  /** Returns the replicas that one step may add at any count. */
+  int leastScaleUp() {
+    return (Integer) setting(Parameter.MAX_SCALE_UP);
+  }
+
   private void replace(Parameter parameter, double value) {
     values.computeIfPresent(parameter, (key, before) -> new InForce(value, before.origin()));
   }
@@ -89,8 +123,8 @@ public final class PlanningParameters {
    */
   String hash() {
     long hash = FNV_OFFSET_BASIS;
-    for (Map.Entry<Parameter, InForce> entry : values.entrySet()) {
-      String line = entry.getKey().key() + "=" + entry.getValue().value() + "\n";
+    for (Parameter parameter : values.keySet()) {
+      String line = parameter.key() + "=" + setting(parameter) + "\n";
       for (int i = 0; i < line.length(); i++) {
         hash = (hash ^ line.charAt(i)) * FNV_PRIME;
       }

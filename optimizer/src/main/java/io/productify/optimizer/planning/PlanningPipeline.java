@@ -51,6 +51,7 @@ public record PlanningPipeline(
     evaluation.begin(Stage.GUARD);
     SafePlan plan =
         shell.admit(proposal, evaluation.inTimeLeft(problem), evaluation.served(load, problem));
+    reading.requireLoadUnlessRaised(plan);
     return delivery.deliver(evaluation, Decision.of(evaluation, load, problem, plan));
   }
 }

@@ -3,9 +3,6 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.Proportional;
-import io.productify.optimizer.engine.binding.BindingLimits;
-import io.productify.optimizer.engine.binding.Limit;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.headroom.Headroom;
@@ -71,8 +68,9 @@ final class Reason {
             .headroom()
             .map(headroom -> needed(headroom, problem, safe.raw()[0]) + kept(headroom))
             .orElse("")
-        + capped(problem, firstStep, safe)
+        + BoundCount.remarks(problem, firstStep, safe)
         + starting(problem.fleet().pending())
+        + doubt(load, safe)
         + remarks(safe);
   }
 
@@ -160,22 +158,6 @@ final class Reason {
         : significant(capacity) + " demand units";
   }
 
-  /** Says how many replicas the load needs if the highest count allows fewer. */
-  private static String capped(PlanProblem problem, int step, SafePlan safe) {
-    int max = problem.fleet().limits().max();
-    int needed =
-        problem.countFor(Proportional.coveredInMostCases(problem.workload().coverage()[step]));
-    boolean capped =
-        max > 0
-            && safe.raw()[0] >= max
-            && needed > max
-            && safe.plan()
-                .map(plan -> BindingLimits.of(problem, plan))
-                .filter(limits -> limits.contains(Limit.MAX.label()))
-                .isPresent();
-    return capped ? "; capped at max %d, the load needs %d".formatted(max, needed) : "";
-  }
-
   /**
    * Names the promise, and the load of the first step that needs the count: a later one if the ramp
    * must begin now.
@@ -219,6 +201,13 @@ final class Reason {
             .formatted(served.stripTrailingZeros().toPlainString(), promise.windowDays(), left)
         + remark
         + learning;
+  }
+
+  /** Names what is missing, unless a correction does. */
+  private static String doubt(Observed.Load load, SafePlan safe) {
+    boolean named =
+        safe.corrections().stream().anyMatch(each -> each.kind() == Correction.Kind.DOUBT);
+    return load.quality().doubt().filter(why -> !named).map(why -> SEPARATOR + why).orElse("");
   }
 
   private static String starting(int pending) {

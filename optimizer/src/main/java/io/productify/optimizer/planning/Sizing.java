@@ -13,6 +13,7 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.HeadroomBook;
 import io.productify.optimizer.headroom.HeadroomTask;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.planning.Evaluation.Horizon;
 import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
@@ -52,10 +53,7 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
         headroom
             .map(needed -> demand(parameters, observed, needed.forecast()))
             .map(needed -> covering(needed, demand, replica, observed.levels().queueWorks()))
-            .orElseGet(
-                () ->
-                    new Workload(
-                        demand.mean(), demand.coverage(parameters.risk()), demand.deferrable()));
+            .orElseGet(() -> byPrices(evaluation, load, demand, replica));
     PlanTerms terms =
         new PlanTerms(
             prices(evaluation, replica, headroom.isPresent()),
@@ -64,6 +62,16 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
             evaluation.solverTimeLimit(),
             headroom);
     return new PlanProblem(evaluation.fleet(), workload, replica, terms);
+  }
+
+  private static Workload byPrices(
+      Evaluation evaluation, ExpectedLoad load, Demand demand, ReplicaProfile replica) {
+    Workload workload =
+        new Workload(
+            demand.mean(), demand.coverage(evaluation.parameters().risk()), demand.deferrable());
+    return evaluation.fleet().limits().min() == 0
+        ? ScaleToZero.applied(workload, load, replica)
+        : workload;
   }
 
   /** Returns a replica with its capacity: by its latency, else by the policy, else by its size. */
@@ -94,7 +102,7 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
    */
   private static double offered(Observed observed, int running) {
     double growth = Math.min(2, (double) observed.answers().atLeast() / Math.max(1, running));
-    return observed.load().lowerBound()
+    return observed.load().quality().has(DataQuality.Defect.SATURATED)
         ? Math.min(HIGHEST_RATE, growth * observed.load().latest())
         : 0;
   }
@@ -130,7 +138,7 @@ public record Sizing(DemandModel demandModel, CostModel costModel, HeadroomBook 
             parameters.serviceLevel(),
             parameters.serviceLevelWindowDays(),
             offered(observed, evaluation.request().counts().current()),
-            observed.doubt().isEmpty() && !observed.load().lowerBound());
+            observed.load().quality());
     boolean preview = evaluation.request().options().dryRun();
     return Optional.of(
         headrooms.headroom(

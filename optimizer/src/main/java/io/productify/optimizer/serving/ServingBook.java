@@ -60,7 +60,7 @@ public final class ServingBook implements ForecastRecord, DecisionListener {
 
     /** Judges earlier forecasts by new samples, unless there may be more load than they show. */
     synchronized Standing observe(Observed.Load observed) {
-      if (observed.isWhole()) {
+      if (observed.quality().measuresLoad()) {
         if (history != observed.past().history()) {
           // The share is computed only once for each history, because that takes long.
           history = observed.past().history();

@@ -53,10 +53,10 @@ class BudgetEdgesTest {
 
   @ParameterizedTest(name = "{0}, {1}")
   @CsvSource({"milp, rate", "milp, horizon", "exact, rate", "exact, horizon"})
-  void aBudgetOfTheLeastIsKeptAndLeavesNoRemark(String engine, String scope) {
+  void aBudgetOfTheLeastIsKeptAndNamed(String engine, String scope) {
     Told told = spending(scope, LEAST).engine(engine).told();
     assertThat(told.desired()).containsExactly(8, 6, 5, 10);
-    assertThat(told.reason()).doesNotContain("budget");
+    assertThat(told.reason()).endsWith(", the load needs 10").contains("cost_budget_per_hour");
     assertThat(told.fallback()).isFalse();
     assertThat(told.limits()).containsExactly("budget");
     assertThat(told.cost("replica_cost")).isCloseTo(39 * 1.125, within(1e-9));
@@ -104,7 +104,7 @@ class BudgetEdgesTest {
     assertThat(spent(told)).isEqualTo(ENOUGH - 1);
     assertThat(told.desired()).contains(9).endsWith(10);
     assertThat(told.limits()).containsExactly("budget");
-    assertThat(told.reason()).doesNotContain("budget");
+    assertThat(told.reason()).contains("cost_budget_per_hour allows a mean of 9.");
   }
 
   @Test

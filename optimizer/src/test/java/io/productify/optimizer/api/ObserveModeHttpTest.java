@@ -48,14 +48,14 @@ class ObserveModeHttpTest {
     assertThat(answer.getList("desired", Integer.class)).containsExactly(40, 40, 40);
     assertThat(answer.getBoolean("fallback")).isFalse();
     assertThat(answer.getString("reason"))
-        .startsWith("observe mode: would have answered 38; ")
+        .startsWith("observe mode: would have answered 36; ")
         .contains("requests/s each");
     assertThat(answer.getList("explanation.plan.planned", Integer.class))
-        .containsExactly(38, 36, 34);
+        .containsExactly(36, 32, 28);
     assertThat(answer.getDouble("cost_breakdown.replica_cost")).isPositive();
     assertThat(given().get("/metrics").asString())
         .contains("pfy_optimizer_desired_replicas{app=\"observed\",group=\"web\"} 40.0")
-        .contains("pfy_optimizer_planned_replicas{app=\"observed\",group=\"web\"} 38.0")
+        .contains("pfy_optimizer_planned_replicas{app=\"observed\",group=\"web\"} 36.0")
         .contains("pfy_optimizer_requests_total{outcome=\"planned\"}");
   }
 }

@@ -3,7 +3,9 @@ package io.productify.optimizer.api;
 import static com.github.tomakehurst.wiremock.client.WireMock.containing;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
+import static io.productify.optimizer.api.StubbedPrometheus.sample;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
@@ -14,6 +16,7 @@ import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
 import io.productify.optimizer.api.PlanAsk.Told;
+import io.productify.optimizer.metrics.Signal;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
@@ -57,19 +60,26 @@ class ReactiveHttpTest {
   @BeforeEach
   void aSteadyLoadThatTwoReplicasServeAndNoSignals() {
     StubbedPrometheus.serveLoad(400);
-    serve("nomad_client_allocs_cpu_total_ticks", "");
-    serve("nomad_client_allocs_memory_usage", "");
+    serve("");
   }
 
   private static void serve(String query, String series) {
     StubbedPrometheus.SERVER.stubFor(
         get(urlPathEqualTo("/api/v1/query"))
             .withQueryParam("query", containing(query))
-            .willReturn(
-                okJson(
-                    "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":["
-                        + series
-                        + "]}}")));
+            .willReturn(okJson(StubbedPrometheus.answer("vector", series))));
+  }
+
+  /** Answers the joined query, which is too long for an address, with the allocation and more. */
+  private static void serve(String signals) {
+    String series =
+        sample("nomad_client_allocs_cpu_allocated", 500)
+            + ","
+            + sample("nomad_client_allocs_memory_allocated", 1 << 28)
+            + signals;
+    StubbedPrometheus.SERVER.stubFor(
+        post(urlPathEqualTo("/api/v1/query"))
+            .willReturn(okJson(StubbedPrometheus.answer("vector", series))));
   }
 
   private static PlanAsk running(int current) {
@@ -77,9 +87,7 @@ class ReactiveHttpTest {
   }
 
   private static void maxCpu(double percent) {
-    serve(
-        "max(100 * nomad_client_allocs_cpu_total_ticks",
-        "{\"metric\":{},\"value\":[0,\"%s\"]}".formatted(percent));
+    serve("," + sample(Signal.MAX_CPU.label(), percent));
   }
 
   @Test

@@ -146,12 +146,12 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
         get(urlPathEqualTo(path)).withQueryParam("query", containing(query)).willReturn(answer));
   }
 
-  private static String answer(String type, String result) {
+  static String answer(String type, String result) {
     return "{\"status\":\"success\",\"data\":{\"resultType\":\"%s\",\"result\":[%s]}}"
         .formatted(type, result);
   }
 
-  private static String sample(String metric, double value) {
+  static String sample(String metric, double value) {
     return "{\"metric\":{\"series\":\"%s\"},\"value\":[%d,\"%s\"]}"
         .formatted(metric, Instant.now().getEpochSecond(), value);
   }

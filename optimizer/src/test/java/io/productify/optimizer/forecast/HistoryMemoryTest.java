@@ -83,6 +83,20 @@ class HistoryMemoryTest {
   }
 
   @Test
+  void aFirstPlanGoesOnWithoutASlowHistoryAndALaterOneHasIt() {
+    CompletableFuture<MetricsWindow> slow = new CompletableFuture<>();
+    HistoryMemory impatient =
+        new HistoryMemory((target, grid) -> slow, HistorySettings.defaults(), 1, Runnable::run);
+    ScalingTarget shop = ScalingTarget.of("web", "shop", "");
+    assertThat(impatient.history(shop, Instant.EPOCH)).isCompletedWithValue(LoadHistory.NONE);
+    slow.complete(
+        new MetricsWindow(new TimeGrid(0, 300, 1), Map.of(Series.REQUEST_RATE, new double[] {7})));
+    assertThat(
+            impatient.history(shop, Instant.EPOCH).toCompletableFuture().join().requestsPerSecond())
+        .containsExactly(7);
+  }
+
+  @Test
   void theFirstRequestWaitsForItsHistory() {
     CompletableFuture<LoadHistory> first = ask("shop", 0);
     assertThat(first).isNotDone();

@@ -7,6 +7,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ class HeadroomBookTest {
         99.9,
         7,
         0,
-        true);
+        DataQuality.COMPLETE);
   }
 
   /** The forecast of these requests is that nothing changes: it never sees the jump at 06:00. */

@@ -6,6 +6,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.time.DayOfWeek;
@@ -69,7 +70,7 @@ class RecurringLoadTest {
               99.9,
               7,
               0,
-              true);
+              DataQuality.COMPLETE);
       double[] needed =
           book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
               .requestsPerSecond();
@@ -99,7 +100,17 @@ class RecurringLoadTest {
       HeadroomTask.Pace pace = new HeadroomTask.Pace(2, 1, orderSteps);
       HeadroomTask task =
           new HeadroomTask(
-              window, ForecastTask.Past.NONE, medians, pace, 100, 2000, 10, 99.9, 7, 0, true);
+              window,
+              ForecastTask.Past.NONE,
+              medians,
+              pace,
+              100,
+              2000,
+              10,
+              99.9,
+              7,
+              0,
+              DataQuality.COMPLETE);
       learner.observe(task);
       needed = learner.serve(task, 1).requestsPerSecond()[2];
     }
@@ -181,7 +192,7 @@ class RecurringLoadTest {
               99.9,
               7,
               0,
-              true);
+              DataQuality.COMPLETE);
       needed =
           book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
               .requestsPerSecond();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.HeadroomRule.Basis;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
@@ -28,7 +29,7 @@ class RuleRecordsTest {
         99,
         7,
         0,
-        true);
+        DataQuality.COMPLETE);
   }
 
   private static Outlook seeing(double newest, int steps) {

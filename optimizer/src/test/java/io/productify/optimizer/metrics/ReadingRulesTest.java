@@ -75,8 +75,8 @@ class ReadingRulesTest {
   }
 
   @Test
-  void requiresTheRateWhileReplicasRun() {
-    MetricsReading reading = window().endingWith(Series.ACTIVATOR_PENDING_REQUESTS, 1).with(SIZE);
+  void requiresTheRateWhileReplicasRunAndNothingWaits() {
+    MetricsReading reading = window().endingWith(Series.ACTIVATOR_PENDING_REQUESTS, 0).with(SIZE);
     assertThat(missing(query(1, END), reading)).containsExactly("http_requests_total");
   }
 

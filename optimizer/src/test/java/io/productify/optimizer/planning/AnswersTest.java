@@ -8,6 +8,7 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem.Senses;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Answers take 0.1 s for an hour until {@link Pipelines#NOW}, and then another time. By its size, a
- * replica serves 100 requests a second. At most five replicas are added in a step.
+ * replica serves 100 requests a second. A step adds at most five replicas, or half of them.
  */
 class AnswersTest {
 
@@ -113,7 +114,13 @@ class AnswersTest {
   }
 
   private static boolean lowerBound(Decision answer) {
-    return answer.load().orElseThrow().observed().load().lowerBound();
+    return answer
+        .load()
+        .orElseThrow()
+        .observed()
+        .load()
+        .quality()
+        .has(DataQuality.Defect.SATURATED);
   }
 
   @Test
@@ -315,7 +322,7 @@ class AnswersTest {
   /** 15 replicas would be full. Four fifths of 100 requests for each are 19 replicas. */
   @Test
   void aFarOverloadedApplicationGrowsUntilAnswersAreAsUsual() {
-    assertPlayed(play(4, 1500, 100, 0.1), 19, 19);
+    assertPlayed(play(4, 1500, 100, 0.1), 20, 19);
   }
 
   @ParameterizedTest(name = "processor use known: {0}")

@@ -10,6 +10,7 @@ import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -134,9 +134,11 @@ class ObservationTest {
             lastKnown,
             new Observation.Defaults("pfy_total_requests", 0.1));
     windowRead.complete(
-        Pipelines.reading(Pipelines.window(100).doubted(Optional.of("half is missing"))));
+        Pipelines.reading(
+            Pipelines.window(100)
+                .with(DataQuality.of(DataQuality.Defect.PARTIAL, "half is missing"))));
     Observed observed = observation.load(threeRun()).toCompletableFuture().join();
-    assertThat(observed.load().doubt()).hasValue("half is missing");
+    assertThat(observed.load().quality().doubt()).hasValue("half is missing");
     assertThat(lastKnown.responseTimeSeconds("shop")).isEmpty();
   }
 }

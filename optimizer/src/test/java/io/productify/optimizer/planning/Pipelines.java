@@ -130,7 +130,7 @@ final class Pipelines {
     return pipeline(sources, new Persistence(), deciders, compute);
   }
 
-  private static PlanningPipeline pipeline(
+  static PlanningPipeline pipeline(
       Observation.Sources sources, Forecaster forecaster, Deciders deciders, Executor compute) {
     Observation observation =
         new Observation(

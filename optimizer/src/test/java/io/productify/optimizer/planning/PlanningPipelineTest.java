@@ -209,7 +209,7 @@ class PlanningPipelineTest {
     Decision held = planQueued(-3);
     assertThat(held.desired()).containsOnly(5);
     assertThat(held.reason()).contains("no fewer than 5", "queue-waiting is negative");
-    assertThat(held.load().orElseThrow().observed().load().doubt()).isEmpty();
+    assertThat(held.load().orElseThrow().observed().load().quality().allowsFit()).isTrue();
     assertThat(planQueued(0).desired()).startsWith(3);
   }
 

@@ -15,6 +15,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.Loads;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -329,10 +330,14 @@ class ServingBookTest {
     Observed.Load half = load(Judged.window(2, 50));
     Observed.Load doubtful =
         new Observed.Load(
-            half.grid(), half.samples(), half.samples(), half.past(), Optional.of("half"), false);
+            half.grid(),
+            half.samples(),
+            half.samples(),
+            half.past(),
+            DataQuality.of(DataQuality.Defect.PARTIAL, "half"));
     Observed.Load overloaded =
         new Observed.Load(
-            half.grid(), half.samples(), half.samples(), half.past(), Optional.empty(), true);
+            half.grid(), half.samples(), half.samples(), half.past(), DataQuality.SATURATED);
     book.observe(SHOP, doubtful);
     book.observe(SHOP, overloaded);
     assertThat(shop(book).quality().horizons())

@@ -41,7 +41,7 @@ public final class LoadForecaster implements Forecaster {
   }
 
   private static Optional<Fallback> unfit(ForecastTask task) {
-    return task.inDoubt() ? Optional.of(Fallback.DOUBT) : tooLittle(task.load());
+    return task.quality().allowsFit() ? tooLittle(task.load()) : Optional.of(Fallback.DOUBT);
   }
 
   private static Optional<Fallback> tooLittle(LoadWindow load) {

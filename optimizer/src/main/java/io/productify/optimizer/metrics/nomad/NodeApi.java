@@ -8,7 +8,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.PemTrustOptions;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
@@ -46,10 +45,7 @@ final class NodeApi implements AutoCloseable {
             .setFollowRedirects(false)
             .setConnectTimeout(CONNECT_MILLIS)
             .setIdleTimeout(1 + (int) PATIENCE.toSeconds());
-    access
-        .caFile()
-        .ifPresent(
-            file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
+    access.connection().configure(options);
     this.web = WebClient.create(vertx, options);
   }
 
@@ -90,6 +86,11 @@ final class NodeApi implements AutoCloseable {
    *     answer
    */
   Future<Listed> list(long index) {
+    if (access.isSocket()) {
+      return Future.failedFuture(
+          new RefusedException(
+              "its address is a Unix socket: set optimizer.nomad.address to http://host:port"));
+    }
     HttpRequest<Buffer> request = request("/v1/nodes");
     if (index > 0) {
       request.addQueryParam("index", Long.toString(index));

@@ -3,8 +3,6 @@ package io.productify.optimizer.metrics.nomad;
 import io.productify.optimizer.metrics.http.Connection;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -13,21 +11,33 @@ import java.util.function.Supplier;
  *
  * @param address base address, {@code http://host:port} or {@code https://...}
  * @param token ACL token, if the cluster uses them; read again for each request
- * @param caFile certificates to trust instead of the platform's, PEM
+ * @param connection certificates
  * @param meta whether the meta data of each node is read, one request a node
  */
 public record NomadAccess(
-    String address, Supplier<Optional<String>> token, Optional<Path> caFile, boolean meta) {
+    String address, Supplier<Optional<String>> token, Connection connection, boolean meta) {
+
+  private static final String SOCKET = "unix://";
 
   public NomadAccess {
     address = checked(address);
-    if (caFile.filter(file -> !Files.isReadable(file)).isPresent()) {
-      throw new IllegalArgumentException(
-          "optimizer.nomad.ca-file must be readable, was " + caFile.get());
+    Optional<String> mistake = connection.mistake("optimizer.nomad.");
+    if (mistake.isPresent()) {
+      throw new IllegalArgumentException(mistake.get());
     }
   }
 
+  /**
+   * A socket in {@code NOMAD_ADDR} cannot be used, but must not stop a start that needs no nodes.
+   */
+  boolean isSocket() {
+    return address.startsWith(SOCKET);
+  }
+
   private static String checked(String address) {
+    if (address.startsWith(SOCKET)) {
+      return address;
+    }
     try {
       URI uri = new URI(address);
       boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());

@@ -45,6 +45,12 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   }
 
   @Override
+  public Optional<String> sumOfCounters(Function<Selector, String> expression) {
+    return ofCounters(
+        counter -> "sum by (%s) (%s)".formatted(settings.appLabel(), expression.apply(counter)));
+  }
+
+  @Override
   public List<String> counterNames() {
     return List.of(settings.requestCounter());
   }

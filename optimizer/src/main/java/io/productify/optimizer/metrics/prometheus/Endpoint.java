@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.http.Connection;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
@@ -9,6 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,6 +67,12 @@ public record Endpoint(
                     pair[0],
                     URLDecoder.decode(pair[1].replace("+", "%2B"), StandardCharsets.UTF_8)))
         .toList();
+  }
+
+  /** Returns an executor that runs each task after the time limit. */
+  public Executor patience() {
+    return CompletableFuture.delayedExecutor(
+        timeoutMs, TimeUnit.MILLISECONDS, Infrastructure.getDefaultExecutor());
   }
 
   /** Returns this endpoint with another address and time limit. */

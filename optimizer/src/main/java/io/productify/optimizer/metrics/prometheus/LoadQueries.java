@@ -64,12 +64,9 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return Optional.empty();
   }
 
-  /** Returns the number of replicas or proxies that have a rate; empty if it is not known. */
-  default Optional<String> reporters(int span, Dialect dialect) {
-    return ofCounters(
-        counter ->
-            "count(count by (instance, pod, alloc_id) (%s))"
-                .formatted(PromQl.rate(counter, span, dialect)));
+  /** Returns the sum of such an expression, in the same series as the request rate. */
+  default Optional<String> sumOfCounters(Function<Selector, String> expression) {
+    return ofCounters(counter -> "sum(%s)".formatted(expression.apply(counter)));
   }
 
   /** Tells whether a proxy counts the requests, so that its instances are not the replicas. */

@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +25,9 @@ final class PromQl {
 
   /** The end of a metric that a native histogram holds within itself. */
   private static final Pattern HISTOGRAM_PART = Pattern.compile("(.+)_(sum|count)");
+
+  /** The labels that tell one replica or proxy from another. */
+  private static final String REPORTER = "(instance, pod, alloc_id)";
 
   private PromQl() {}
 
@@ -73,6 +77,75 @@ final class PromQl {
     return "rate(%s[%ds])".formatted(selector(series), spanSeconds);
   }
 
+  /** Returns the series of a counter that went back within a time. */
+  static String resets(Selector counter, int spanSeconds) {
+    return "resets(%s[%ds]) > 0".formatted(selector(counter), spanSeconds);
+  }
+
+  /**
+   * Returns the newest rate of each series of a counter, also after a lost scrape. A series that
+   * went back has none.
+   */
+  static String lastRate(Selector counter, RateSpans spans, Dialect dialect) {
+    String rates = survivingRate(counter, spans, dialect);
+    if (spans.hasSpareScrape()) {
+      // The last two of many samples are noisy, and the rate of all is too low if the newest are
+      // late.
+      rates = "%s > (%s) or %2$s".formatted(rate(counter, spans.seconds()), rates);
+    }
+    return "(%s) unless %s".formatted(rates, resets(counter, spans.memorySeconds()));
+  }
+
+  /** Returns the number of replicas or proxies whose series all have such a rate. */
+  static String reporters(Selector counter, RateSpans spans, Dialect dialect) {
+    return "count(count by %1$s (%2$s) unless count by %1$s (%3$s))"
+        .formatted(
+            REPORTER,
+            survivingRate(counter, spans, dialect),
+            resets(counter, spans.memorySeconds()));
+  }
+
+  /** Prometheus 2 has no {@code irate} of a native histogram. */
+  private static String survivingRate(Selector counter, RateSpans spans, Dialect dialect) {
+
+    String classic = "irate(%s[%ds])".formatted(selector(counter), spans.memorySeconds());
+    return nativeHistogram(counter)
+        .filter(histogram -> dialect.nativeHistograms())
+        .map(
+            histogram ->
+                "%s or histogram_count(%s or %s)"
+                    .formatted(
+                        classic,
+                        rate(histogram, spans.seconds()),
+                        rate(histogram, spans.memorySeconds())))
+        .orElse(classic);
+  }
+
+  /** Returns the native histogram that would hold a counter; empty if its name is no such part. */
+  private static Optional<Selector> nativeHistogram(Selector counter) {
+    Matcher part = HISTOGRAM_PART.matcher(counter.metric());
+    return part.matches()
+        ? Optional.of(new Selector(part.group(1), counter.matchers()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the longest time between two samples of a counter, at little cost. It is that of the
+   * last increase of a series, unless a scrape was lost there. If all series rest or are native
+   * histograms it follows from the number of samples, which is too long for a new series.
+   */
+  static String longestScrapeInterval(Selector counter) {
+    String range = selector(counter) + "[10m]";
+    return Stream.concat(Stream.of(counter), nativeHistogram(counter).stream())
+        .map(series -> " or 600 / max(count_over_time(%s[10m]) > 1)".formatted(selector(series)))
+        .collect(
+            Collectors.joining(
+                "",
+                "max(idelta(%1$s) / irate(%1$s) > 0 <= 750 / count_over_time(%1$s))"
+                    .formatted(range),
+                ""));
+  }
+
   /** Returns the 95th percentile of a histogram, classic or else native. */
   static String latency(Selector buckets, int spanSeconds, Dialect dialect) {
     String classic =
@@ -93,15 +166,10 @@ final class PromQl {
    * @param grouping such as {@code by (service)}; empty for one number
    */
   static String scrapeInterval(Selector counter, String grouping) {
-    Matcher part = HISTOGRAM_PART.matcher(counter.metric());
     String exact =
         "min %1$s (idelta(%2$s[10m]) / irate(%2$s[10m]) > 0)"
             .formatted(grouping, selector(counter));
-    return Stream.concat(
-            Stream.of(counter),
-            part.matches()
-                ? Stream.of(new Selector(part.group(1), counter.matchers()))
-                : Stream.empty())
+    return Stream.concat(Stream.of(counter), nativeHistogram(counter).stream())
         .map(series -> "timestamp(%s)[10m:5s]".formatted(selector(series)))
         .map(
             times ->

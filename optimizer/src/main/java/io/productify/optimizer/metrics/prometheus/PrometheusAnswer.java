@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -12,7 +13,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +38,21 @@ record PrometheusAnswer(List<String> asked, List<SampleSeries> series, List<Stri
     return warnings.isEmpty();
   }
 
-  /** Returns why there may be more load than the answer shows; empty if it is complete. */
-  Optional<String> doubt() {
-    return whole() ? Optional.empty() : Optional.of(IN_PART);
+  DataQuality quality() {
+    return whole() ? DataQuality.COMPLETE : DataQuality.of(DataQuality.Defect.PARTIAL, IN_PART);
+  }
+
+  /** Returns the series and the warnings of several answers. */
+  static PrometheusAnswer joined(List<String> asked, List<PrometheusAnswer> answers) {
+    return new PrometheusAnswer(
+        asked,
+        answers.stream().flatMap(one -> one.series().stream()).toList(),
+        answers.stream().flatMap(one -> one.warnings().stream()).toList());
+  }
+
+  /** Returns the first value of one of several joined queries; {@code NaN} if there is none. */
+  double value(String query) {
+    return finite(series(query)).findFirst().orElse(Double.NaN);
   }
 
   /** Returns the series of a complete answer; throws if it is partial. */
@@ -74,7 +86,7 @@ record PrometheusAnswer(List<String> asked, List<SampleSeries> series, List<Stri
       columns.put(
           each, metrics.size() == 1 ? metrics.get(0) : quotient(metrics.get(0), metrics.get(1)));
     }
-    return new MetricsWindow(grid, columns, doubt());
+    return new MetricsWindow(grid, columns, quality());
   }
 
   /** Divides point by point; the quotient is missing where nothing was counted. */

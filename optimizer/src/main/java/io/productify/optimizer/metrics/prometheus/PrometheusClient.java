@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrometheusClient implements AutoCloseable {
 
-  /** Connections for windows, long histories and signals together; further queries wait. */
+  /** Further queries wait for a connection. */
   static final int CONNECTIONS = 64;
 
   /** Shorter than the idle limit of Prometheus (5 minutes) and of common proxies (60 seconds). */
@@ -55,6 +55,8 @@ final class PrometheusClient implements AutoCloseable {
 
   private static final String INVALID =
       "status 400, the query or a regular expression in it is invalid there";
+
+  private static final String NOT_EVALUATED = "status 422, the query is invalid there or too large";
 
   /** No count changes during a pause, so a longer one is cut short. */
   private static final int LONGEST_PAUSE_SECONDS = 60;
@@ -187,7 +189,8 @@ final class PrometheusClient implements AutoCloseable {
 
   private MetricsUnavailableException unanswered(List<String> asked, Throwable cause) {
     if (cause instanceof BoundedBody.TooLargeException) {
-      return unusable(asked, cause.getMessage());
+      return new MetricsUnavailableException(
+          String.valueOf(unusable(asked, cause.getMessage()).getMessage()), asked, cause);
     }
     String failure =
         cause instanceof TimeoutException
@@ -231,12 +234,18 @@ final class PrometheusClient implements AutoCloseable {
     if (status >= 300 && status < 400) {
       return "it redirects (" + status + "), as a login page does";
     }
-    if (status == 400) {
-      return INVALID;
+    if (status == 400 || status == 422) {
+      return status == 400 ? INVALID : NOT_EVALUATED;
     }
     return status == 401 || status == 403
         ? "it refuses our credentials (" + status + ")"
         : "status " + status;
+  }
+
+  /** Tells whether the store could not evaluate a query, or its answer was too large. */
+  static boolean isTooMuch(Throwable failure) {
+    return String.valueOf(failure.getMessage()).endsWith(NOT_EVALUATED)
+        || failure.getCause() instanceof BoundedBody.TooLargeException;
   }
 
   /** Returns the failure of an answer that cannot be used. */

@@ -71,7 +71,8 @@ public final class PrometheusObjectives implements Objectives.Source {
     this.lastKnown = lastKnown;
     this.signals = signals;
     this.names = names;
-    this.latencies = new RefreshingCache<>(applications, Learned::lifetimeSeconds);
+    this.latencies =
+        new RefreshingCache<>(applications, Learned::lifetimeSeconds, signals.patience());
     this.budgets = new RefreshingCache<>(applications, left -> MINUTE_SECONDS);
   }
 

@@ -6,8 +6,17 @@ package io.productify.optimizer.metrics.prometheus;
  * @param endpoint address, time limit and credentials
  * @param window length and resolution of the load window
  * @param series names and labels of the load metrics
+ * @param limits of reads in the background, of the newest load, and of the cache
  */
-public record PrometheusSettings(Endpoint endpoint, WindowSettings window, SeriesSettings series) {
+public record PrometheusSettings(
+    Endpoint endpoint, WindowSettings window, SeriesSettings series, ReadLimits limits) {
+
+  private static final int APPLICATIONS = 1000;
+
+  /** Settings with one time limit for all queries, and without an offset. */
+  public PrometheusSettings(Endpoint endpoint, WindowSettings window, SeriesSettings series) {
+    this(endpoint, window, series, new ReadLimits(endpoint.timeoutMs(), 0, APPLICATIONS));
+  }
 
   /** The default settings for an address. */
   public static PrometheusSettings of(String url) {

@@ -19,43 +19,25 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.concurrent.Executor;
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads signals, nodes and usage histories from Prometheus. Each signal has its own query, and all
- * run at once. A failed query means one missing signal; a partial answer is marked. For nodes and
- * usage histories a partial answer is a failure. The stages complete on a Vert.x event loop.
+ * Reads signals, nodes and usage histories from Prometheus. One query reads all signals; if it
+ * fails they are missing, and a partial answer is marked. For nodes and usage histories a partial
+ * answer is a failure. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusSignals
     implements SignalSource, NodeSource, NodeMemorySource, AutoCloseable {
 
-  /** Signals that the Nomad client measures together with the processor use. */
-  private static final Set<Signal> OF_ALLOCATIONS =
-      EnumSet.of(
-          Signal.AVERAGE_CPU,
-          Signal.MAX_CPU,
-          Signal.MEASURED,
-          Signal.THROTTLE,
-          Signal.AVERAGE_NODE_MEMORY,
-          Signal.MAX_NODE_MEMORY,
-          Signal.AVERAGE_LIMIT_MEMORY,
-          Signal.MAX_LIMIT_MEMORY);
-
-  private static final String MEASURED_AT = "measured_at";
-  private static final String JOBS = "jobs";
   private static final double SECONDS_PER_MILLI = 1e-3;
   private static final double SHARE_PER_PERCENT = 1e-2;
 
@@ -64,6 +46,9 @@ public final class PrometheusSignals
   private final SignalSettings settings;
   private final PrometheusSettings prometheus;
   private final PrometheusClient client;
+  private final BackgroundClient background;
+  private final SignalReader signals;
+  private final ScrapeIntervals intervals;
   private final Duration soon;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
 
@@ -73,7 +58,14 @@ public final class PrometheusSignals
     this.settings = settings;
     this.prometheus = prometheus;
     this.client = new PrometheusClient(vertx, prometheus.endpoint(), onAnswer);
+    this.background = new BackgroundClient(vertx, prometheus, onAnswer);
+    this.signals = new SignalReader(prometheus, settings);
+    this.intervals = new ScrapeIntervals(prometheus);
     this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
+  }
+
+  Executor patience() {
+    return prometheus.endpoint().patience();
   }
 
   private SignalQueries queries(Dialect dialect) {
@@ -82,41 +74,27 @@ public final class PrometheusSignals
 
   @Override
   public CompletionStage<SignalReading> read(ScalingTarget target, Instant now) {
-    Dialect assumed = client.dialect();
-    SignalQueries queries = queries(assumed);
-    Map<Signal, String> asked = queries.of(target);
-    Function<Dialect, Map<Signal, String>> written =
-        dialect -> dialect.equals(assumed) ? asked : queries(dialect).of(target);
-    List<Uni<PrometheusAnswer>> calls =
-        asked.keySet().stream()
-            .map(signal -> find(signal.label(), dialect -> written.apply(dialect).get(signal), now))
-            .toList();
-    Map<String, String> about = new LinkedHashMap<>();
-    queries.newestSample(target).ifPresent(query -> about.put(MEASURED_AT, query));
-    about.put(JOBS, queries.jobs(target));
-    Uni<List<PrometheusAnswer>> all = Uni.join().all(calls).andCollectFailures();
-    return Uni.combine()
-        .all()
-        .unis(all, find("time of the allocations", PromQl.together(about), now))
-        .with(
-            (found, allocations) -> {
-              double seconds = value(allocations.series(MEASURED_AT));
-              long measuredAt = Double.isNaN(seconds) ? now.getEpochSecond() : (long) seconds;
-              SignalReading reading = reading(List.copyOf(asked.keySet()), found, measuredAt, now);
-              return value(allocations.series(JOBS)) > 1 ? ofSeveralJobs(target, reading) : reading;
+    boolean due = intervals.isDue(target.app(), now);
+    Uni<PrometheusAnswer> all =
+        client.inDialect(
+            dialect -> {
+              Map<String, String> queries =
+                  signals.queries(target, intervals.spans(target.app()), dialect);
+              ScrapeIntervals.query(LoadQueries.of(prometheus.series(), target, dialect))
+                  .filter(query -> due)
+                  .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
+              return signals.ask(client, List.of("the signals"), queries, now);
+            });
+    return signals
+        .orNothing("the signals", all)
+        .map(
+            answer -> {
+              if (due) {
+                intervals.learn(target.app(), answer, now);
+              }
+              return signals.reading(target, answer, now);
             })
         .subscribeAsCompletionStage();
-  }
-
-  /** Signals of several jobs are partial: a mean may be that of an idle namesake. */
-  private SignalReading ofSeveralJobs(ScalingTarget target, SignalReading reading) {
-    log.warn(
-        "jobs " + target.app(),
-        "%s: Nomad's series are those of several jobs, so no replica is removed. Set namespace and job in the policy."
-            .formatted(target.app()));
-    Set<Signal> partial = EnumSet.copyOf(OF_ALLOCATIONS);
-    partial.addAll(reading.partial());
-    return new SignalReading(reading.newest(), partial);
   }
 
   /** One query, with a third of the usual time limit, because a plan waits for the answer. */
@@ -124,7 +102,9 @@ public final class PrometheusSignals
   public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
     SignalQueries queries = queries(client.dialect());
     String ofOneJob =
-        OF_ALLOCATIONS.contains(signal) ? " unless %s > 1".formatted(queries.jobs(target)) : "";
+        SignalReader.OF_ALLOCATIONS.contains(signal)
+            ? " unless %s > 1".formatted(queries.jobs(target))
+            : "";
     return Optional.ofNullable(queries.of(target).get(signal))
         .map(query -> find(signal.label(), query + ofOneJob, now))
         .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
@@ -141,49 +121,13 @@ public final class PrometheusSignals
         .subscribeAsCompletionStage();
   }
 
-  /**
-   * @param measuredAt UTC epoch second at which the allocations were measured
-   */
-  private static SignalReading reading(
-      List<Signal> signals, List<PrometheusAnswer> answers, long measuredAt, Instant now) {
-    Map<Signal, SignalReading.Sample> samples = new EnumMap<>(Signal.class);
-    Set<Signal> partial = EnumSet.noneOf(Signal.class);
-    for (int i = 0; i < signals.size(); i++) {
-      Signal signal = signals.get(i);
-      double value = value(answers.get(i).series());
-      if (value >= 0) {
-        long time = OF_ALLOCATIONS.contains(signal) ? measuredAt : now.getEpochSecond();
-        samples.put(signal, new SignalReading.Sample(value, time));
-      }
-      if (!answers.get(i).whole()) {
-        partial.add(signal);
-      }
-    }
-    return new SignalReading(samples, partial);
-  }
-
   /** Returns the first value of some series; {@code NaN} if there is none. */
   private static double value(List<SampleSeries> series) {
     return PrometheusAnswer.finite(series).findFirst().orElse(Double.NaN);
   }
 
   private Uni<PrometheusAnswer> find(String name, String query, Instant now) {
-    return find(name, dialect -> query, now);
-  }
-
-  /** Finds nothing if the query fails, or the store's dialect has none. */
-  private Uni<PrometheusAnswer> find(
-      String name, Function<Dialect, @Nullable String> query, Instant now) {
-    return client
-        .inDialect(
-            dialect ->
-                Optional.ofNullable(query.apply(dialect))
-                    .map(text -> client.instant(List.of(name), text, now))
-                    .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE)))
-        .onFailure()
-        .invoke(failure -> log.warn("signal " + name, name + " cannot be read: " + failure))
-        .onFailure()
-        .recoverWithItem(PrometheusAnswer.NONE);
+    return signals.orNothing(name, client.instant(List.of(name), query, now));
   }
 
   /**
@@ -195,15 +139,17 @@ public final class PrometheusSignals
    * @param grid at most 11,000 points, the limit of Prometheus
    */
   public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
-    return client
-        .inDialect(dialect -> history(queries(dialect).usage(target), grid))
+    return background
+        .run((slow, dialect) -> history(slow, queries(dialect).usage(target), grid))
         .subscribeAsCompletionStage();
   }
 
   /** Reads the rate of one replica and its latency; fails like {@link #usage}. */
   public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
-    return client
-        .inDialect(dialect -> history(queries(dialect).latencies(target, grid.stepSeconds()), grid))
+    return background
+        .run(
+            (slow, dialect) ->
+                history(slow, queries(dialect).latencies(target, grid.stepSeconds()), grid))
         .onFailure()
         .invoke(
             failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
@@ -217,10 +163,11 @@ public final class PrometheusSignals
         .subscribeAsCompletionStage();
   }
 
-  private Uni<UsageHistory> history(Map<Usage, String> asked, TimeGrid grid) {
+  private static Uni<UsageHistory> history(
+      PrometheusClient client, Map<Usage, String> asked, TimeGrid grid) {
     List<Uni<Map.Entry<Usage, double[]>>> columns =
         asked.entrySet().stream()
-            .map(query -> column(query.getKey(), query.getValue(), grid))
+            .map(query -> column(client, query.getKey(), query.getValue(), grid))
             .toList();
     return Uni.join()
         .all(columns)
@@ -233,7 +180,8 @@ public final class PrometheusSignals
                     grid, read.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue))));
   }
 
-  private Uni<Map.Entry<Usage, double[]>> column(Usage usage, String query, TimeGrid grid) {
+  private static Uni<Map.Entry<Usage, double[]>> column(
+      PrometheusClient client, Usage usage, String query, TimeGrid grid) {
     double unit =
         switch (usage) {
           case RESPONSE_SECONDS -> SECONDS_PER_MILLI;
@@ -330,5 +278,6 @@ public final class PrometheusSignals
   @Override
   public void close() {
     client.close();
+    background.close();
   }
 }

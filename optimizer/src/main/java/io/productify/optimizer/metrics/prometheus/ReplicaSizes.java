@@ -18,12 +18,10 @@ import java.util.stream.Collectors;
  *
  * @param cpuMhz of each allocation, ascending
  * @param memoryBytes of each allocation, ascending
- * @param ids of the allocations
  * @param jobs all jobs that have such allocations, as {@code namespace/job}; the sizes are those of
  *     one of them
  */
-record ReplicaSizes(
-    List<Double> cpuMhz, List<Double> memoryBytes, Set<String> ids, List<String> jobs) {
+record ReplicaSizes(List<Double> cpuMhz, List<Double> memoryBytes, List<String> jobs) {
 
   static final List<String> METRICS =
       List.of(MetricNames.ALLOCS_CPU_ALLOCATED, MetricNames.ALLOCS_MEMORY_ALLOCATED);
@@ -34,20 +32,21 @@ record ReplicaSizes(
   private static final String ID = "alloc_id";
   private static final int MOST_NAMED_JOBS = 3;
 
-  /** Returns the query of both metrics. */
-  static String query(ScalingTarget target) {
+  /** Returns the queries of both metrics, by their names. */
+  static Map<String, String> queries(ScalingTarget target) {
     Map<String, String> queries = new LinkedHashMap<>();
     METRICS.forEach(name -> queries.put(name, new NomadSeries(target).ofTask(name)));
-    return PromQl.together(queries);
+    return queries;
   }
 
   /**
-   * Reads the answer to {@link #query}. Of several jobs it takes the one whose number of
+   * Reads the answer to {@link #queries}. Of several jobs it takes the one whose number of
    * allocations is nearest to the running replicas.
    */
   static ReplicaSizes of(PrometheusAnswer answer, int replicas) {
     Map<String, List<SampleSeries>> byJob =
         answer.series().stream()
+            .filter(one -> METRICS.contains(one.label(PromQl.SERIES)))
             .collect(Collectors.groupingBy(NomadSeries::jobOf, TreeMap::new, Collectors.toList()));
     List<SampleSeries> own =
         byJob.values().stream()
@@ -56,7 +55,6 @@ record ReplicaSizes(
     return new ReplicaSizes(
         sizes(own, MetricNames.ALLOCS_CPU_ALLOCATED),
         sizes(own, MetricNames.ALLOCS_MEMORY_ALLOCATED),
-        ids(own),
         List.copyOf(byJob.keySet()));
   }
 

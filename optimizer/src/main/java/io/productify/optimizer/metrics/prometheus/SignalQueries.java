@@ -53,12 +53,17 @@ final class SignalQueries {
 
   /** Returns the query of every signal that can be read of a target. */
   Map<Signal, String> of(ScalingTarget target) {
+    return of(target, rateWindowSeconds);
+  }
+
+  /** Returns them with another range for the rates of the application's own counters. */
+  Map<Signal, String> of(ScalingTarget target, int span) {
     Map<Signal, String> queries = new EnumMap<>(Signal.class);
     cpu(queries, target);
     memory(queries, target);
     group(queries, target);
     room(target).ifPresent(query -> queries.put(Signal.ROOM, query));
-    application(queries, target);
+    application(queries, target, span);
     return queries;
   }
 
@@ -226,8 +231,11 @@ final class SignalQueries {
   private void group(Map<Signal, String> queries, ScalingTarget target) {
     summary(SignalSeries.QUEUED, target).ifPresent(query -> queries.put(Signal.QUEUED, query));
     summary(SignalSeries.REJECTED, target).ifPresent(query -> queries.put(Signal.REJECTED, query));
-    ofGroup(SignalSeries.FAILED, target, failed -> "delta(%s%s)".formatted(failed, RECENTLY))
-        .map("sum(clamp_min(%s, 0))"::formatted)
+    ofGroup(
+            SignalSeries.FAILED,
+            target,
+            failed -> "%1$s - min_over_time(%1$s%2$s)".formatted(failed, RECENTLY))
+        .map("sum(%s)"::formatted)
         .ifPresent(query -> queries.put(Signal.FAILED, query));
   }
 
@@ -245,25 +253,22 @@ final class SignalQueries {
         .map(name -> nomad.ofGroup(name, expression));
   }
 
-  private void application(Map<Signal, String> queries, ScalingTarget target) {
+  private void application(Map<Signal, String> queries, ScalingTarget target, int span) {
     LoadQueries load = load(target);
-    queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.requestRate(rateWindowSeconds)));
-    load.responseTime(rateWindowSeconds)
+    queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.requestRate(span)));
+    load.responseTime(span)
         .ifPresent(seconds -> queries.put(Signal.RESPONSE_MS, "1000 * " + seconds));
     settings
         .nameOf(SignalSeries.CONNECTIONS)
         .map(name -> "sum(%s)".formatted(PromQl.selector(own(name, target))))
         .ifPresent(query -> queries.put(Signal.CONNECTIONS, query));
-    load.errorRate(rateWindowSeconds)
+    load.errorRate(span)
         .or(
             () ->
                 settings
                     .nameOf(SignalSeries.ERRORS)
                     .map(
-                        name ->
-                            "sum(%s)"
-                                .formatted(
-                                    PromQl.rate(own(name, target), rateWindowSeconds, dialect))))
+                        name -> "sum(%s)".formatted(PromQl.rate(own(name, target), span, dialect))))
         .ifPresent(query -> queries.put(Signal.ERROR_RATE, query));
   }
 

@@ -4,21 +4,17 @@ import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import java.util.Arrays;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Keeps the last window of each application, so that usually only its end is read again, from two
- * steps before the newest request rate. Bounded and thread-safe.
+ * Keeps the last window of each application, so that usually only its end is read again, from a few
+ * steps before the newest request rate that no reporter lacks. Bounded and thread-safe.
  */
 final class WindowCache {
 
-  private static final int CAPACITY = 1000;
-  private static final int OVERLAP_STEPS = 2;
+  /** Points in which a reporter that seems to have ended may only be late. */
+  private static final int LATE_STEPS = 20;
 
   /** Overlap while there is no request rate: its first samples may reach the server late. */
   private static final int OVERLAP_STEPS_WITHOUT_RATE = 40;
@@ -30,12 +26,13 @@ final class WindowCache {
   private static final int OUT_OF_ORDER_SECONDS = 10;
 
   private final int fullRefreshSeconds;
-  private final Map<String, Remembered> windows = BoundedMap.leastRecentlyUsed(CAPACITY);
+  private final Map<String, Remembered> windows;
   private long newestEpochSecond = Long.MIN_VALUE;
 
-  private record Remembered(MetricsWindow window, long wholeReadEpochSecond) {}
+  private record Remembered(PackedWindow window, long wholeReadEpochSecond) {}
 
-  WindowCache(int fullRefreshSeconds) {
+  WindowCache(int fullRefreshSeconds, int capacity) {
+    this.windows = BoundedMap.leastRecentlyUsed(capacity);
     this.fullRefreshSeconds = fullRefreshSeconds;
   }
 
@@ -47,28 +44,39 @@ final class WindowCache {
     return newestEpochSecond > whole.endEpochSecond() + whole.stepSeconds() + OUT_OF_ORDER_SECONDS;
   }
 
-  private void remember(String app, Remembered known) {
-    windows.put(app, known);
-    known
-        .window()
-        .newestSampleEpochSecond(Series.REQUEST_RATE)
+  private void remember(String app, ScrapedLoad load, long wholeReadEpochSecond) {
+    PackedWindow packed = new PackedWindow(load);
+    windows.put(app, new Remembered(packed, wholeReadEpochSecond));
+    packed
+        .newestRate()
         .ifPresent(newest -> newestEpochSecond = Math.max(newestEpochSecond, newest));
   }
 
-  /** Returns the part of the grid to read: all of it, or its end. */
-  synchronized TimeGrid toRead(String app, TimeGrid whole) {
+  /**
+   * Returns the part of the grid to read: all of it, or its end.
+   *
+   * @param overlapSteps steps in which a rate may still change when late samples come
+   */
+  synchronized TimeGrid toRead(String app, TimeGrid whole, int overlapSteps) {
     Remembered known = windows.get(app);
     if (known == null || !continues(app, known, whole)) {
       return whole;
     }
-    MetricsWindow window = known.window();
+    PackedWindow window = known.window();
     int first =
         window
-            .newestSampleEpochSecond(Series.REQUEST_RATE)
-            .map(newest -> whole.nearestIndex(newest) - OVERLAP_STEPS)
+            .newestRate()
+            .map(newest -> window.lastWithMoreReporters(newest, LATE_STEPS))
+            .map(settled -> whole.nearestIndex(settled) - overlapSteps)
             .orElse(
                 whole.nearestIndex(window.grid().endEpochSecond()) - OVERLAP_STEPS_WITHOUT_RATE);
-    return first > 0 ? tail(whole, first) : whole;
+    return first > 0 ? whole.part(first, whole.length()) : whole;
+  }
+
+  /** Returns the last known request rate before a grid; {@code NaN} if there is none. */
+  synchronized double rateBefore(String app, TimeGrid grid) {
+    Remembered known = windows.get(app);
+    return known == null ? Double.NaN : known.window().rateBefore(grid.startEpochSecond());
   }
 
   private boolean continues(String app, Remembered known, TimeGrid whole) {
@@ -86,13 +94,30 @@ final class WindowCache {
     return fullRefreshSeconds - Math.floorMod(app.hashCode() * SCATTER, fullRefreshSeconds / 2 + 1);
   }
 
-  private static TimeGrid tail(TimeGrid whole, int first) {
-    return new TimeGrid(whole.epochSecondAt(first), whole.stepSeconds(), whole.length() - first);
+  /** Remembers a window that was read as a whole. */
+  synchronized void keep(String app, ScrapedLoad load) {
+    remember(app, load, load.grid().endEpochSecond());
   }
 
-  /** Remembers a window that was read as a whole. */
-  synchronized void keep(String app, MetricsWindow window) {
-    remember(app, new Remembered(window, window.grid().endEpochSecond()));
+  /** Remembers the newest part of a window that is read in parts, and returns all that is known. */
+  synchronized ScrapedLoad begin(String app, ScrapedLoad part, TimeGrid whole) {
+    Remembered known = windows.get(app);
+    PackedWindow older = known == null ? new PackedWindow(part) : known.window();
+    ScrapedLoad joined = older.with(part, whole, part.window().quality());
+    keep(app, joined);
+    return joined;
+  }
+
+  /** Adds an older part, unless the store has answered it only in part. */
+  synchronized void fill(String app, ScrapedLoad part) {
+    Remembered known = windows.get(app);
+    if (known != null
+        && part.window().quality().isComplete()
+        && part.grid().endEpochSecond() <= known.window().grid().endEpochSecond()) {
+      PackedWindow window = known.window();
+      remember(
+          app, window.with(part, window.grid(), window.quality()), known.wholeReadEpochSecond());
+    }
   }
 
   /**
@@ -102,51 +127,29 @@ final class WindowCache {
    *     among the new samples, so that Prometheus has lost data, because a request rate has begun,
    *     or because the known window was in doubt and the new samples are not
    */
-  synchronized Optional<MetricsWindow> join(String app, MetricsWindow tail, TimeGrid whole) {
+  synchronized Optional<ScrapedLoad> join(String app, ScrapedLoad tail, TimeGrid whole) {
     Remembered known = windows.get(app);
-    if (known == null || !overlaps(known.window(), tail) || recovers(known.window(), tail)) {
+    MetricsWindow fresh = tail.window();
+    if (known == null || !overlaps(known.window(), fresh) || recovers(known.window(), fresh)) {
       windows.remove(app);
       return Optional.empty();
     }
-    MetricsWindow joined = joined(known.window(), tail, whole);
-    remember(app, new Remembered(joined, known.wholeReadEpochSecond()));
+    ScrapedLoad joined = known.window().with(tail, whole, fresh.quality());
+    remember(app, joined, known.wholeReadEpochSecond());
     return Optional.of(joined);
   }
 
-  private static boolean recovers(MetricsWindow known, MetricsWindow tail) {
-    return known.doubt().isPresent() && tail.doubt().isEmpty();
+  private static boolean recovers(PackedWindow known, MetricsWindow tail) {
+    return !known.quality().isComplete() && tail.quality().isComplete();
   }
 
-  private static boolean overlaps(MetricsWindow known, MetricsWindow tail) {
-    Optional<Long> newest = known.newestSampleEpochSecond(Series.REQUEST_RATE);
+  private static boolean overlaps(PackedWindow known, MetricsWindow tail) {
+    Optional<Long> newest = known.newestRate();
     Optional<double[]> again = tail.column(Series.REQUEST_RATE);
     if (newest.isEmpty() || again.isEmpty()) {
       return newest.isEmpty() && again.isEmpty();
     }
     int at = tail.grid().nearestIndex(newest.get());
     return at >= 0 && at < again.get().length && !Double.isNaN(again.get()[at]);
-  }
-
-  private static MetricsWindow joined(MetricsWindow known, MetricsWindow tail, TimeGrid whole) {
-    Set<Series> present = EnumSet.noneOf(Series.class);
-    present.addAll(known.present());
-    present.addAll(tail.present());
-    int tailAt = whole.nearestIndex(tail.grid().startEpochSecond());
-    int knownAt = known.grid().nearestIndex(whole.startEpochSecond());
-    Map<Series, double[]> columns = new EnumMap<>(Series.class);
-    for (Series series : present) {
-      double[] column = new double[whole.length()];
-      Arrays.fill(column, Double.NaN);
-      known.column(series).ifPresent(old -> copy(old, knownAt, column, tailAt));
-      tail.column(series)
-          .ifPresent(fresh -> System.arraycopy(fresh, 0, column, tailAt, fresh.length));
-      columns.put(series, column);
-    }
-    return new MetricsWindow(whole, columns, tail.doubt());
-  }
-
-  /** Copies {@code old} from {@code from} on to the first {@code length} places of {@code into}. */
-  private static void copy(double[] old, int from, double[] into, int length) {
-    System.arraycopy(old, from, into, 0, Math.min(length, old.length - from));
   }
 }

@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * Length and resolution of the load window.
  *
- * @param scrapeIntervalSeconds time between two scrapes of the application, 1 to 3600 seconds
+ * @param scrapeIntervalSeconds the usual time between two scrapes, which is the shortest step, 1 to
+ *     3600 seconds
  * @param trainingWindowMinutes length of the window, 1 to 44640 minutes (31 days)
  * @param fullRefreshSeconds longest time between two reads of the whole window, 0 to 86400 seconds;
  *     in between only its end is read
@@ -23,7 +24,7 @@ public record WindowSettings(
     requireWithin("full-refresh-seconds", fullRefreshSeconds, 0, 86_400);
   }
 
-  private static void requireWithin(String key, int value, int least, int most) {
+  static void requireWithin(String key, int value, int least, int most) {
     if (value < least || value > most) {
       throw new IllegalArgumentException(
           "optimizer." + key + " must be " + least + " to " + most + ", was " + value);

@@ -131,7 +131,10 @@ class ApplicationOptions {
     String address = url == null ? endpoint.url() : url;
     try {
       return new PrometheusSettings(
-          endpoint.at(address, TIMEOUT_MS), configured.window(), configured.series());
+          endpoint.at(address, TIMEOUT_MS),
+          configured.window(),
+          configured.series(),
+          configured.limits());
     } catch (IllegalArgumentException e) {
       String reason = String.valueOf(e.getMessage());
       throw new IllegalArgumentException(

@@ -228,8 +228,10 @@ final class BacktestConditions {
     Map<Parameter, Object> configured = new EnumMap<>(Parameter.class);
     for (Parameter ramp : List.of(Parameter.MAX_SCALE_UP, Parameter.MAX_SCALE_DOWN)) {
       // The default is for one step of the service; a longer step allows more.
-      int standard = (Integer) ramp.standard().orElseThrow();
-      configured.put(ramp, standard * Math.max(1, stepSeconds / SERVICE_STEP_SECONDS));
+      int serviceSteps = stepSeconds / SERVICE_STEP_SECONDS;
+      if (serviceSteps > 1) {
+        configured.put(ramp, (Integer) ramp.standard().orElseThrow() * serviceSteps);
+      }
     }
     configured.put(Parameter.STARTUP_DELAY, (int) Math.min(plannedSteps, LONGEST_STARTUP_STEPS));
     configured.putAll(EngineSettings.parameters(file.getOrDefault("", Map.of())));

@@ -28,6 +28,7 @@ record Diagnosis(
   private static final int NEWEST_POINTS = 3;
 
   private static final int MOST_SUGGESTIONS = 5;
+  private static final int SLOWEST_SCRAPE_SECONDS = 60;
 
   /** The effect of a finding. */
   enum State {
@@ -65,7 +66,7 @@ record Diagnosis(
     Optional<Finding> interval = scrapeInterval(own);
     if (rate.isPresent()) {
       findings.add(new Finding(State.OK, "load", TextTable.decimal(rate.get(), 1) + " requests/s"));
-    } else if (interval.filter(finding -> finding.state() == State.FAULT).isEmpty()) {
+    } else {
       findings.add(noLoad(reading, own.isEmpty() ? loads : List.of()));
     }
     interval.ifPresent(findings::add);
@@ -102,19 +103,19 @@ record Diagnosis(
   }
 
   private Optional<Finding> scrapeInterval(List<FoundLoad> own) {
-    int configured = settings.window().scrapeIntervalSeconds();
+
     return own.stream()
         .flatMap(each -> each.scrapeIntervalSeconds().stream().boxed())
         .max(Integer::compare)
         .map(
             seconds ->
-                seconds <= configured
+                seconds <= SLOWEST_SCRAPE_SECONDS
                     ? new Finding(State.OK, "scrape interval", seconds + " s")
                     : new Finding(
-                        State.FAULT,
+                        State.NOTE,
                         "scrape interval",
-                        "%d s, and a rate needs two scrapes within %d s: set optimizer.scrape-interval-seconds=%d"
-                            .formatted(seconds, 2 * configured, seconds)));
+                        "%d s, so a surge is seen minutes late: scrape it at least once a minute"
+                            .formatted(seconds)));
   }
 
   private Optional<Finding> namesakes(List<FoundLoad> own) {

@@ -83,14 +83,7 @@ public final class Doctor extends Tool {
               .formatted(settings.endpoint().url(), settings.series().sources().names()));
     }
     print(table(loads));
-    int slowest =
-        loads.stream().flatMapToInt(each -> each.scrapeIntervalSeconds().stream()).max().orElse(0);
-    int configured = settings.window().scrapeIntervalSeconds();
-    if (slowest > configured) {
-      print(
-          "\nA load that is scraped less often than every %d s cannot be planned: set optimizer.scrape-interval-seconds=%d.\n"
-              .formatted(configured, slowest));
-    }
+
     print(
         "\nPaste this into the group that serves %s. optimizer doctor --load LOAD checks one load, and prints its block.\n\n%s"
             .formatted(Excerpt.line(loads.get(0).load().text()), PolicyBlock.of(loads.get(0))));

@@ -131,7 +131,7 @@ final class PrometheusReader {
         vertx -> {
           try (PrometheusMetricsSource source =
               new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            return awaited(source.read(new MetricsQuery(target, 1, now, Size.OPTIONAL)));
+            return awaited(source.read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false)));
           }
         });
   }

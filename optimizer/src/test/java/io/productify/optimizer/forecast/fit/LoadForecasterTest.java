@@ -15,6 +15,7 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings.Combine;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Exog;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Transform;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
+import io.productify.optimizer.metrics.DataQuality;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -104,7 +105,12 @@ class LoadForecasterTest {
     double[] rates = autoregressive(3, 100, 100, 5);
     ForecastTask sound = task(window(rates), 20);
     ForecastTask doubtful =
-        new ForecastTask(sound.target(), sound.load(), sound.past(), sound.wanted(), true);
+        new ForecastTask(
+            sound.target(),
+            sound.load(),
+            sound.past(),
+            sound.wanted(),
+            DataQuality.of(DataQuality.Defect.PARTIAL, "half is missing"));
     Forecast held = forecaster(ForecastSettings.DEFAULT).forecast(doubtful);
     assertThat(held.model().name()).isEqualTo("persistence");
     assertThat(heard.words).containsExactly("fell back doubt");

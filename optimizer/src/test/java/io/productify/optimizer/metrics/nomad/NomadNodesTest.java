@@ -16,6 +16,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.MappingBuilder;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.NodeSource.ClusterNode;
+import io.productify.optimizer.metrics.http.Connection;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +71,10 @@ class NomadNodesTest {
         new NomadNodes(
             vertx,
             new NomadAccess(
-                "http://127.0.0.1:" + server.port(), () -> token, Optional.empty(), meta),
+                "http://127.0.0.1:" + server.port(),
+                () -> token,
+                Connection.trusting(Optional.empty()),
+                meta),
             () -> NOW,
             Duration.ofMillis(20));
     watches.add(watch);
@@ -212,12 +216,28 @@ class NomadNodesTest {
   }
 
   @Test
+  void aSocketStopsNoStartAndListsNoNodes() {
+    NomadAccess access =
+        new NomadAccess(
+            "unix:///secrets/api.sock",
+            Optional::empty,
+            Connection.trusting(Optional.empty()),
+            false);
+    NomadNodes watch = new NomadNodes(vertx, access, () -> NOW, Duration.ofSeconds(5));
+    watches.add(watch);
+    assertThat(watch.nodes(NOW).toCompletableFuture()).isCompletedExceptionally();
+  }
+
+  @Test
   void anInvalidAddressIsRefusedWithoutRepeatingIt() {
     assertThatIllegalArgumentException()
         .isThrownBy(
             () ->
                 new NomadAccess(
-                    "http://user:secret@host", Optional::empty, Optional.empty(), false))
+                    "http://user:secret@host",
+                    Optional::empty,
+                    Connection.trusting(Optional.empty()),
+                    false))
         .withMessageContaining("optimizer.nomad.address")
         .withMessageNotContaining("secret");
   }

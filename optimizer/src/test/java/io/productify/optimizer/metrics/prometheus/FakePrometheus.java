@@ -37,7 +37,7 @@ final class FakePrometheus implements AutoCloseable {
     this.prefix = prefix;
     server.start();
     server.stubFor(get(urlPathEqualTo(prefix + RANGE)).willReturn(okJson(EMPTY_MATRIX)));
-    server.stubFor(get(urlPathEqualTo(prefix + INSTANT)).willReturn(okJson(EMPTY_VECTOR)));
+    server.stubFor(any(urlPathEqualTo(prefix + INSTANT)).willReturn(okJson(EMPTY_VECTOR)));
   }
 
   String url() {

@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
+import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -176,10 +178,10 @@ class PrometheusMetricsSourceTest {
   void asksOnlyForTheLoadIfTheCallerKnowsTheAllocation() {
     prometheus.load("pfy_total_requests", at(60, "\"8.5\""));
     try (PrometheusMetricsSource source = source()) {
-      source
-          .read(new MetricsQuery(TARGET, 1, NOW, MetricsSource.Size.REPORTED))
-          .toCompletableFuture()
-          .join();
+      MetricsQuery query = new MetricsQuery(TARGET, 1, NOW, MetricsSource.Size.REPORTED, false);
+      source.read(query).toCompletableFuture().join();
+      prometheus.server.resetRequests();
+      source.read(query).toCompletableFuture().join();
     }
     assertThat(prometheus.requests()).hasSize(1);
   }
@@ -303,7 +305,7 @@ class PrometheusMetricsSourceTest {
       value = {
         "500 | status 500",
         "503 | status 503",
-        "422 | status 422",
+        "422 | status 422, the query is invalid there or too large",
         "204 | status 204",
         "302 | it redirects (302), as a login page does",
         "307 | it redirects (307), as a login page does",
@@ -402,6 +404,75 @@ class PrometheusMetricsSourceTest {
   }
 
   @Test
+  void anOffsetReadsAnEarlierWindow() {
+    PrometheusSettings plain = settings(prometheus.url(), Access.open(), SeriesSettings.defaults());
+    ReadLimits late = new ReadLimits(20_000, 30, 10);
+    assertThat(
+            read(source(
+                    new PrometheusSettings(plain.endpoint(), plain.window(), plain.series(), late)))
+                .window()
+                .grid()
+                .endEpochSecond())
+        .isEqualTo(T0 + 30);
+  }
+
+  @Test
+  void loadAllocationsAndSignalsTakeTwoQueries() {
+    try (PrometheusMetricsSource source = source()) {
+      MetricsQuery query = new MetricsQuery(TARGET, 1, NOW, MetricsSource.Size.OPTIONAL, true);
+      assertThat(source.read(query).toCompletableFuture().join().signals()).isPresent();
+    }
+    assertThat(prometheus.requests()).hasSize(2);
+  }
+
+  static Stream<ResponseDefinitionBuilder> answersToATooLargeQuery() {
+    return Stream.of(aResponse().withStatus(422), aResponse().withFixedDelay(60_000));
+  }
+
+  /** The window has 240 points: 20 for the plan, then 120 and 100 in the background. */
+  @ParameterizedTest
+  @MethodSource("answersToATooLargeQuery")
+  void aWindowThatIsTooMuchForTheStoreIsReadInParts(ResponseDefinitionBuilder whole)
+      throws InterruptedException {
+    prometheus.load("pfy_total_requests", at(-3000, "\"3\"") + "," + at(60, "\"5\""));
+    prometheus.server.stubFor(
+        get(urlPathEqualTo(FakePrometheus.RANGE))
+            .withQueryParam("start", equalTo("" + (T0 + 60 - 239 * 15)))
+            .withQueryParam("end", equalTo("" + (T0 + 60)))
+            .willReturn(whole));
+    PrometheusSettings hour =
+        new PrometheusSettings(
+            new Endpoint(prometheus.url(), 8000, Optional.empty(), Access.open()),
+            new WindowSettings(15, 60, 600),
+            SeriesSettings.defaults());
+    try (PrometheusMetricsSource source = source(hour)) {
+      Supplier<Double> level =
+          () ->
+              source
+                  .read(new MetricsQuery(TARGET, 1, NOW))
+                  .toCompletableFuture()
+                  .join()
+                  .window()
+                  .level(Series.REQUEST_RATE)
+                  .orElseThrow();
+      assertThat(level.get()).isEqualTo(5);
+      RealPrometheus.await("the oldest part is known", () -> level.get() == 4);
+    }
+  }
+
+  @Test
+  void aHistoryHasItsOwnTimeLimit() {
+    prometheus.everything(okJson(FakePrometheus.matrix(at(300, "\"2\""))).withFixedDelay(600));
+    PrometheusSettings plain = impatient();
+    try (PrometheusMetricsSource source =
+        source(
+            new PrometheusSettings(
+                plain.endpoint(), plain.window(), plain.series(), new ReadLimits(60_000, 0, 10)))) {
+      assertThat(history(source)).containsExactly(Double.NaN, 2, Double.NaN);
+    }
+  }
+
+  @Test
   void historyIsTheRateOverEachOfItsSteps() {
     TimeGrid grid = new TimeGrid(T0, 300, 3);
     prometheus.load("pfy_total_requests", at(0, "\"2\"") + "," + at(600, "\"4\""));
@@ -416,7 +487,7 @@ class PrometheusMetricsSourceTest {
           .containsExactly(2, Double.NaN, 4);
     }
     assertThat(historyRequest().queryParameter("query").firstValue())
-        .isEqualTo("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[300s]))");
+        .startsWith("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[300s]))");
   }
 
   /** Returns the only range query; a query for the counters may follow it. */
@@ -440,7 +511,7 @@ class PrometheusMetricsSourceTest {
       assertThat(history(source)).containsExactly(Double.NaN, 5, Double.NaN);
     }
     assertThat(historyRequest().queryParameter("query").firstValue())
-        .isEqualTo(
+        .startsWith(
             "sum by (app)"
                 + " (rate(pfy_total_requests{app=~\"shop|shop\\\\.old\",env=\"prod\"}[300s]))");
   }
@@ -454,7 +525,7 @@ class PrometheusMetricsSourceTest {
           .isNotNull();
     }
     assertThat(historyRequest().queryParameter("query").firstValue())
-        .endsWith("[" + rateSeconds + "s]))");
+        .contains("[" + rateSeconds + "s])) or ");
     assertThat(historyRequest().queryParameter("step").firstValue()).isEqualTo("" + step);
   }
 
@@ -525,7 +596,7 @@ class PrometheusMetricsSourceTest {
   private Optional<String> doubtOfLoad(String field) {
     prometheus.load(
         "pfy_total_requests", okJson(with(FakePrometheus.matrix(at(60, "\"5\"")), field)));
-    return read(source()).window().doubt();
+    return read(source()).window().quality().doubt();
   }
 
   @Test
@@ -553,7 +624,7 @@ class PrometheusMetricsSourceTest {
                 okJson(
                     "{\"status\":\"success\",\"warnings\":[\"one store is down\"],"
                         + "\"data\":{\"resultType\":\"vector\",\"result\":[]}}")));
-    assertThat(read(source()).window().doubt()).isPresent();
+    assertThat(read(source()).window().quality().doubt()).isPresent();
   }
 
   @Test

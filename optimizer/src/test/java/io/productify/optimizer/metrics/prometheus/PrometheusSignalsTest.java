@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import static com.github.tomakehurst.wiremock.client.WireMock.containing;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
+import static com.github.tomakehurst.wiremock.client.WireMock.post;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -68,6 +69,21 @@ class PrometheusSignalsTest {
     return "{\"metric\":{},\"value\":[0,\"%s\"]}".formatted(value);
   }
 
+  /** Answers the joined query, which is too long for an address. */
+  private void answerAll(ResponseDefinitionBuilder answer) {
+    fake.server.stubFor(post(urlPathEqualTo(FakePrometheus.INSTANT)).willReturn(answer));
+  }
+
+  private static ResponseDefinitionBuilder vector(String... series) {
+    return okJson(
+        "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[%s]}}"
+            .formatted(String.join(",", series)));
+  }
+
+  private static String value(Signal signal, double value) {
+    return "{\"metric\":{\"series\":\"%s\"},\"value\":[0,\"%s\"]}".formatted(signal.label(), value);
+  }
+
   private SignalReading read(ScalingTarget target) {
     return signals.read(target, NOW).toCompletableFuture().join();
   }
@@ -79,13 +95,15 @@ class PrometheusSignalsTest {
 
   @Test
   void aSignalOfTheAllocationsHasTheTimeOfTheirLastScrape() {
-    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(42));
-    answer(
-        "max(timestamp(", "{\"metric\":{\"series\":\"measured_at\"},\"value\":[0,\"1700000000\"]}");
-    answer("sum(nomad_nomad_job_summary_queued", value(2));
+    answerAll(
+        vector(
+            value(Signal.AVERAGE_CPU, 42),
+            value(Signal.QUEUED, 2),
+            "{\"metric\":{\"series\":\"measured_at\"},\"value\":[0,\"1700000000\"]}"));
     assertThat(read(SHOP).newest())
         .containsEntry(Signal.AVERAGE_CPU, new Sample(42, 1_700_000_000))
         .containsEntry(Signal.QUEUED, new Sample(2, NOW.getEpochSecond()));
+    assertThat(fake.requests()).as("all are joined").hasSize(1);
   }
 
   @Test
@@ -97,23 +115,25 @@ class PrometheusSignalsTest {
   }
 
   @Test
-  void aFailedQueryMeansOneMissingSignal() {
-    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(42));
-    answer("max(100 * nomad_client_allocs_cpu_total_ticks", FakePrometheus.status(500));
+  void aSignalThatTheStoreCannotEvaluateIsTheOnlyMissingOne() {
+    answerAll(FakePrometheus.status(422));
+    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(Signal.AVERAGE_CPU, 42));
+    answer("max(100 * nomad_client_allocs_cpu_total_ticks", FakePrometheus.status(422));
     assertThat(read(SHOP).newest()).containsOnlyKeys(Signal.AVERAGE_CPU);
   }
 
   @Test
   void valuesThatAreNotFiniteAreMissing() {
-    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(Double.NaN));
-    answer("max(100 * nomad_client_allocs_cpu_total_ticks", value(-1));
+    answerAll(vector(value(Signal.AVERAGE_CPU, Double.NaN), value(Signal.MAX_CPU, -1)));
     assertThat(read(SHOP).newest()).isEmpty();
   }
 
   @Test
   void metricsOfAGroupAreNotReadWithoutAGroup() {
-    answer("sum(nomad_nomad_job_summary_queued", value(2));
-    assertThat(read(new ScalingTarget("", "shop", "server")).newest()).isEmpty();
+    read(new ScalingTarget("", "shop", "server"));
+    assertThat(fake.requests())
+        .isNotEmpty()
+        .noneMatch(sent -> (sent.getUrl() + sent.getBodyAsString()).contains("job_summary"));
   }
 
   @Test
@@ -160,12 +180,10 @@ class PrometheusSignalsTest {
 
   @Test
   void signalsWithAPartialAnswerAreMarked() {
-    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", inPart(value(42)));
-    answer("max(100 * nomad_client_allocs_cpu_total_ticks", inPart(""));
-    answer("sum(nomad_nomad_job_summary_queued", value(2));
+    answerAll(inPart(value(Signal.AVERAGE_CPU, 42) + "," + value(Signal.QUEUED, 2)));
     SignalReading reading = read(SHOP);
     assertThat(reading.newest()).containsOnlyKeys(Signal.AVERAGE_CPU, Signal.QUEUED);
-    assertThat(reading.partial()).containsExactlyInAnyOrder(Signal.AVERAGE_CPU, Signal.MAX_CPU);
+    assertThat(reading.partial()).contains(Signal.AVERAGE_CPU, Signal.MAX_CPU);
   }
 
   @Test

@@ -112,7 +112,8 @@ class PrometheusWarningsTest {
     try (PrometheusMetricsSource source = source()) {
       MetricsQuery query =
           new MetricsQuery(task("web", "server"), 1, Instant.ofEpochSecond(1_700_000_040));
-      assertThat(source.read(query).toCompletableFuture().join().window().doubt()).isPresent();
+      assertThat(source.read(query).toCompletableFuture().join().window().quality().doubt())
+          .isPresent();
     }
     assertThat(logged).singleElement().asString().contains("isPartial");
   }
@@ -191,22 +192,6 @@ class PrometheusWarningsTest {
       assertThat(heard.poll(60, TimeUnit.SECONDS))
           .startsWith("shop seems to be scraped twice")
           .endsWith("optimizer.label-matchers=job!=web-copy");
-    }
-  }
-
-  private void scrapedEvery(double seconds) {
-    prometheus.allocations("changes(timestamp(", seconds);
-  }
-
-  @Test
-  void aLongerScrapeIntervalThanConfiguredIsLogged() throws InterruptedException {
-    scrapedEvery(59.98);
-    try (PrometheusMetricsSource source = source()) {
-      MetricsQuery query =
-          new MetricsQuery(task("web", "server"), 1, Instant.ofEpochSecond(1_700_000_040));
-      source.read(query).toCompletableFuture().join();
-      assertThat(heard.poll(60, TimeUnit.SECONDS))
-          .contains("every 60 s", "optimizer.scrape-interval-seconds is 15");
     }
   }
 }

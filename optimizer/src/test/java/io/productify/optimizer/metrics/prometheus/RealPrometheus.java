@@ -8,25 +8,26 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A Prometheus process of its own, under a path prefix. */
+/** A process of Prometheus or of another store, under a path prefix. */
 public final class RealPrometheus implements AutoCloseable {
 
-  private static final String EXECUTABLE = System.getProperty("prometheus", "/usr/bin/prometheus");
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private static final String TOOL = "/usr/bin/promtool";
 
+  static final HttpClient HTTP = HttpClient.newHttpClient();
+
   private final int port = FreePorts.next();
   private final Process process;
+  private final Store store;
 
   /** Starts one that scrapes an exporter every second. */
-  RealPrometheus(Path directory, int exporterPort) throws IOException {
+  RealPrometheus(Store store, Path directory, int exporterPort) throws IOException {
     this(
+        store,
         directory,
         """
         global: {scrape_interval: 1s, scrape_timeout: 1s}
@@ -38,21 +39,12 @@ public final class RealPrometheus implements AutoCloseable {
             .formatted(exporterPort));
   }
 
-  private RealPrometheus(Path directory, String configuration, String... flags) throws IOException {
+  private RealPrometheus(Store store, Path directory, String configuration) throws IOException {
+    this.store = store;
     Path config = directory.resolve("prometheus.yml");
     Files.writeString(config, configuration);
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                EXECUTABLE,
-                "--config.file=" + config,
-                "--storage.tsdb.path=" + directory.resolve("data"),
-                "--web.listen-address=127.0.0.1:" + port,
-                "--web.external-url=http://127.0.0.1:" + port + "/prom",
-                "--log.level=error"));
-    command.addAll(List.of(flags));
     process =
-        new ProcessBuilder(command)
+        new ProcessBuilder(store.command(config, directory.resolve("data"), port))
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve("prometheus.log").toFile())
             .start();
@@ -83,30 +75,37 @@ public final class RealPrometheus implements AutoCloseable {
       tool.destroyForcibly();
       throw new AssertionError("promtool made no blocks: " + Files.readString(log));
     }
-    RealPrometheus prometheus = new RealPrometheus(directory, "scrape_configs: []\n");
+    RealPrometheus prometheus =
+        new RealPrometheus(Store.PROMETHEUS_2, directory, "scrape_configs: []\n");
     await("Prometheus is ready", prometheus::ready);
     return prometheus;
   }
 
   /** Starts one that takes samples and native histograms from a {@link RemoteWrite}. */
-  public static RealPrometheus receiving(Path directory) throws IOException, InterruptedException {
+  public static RealPrometheus receiving(Store store, Path directory)
+      throws IOException, InterruptedException {
     RealPrometheus prometheus =
         new RealPrometheus(
-            directory,
-            "scrape_configs: []\n",
-            "--web.enable-remote-write-receiver",
-            "--enable-feature=native-histograms");
+            store, Files.createTempDirectory(directory, "store"), "scrape_configs: []\n");
     await("Prometheus is ready", prometheus::ready);
     return prometheus;
   }
 
+  /** Makes the samples that were written visible to queries. */
+  void flush() {
+    if (store == Store.VICTORIA_METRICS && !answers("/internal/force_flush")) {
+      throw new AssertionError("VictoriaMetrics does not flush");
+    }
+  }
+
   private boolean ready() {
+    return answers("/-/ready");
+  }
+
+  private boolean answers(String path) {
     try {
-      HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/-/ready")).build();
-      return HttpClient.newHttpClient()
-              .send(request, HttpResponse.BodyHandlers.discarding())
-              .statusCode()
-          == 200;
+      HttpRequest request = HttpRequest.newBuilder(URI.create(url() + path)).build();
+      return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {

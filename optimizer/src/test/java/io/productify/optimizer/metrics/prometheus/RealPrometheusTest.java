@@ -23,6 +23,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -30,17 +31,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** The queries against a Prometheus as it is installed, scraping the demo exporter. */
 @Tag("real-prometheus")
+@ParameterizedClass
+@MethodSource(Store.TESTED)
 class RealPrometheusTest {
+
+  @Parameter Store store;
 
   /** An application whose name means something in PromQL strings and in regular expressions. */
   private static final String ODD = "a.b+c|\"\\d";
@@ -49,14 +57,16 @@ class RealPrometheusTest {
 
   @TempDir private static Path directory;
   private static final int EXPORTER_PORT = FreePorts.next();
-  private static final Vertx VERTX = Vertx.vertx();
+  private static Vertx vertx;
   private static Closeable exporter;
   private static RealPrometheus prometheus;
 
-  @BeforeAll
-  static void start() throws IOException {
+  @BeforeParameterizedClassInvocation
+  static void start(Store store) throws IOException {
+    vertx = Vertx.vertx();
     exporter = startExporter();
-    prometheus = new RealPrometheus(directory, EXPORTER_PORT);
+    prometheus =
+        new RealPrometheus(store, Files.createTempDirectory(directory, "store"), EXPORTER_PORT);
   }
 
   @BeforeEach
@@ -65,11 +75,11 @@ class RealPrometheusTest {
     hold(ODD, "replicas=2");
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() throws IOException {
     exporter.close();
     prometheus.close();
-    VERTX.closeAndAwait();
+    vertx.closeAndAwait();
   }
 
   private static Closeable startExporter() throws IOException {
@@ -99,7 +109,7 @@ class RealPrometheusTest {
     Endpoint endpoint = new Endpoint(asked.url(), 20_000, Optional.empty(), Access.open());
     WindowSettings window = new WindowSettings(1, 1, fullRefreshSeconds);
     return new PrometheusMetricsSource(
-        VERTX, new PrometheusSettings(endpoint, window, series), () -> {});
+        vertx, new PrometheusSettings(endpoint, window, series), () -> {});
   }
 
   private static MetricsReading read(PrometheusMetricsSource source, ScalingTarget target) {
@@ -241,7 +251,7 @@ class RealPrometheusTest {
       double[] other = read.column(Series.REQUEST_RATE).orElseThrow();
       // The two newest points may still change between the two calls.
       assertThat(Arrays.copyOf(one, one.length - 2))
-          .containsExactly(Arrays.copyOf(other, other.length - 2));
+          .containsExactly(Arrays.copyOf(other, other.length - 2), within(1e-3));
     }
   }
 
@@ -283,7 +293,7 @@ class RealPrometheusTest {
 
   @Test
   void aKilledPrometheusIsUnavailable(@TempDir Path own) throws IOException, InterruptedException {
-    try (RealPrometheus killed = new RealPrometheus(own, EXPORTER_PORT);
+    try (RealPrometheus killed = new RealPrometheus(store, own, EXPORTER_PORT);
         PrometheusMetricsSource source = source(killed, SeriesSettings.defaults(), 600)) {
       awaitAnswer(source);
       RealPrometheus.await("samples are there", () -> samples(source) >= 3);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -21,12 +22,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The queries of the signals against a Prometheus as it is installed, on series of two replicas.
  */
 @Tag("real-prometheus")
+@ParameterizedClass
+@MethodSource(Store.TESTED)
 class RealSignalsTest {
+
+  @Parameter Store store;
 
   /**
    * The second allocation's limit is what a kernel says where there is none. Of those of 128 GiB
@@ -85,7 +93,9 @@ class RealSignalsTest {
           exchange.close();
         });
     exporter.start();
-    prometheus = new RealPrometheus(directory, exporter.getAddress().getPort());
+    prometheus =
+        new RealPrometheus(
+            store, Files.createTempDirectory(directory, "store"), exporter.getAddress().getPort());
   }
 
   /** A busy machine is no fault of a query. */

@@ -27,21 +27,28 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The shipped sources on a real Prometheus, from series named as their programs' manuals name them.
  * Each application gets 100 requests a second, of which 10 fail, and answers in 0.4 s.
  */
 @Tag("real-prometheus")
+@ParameterizedClass
+@MethodSource(Store.TESTED)
 class RealSourcesTest {
+
+  @Parameter Store store;
 
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
   private static final TimeGrid HISTORY = TimeGrid.endingAt(NOW, 300, 3);
@@ -78,10 +85,10 @@ class RealSourcesTest {
   private static PrometheusSignals signals;
   private static List<FoundLoad> found;
 
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    prometheus = RealPrometheus.receiving(directory);
-    RemoteWrite series = new RemoteWrite(NOW);
+  @BeforeParameterizedClassInvocation
+  static void start(Store store) throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(store, directory);
+    RemoteWrite series = new RemoteWrite(NOW).forStore(store);
     proxies(series);
     libraries(series);
     namesakes(series);
@@ -239,7 +246,7 @@ class RealSourcesTest {
         .gauge("nomad_client_allocs_memory_allocated{task_group=web," + labels + "}", 1000);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     vertx.closeAndAwait();
     prometheus.close();
@@ -308,7 +315,7 @@ class RealSourcesTest {
     MetricsReading reading = read(target(load));
     assertThat(reading.window().level(Series.RESPONSE_TIME).orElseThrow())
         .isCloseTo(0.4, within(1e-6));
-    assertThat(reading.window().doubt()).isEmpty();
+    assertThat(reading.window().quality().doubt()).isEmpty();
 
     Optional<double[]> latency =
         signals
@@ -342,9 +349,7 @@ class RealSourcesTest {
     assertThat(found).anyMatch(each -> each.load().text().equals(load));
   }
 
-  /**
-   * Only Prometheus 3 reads a label with dots; {@code -Dprometheus=FILE} runs these tests on it.
-   */
+  /** Only Prometheus 3 reads a label with dots. */
   @Test
   void errorsUnderDottedLabelsAreReadWhereTheStoreCanAndMissingElsewhere() {
     boolean quotesLabels =
@@ -420,7 +425,7 @@ class RealSourcesTest {
 
   @Test
   void anInvalidQueryIsNamedAsTheCause() {
-    assertThatThrownBy(() -> read(target("query", "rate(http_requests_total)", "")))
+    assertThatThrownBy(() -> read(target("query", "no_function(http_requests_total)", "")))
         .hasMessageContaining("the load of the check")
         .hasMessageContaining("invalid");
   }
@@ -440,9 +445,8 @@ class RealSourcesTest {
   }
 
   @Test
-  void aLoadThatIsScrapedTooSeldomNamesTheIntervalToSet() {
-    assertThat(read(target("http:seldom")).search().orElseThrow().remedy())
-        .contains("scraped every 60 s", "optimizer.scrape-interval-seconds");
+  void aLoadThatIsScrapedOnceAMinuteNeedsNoSetting() {
+    assertThat(rate(target("http:seldom"))).isPositive();
   }
 
   @Test

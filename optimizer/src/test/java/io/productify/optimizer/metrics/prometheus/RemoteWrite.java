@@ -10,7 +10,6 @@ import io.productify.optimizer.metrics.load.Selector;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -25,12 +24,20 @@ public final class RemoteWrite {
   private static final int SECONDS = 1800;
 
   private final UnknownFieldSet.Builder request = UnknownFieldSet.newBuilder();
+  private final Map<String, UnknownFieldSet.Builder> samples = new TreeMap<>();
   private final Instant end;
   private int scrapeSeconds = 15;
+  private boolean classic;
   private LongPredicate lost = ago -> false;
 
   public RemoteWrite(Instant end) {
     this.end = end;
+  }
+
+  /** Writes every histogram as a classic one if a store has no native ones. */
+  RemoteWrite forStore(Store store) {
+    classic = store == Store.VICTORIA_METRICS;
+    return this;
   }
 
   /** Sets the time between the samples of the series that follow. */
@@ -66,6 +73,9 @@ public final class RemoteWrite {
 
   /** Adds a native histogram whose observations are all 0.4, in the bucket from 0.25 to 0.5. */
   public RemoteWrite nativeHistogram(String series, int perSecond) {
+    if (classic) {
+      return histogram(series, perSecond, 0.4);
+    }
     UnknownFieldSet.Builder span =
         message().mergeField(1, whole(zigZag(-1))).mergeField(2, whole(1));
     return add(
@@ -80,7 +90,16 @@ public final class RemoteWrite {
                 .mergeField(15, time(age)));
   }
 
-  private RemoteWrite add(String series, int field, LongFunction<UnknownFieldSet.Builder> sample) {
+  /** Adds one sample, at a number of seconds after the end. */
+  public RemoteWrite sample(String series, int second, double value) {
+    samples
+        .computeIfAbsent(series, RemoteWrite::labelled)
+        .mergeField(
+            2, nested(message().mergeField(1, real(value)).mergeField(2, time(SECONDS + second))));
+    return this;
+  }
+
+  private static UnknownFieldSet.Builder labelled(String series) {
     Selector selector = Selector.parse(series);
     Map<String, String> labels = new TreeMap<>(Map.of("__name__", selector.metric()));
     selector.matchers().forEach(label -> labels.put(label.label(), label.value()));
@@ -89,6 +108,11 @@ public final class RemoteWrite {
         (name, value) ->
             one.mergeField(
                 1, nested(message().mergeField(1, text(name)).mergeField(2, text(value)))));
+    return one;
+  }
+
+  private RemoteWrite add(String series, int field, LongFunction<UnknownFieldSet.Builder> sample) {
+    UnknownFieldSet.Builder one = labelled(series);
     for (long age = scrapeSeconds; age <= SECONDS; age += scrapeSeconds) {
       if (!lost.test(SECONDS - age)) {
         one.mergeField(field, nested(sample.apply(age)));
@@ -100,7 +124,11 @@ public final class RemoteWrite {
 
   /** Sends the series as one literal of the format Snappy. */
   public void to(RealPrometheus prometheus) throws IOException, InterruptedException {
+    samples.values().forEach(one -> request.mergeField(1, nested(one)));
     byte[] data = request.build().toByteArray();
+    if (data.length == 0) {
+      return;
+    }
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     CodedOutputStream snappy = CodedOutputStream.newInstance(body);
     snappy.writeUInt32NoTag(data.length);
@@ -109,14 +137,14 @@ public final class RemoteWrite {
     snappy.writeRawBytes(data);
     snappy.flush();
     HttpResponse<String> answer =
-        HttpClient.newHttpClient()
-            .send(
-                HttpRequest.newBuilder(URI.create(prometheus.url() + "/api/v1/write"))
-                    .header("Content-Encoding", "snappy")
-                    .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
-                    .build(),
-                HttpResponse.BodyHandlers.ofString());
+        RealPrometheus.HTTP.send(
+            HttpRequest.newBuilder(URI.create(prometheus.url() + "/api/v1/write"))
+                .header("Content-Encoding", "snappy")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
+    prometheus.flush();
   }
 
   private Field time(long age) {

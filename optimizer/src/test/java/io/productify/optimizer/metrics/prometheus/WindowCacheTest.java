@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -16,11 +17,45 @@ import org.junit.jupiter.api.Test;
 class WindowCacheTest {
 
   private static final double NONE = Double.NaN;
-  private final WindowCache memory = new WindowCache(600);
+  private final WindowCache memory = new WindowCache(600, 100);
 
   /** Six points, 10 seconds apart, the last at {@code end}. */
   private static TimeGrid six(long end) {
     return new TimeGrid(end - 50, 10, 6);
+  }
+
+  private TimeGrid toRead(String app, TimeGrid whole) {
+    return memory.toRead(app, whole, 2);
+  }
+
+  private void keep(String app, MetricsWindow window) {
+    memory.keep(app, scraped(window));
+  }
+
+  private Optional<MetricsWindow> join(String app, MetricsWindow tail, TimeGrid whole) {
+    return memory.join(app, scraped(tail), whole).map(ScrapedLoad::window);
+  }
+
+  private static ScrapedLoad scraped(MetricsWindow window) {
+    return new ScrapedLoad(window, new int[window.grid().length()]);
+  }
+
+  @Test
+  void readsAgainSinceTheLastPointThatLackedNoReporter() {
+    memory.keep(
+        "shop", new ScrapedLoad(window(six(1000), 1, 2, 3, 4, 5, 6), new int[] {7, 7, 7, 7, 4, 4}));
+    assertThat(toRead("shop", six(1000))).isEqualTo(new TimeGrid(960, 10, 5));
+  }
+
+  @Test
+  void aWindowIsFilledInParts() {
+    ScrapedLoad begun =
+        memory.begin("shop", scraped(window(new TimeGrid(990, 10, 2), 5, 6)), six(1000));
+    assertThat(rate(begun.window())).containsExactly(NONE, NONE, NONE, NONE, 5, 6);
+    memory.fill("shop", scraped(window(new TimeGrid(970, 10, 2), 3, 4)));
+    memory.fill("shop", scraped(window(new TimeGrid(950, 10, 2), 0, 1).with(HALF)));
+    assertThat(rate(join("shop", window(new TimeGrid(1000, 10, 1), 6), six(1000)).orElseThrow()))
+        .containsExactly(NONE, NONE, 3, 4, 5, 6);
   }
 
   private static MetricsWindow window(TimeGrid grid, double... rate) {
@@ -33,41 +68,41 @@ class WindowCacheTest {
 
   @Test
   void readsTheWholeWindowOfAnUnknownApplication() {
-    assertThat(memory.toRead("shop", six(1000))).isEqualTo(six(1000));
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
-    assertThat(memory.toRead("other", six(1000))).isEqualTo(six(1000));
+    assertThat(toRead("shop", six(1000))).isEqualTo(six(1000));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    assertThat(toRead("other", six(1000))).isEqualTo(six(1000));
   }
 
   @Test
   void readsFromTwoStepsBeforeTheNewestSample() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
-    assertThat(memory.toRead("shop", six(1000))).isEqualTo(new TimeGrid(980, 10, 3));
-    assertThat(memory.toRead("shop", six(1020))).isEqualTo(new TimeGrid(980, 10, 5));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    assertThat(toRead("shop", six(1000))).isEqualTo(new TimeGrid(980, 10, 3));
+    assertThat(toRead("shop", six(1020))).isEqualTo(new TimeGrid(980, 10, 5));
   }
 
   @Test
   void readsOnFromTheLastSampleAfterAGap() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, NONE, NONE));
-    assertThat(memory.toRead("shop", six(1000))).isEqualTo(new TimeGrid(960, 10, 5));
+    keep("shop", window(six(1000), 1, 2, 3, 4, NONE, NONE));
+    assertThat(toRead("shop", six(1000))).isEqualTo(new TimeGrid(960, 10, 5));
   }
 
   @Test
   void readsTheWholeWhenTheTailReachesBeyondIt() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
-    assertThat(memory.toRead("shop", six(1030))).isEqualTo(six(1030));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    assertThat(toRead("shop", six(1030))).isEqualTo(six(1030));
   }
 
   @Test
   void readsTheWholeWhenTimeWentBackOrTheStepChanged() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
-    assertThat(memory.toRead("shop", six(990))).isEqualTo(six(990));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    assertThat(toRead("shop", six(990))).isEqualTo(six(990));
     TimeGrid finer = new TimeGrid(990, 5, 6);
-    assertThat(memory.toRead("shop", finer)).isEqualTo(finer);
+    assertThat(toRead("shop", finer)).isEqualTo(finer);
   }
 
   @Test
   void noticesAClockThatWasSetBack() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, NONE));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, NONE));
     assertThat(memory.isAheadOf(six(1000))).isFalse();
     assertThat(memory.isAheadOf(six(970))).as("a step and 10 s before the sample").isFalse();
     assertThat(memory.isAheadOf(six(960))).isTrue();
@@ -75,26 +110,25 @@ class WindowCacheTest {
 
   @Test
   void readsFortyStepsBackWhileThereIsNoRate_andTheWholeWhenOneBegins() {
-    memory.keep("shop", new MetricsWindow(new TimeGrid(0, 10, 101), Map.of()));
+    keep("shop", new MetricsWindow(new TimeGrid(0, 10, 101), Map.of()));
     TimeGrid whole = new TimeGrid(10, 10, 101);
     TimeGrid end = new TimeGrid(600, 10, 42);
-    assertThat(memory.toRead("shop", whole)).isEqualTo(end);
-    MetricsWindow joined =
-        memory.join("shop", new MetricsWindow(end, Map.of()), whole).orElseThrow();
+    assertThat(toRead("shop", whole)).isEqualTo(end);
+    MetricsWindow joined = join("shop", new MetricsWindow(end, Map.of()), whole).orElseThrow();
     assertThat(joined.present()).isEmpty();
 
-    assertThat(memory.join("shop", window(end, new double[42]), whole)).isEmpty();
-    assertThat(memory.toRead("shop", whole)).isEqualTo(whole);
+    assertThat(join("shop", window(end, new double[42]), whole)).isEmpty();
+    assertThat(toRead("shop", whole)).isEqualTo(whole);
   }
 
   @Test
   void applicationsThatBeganTogetherAreReadWholeAtDifferentTimes_afterHalfToAllOfTheLimit() {
     List<String> apps = IntStream.range(0, 100).mapToObj(number -> "shop" + number).toList();
-    apps.forEach(app -> memory.keep(app, window(new TimeGrid(0, 10, 101), new double[101])));
+    apps.forEach(app -> keep(app, window(new TimeGrid(0, 10, 101), new double[101])));
     IntToLongFunction dueAfter =
         seconds -> {
           TimeGrid whole = new TimeGrid(seconds, 10, 101);
-          return apps.stream().filter(app -> memory.toRead(app, whole).equals(whole)).count();
+          return apps.stream().filter(app -> toRead(app, whole).equals(whole)).count();
         };
 
     assertThat(dueAfter.applyAsLong(290)).isZero();
@@ -108,24 +142,24 @@ class WindowCacheTest {
 
   @Test
   void joinsTheTail() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
     MetricsWindow tail = window(new TimeGrid(980, 10, 5), 4, 5, 7, 8, 9);
-    MetricsWindow joined = memory.join("shop", tail, six(1020)).orElseThrow();
+    MetricsWindow joined = join("shop", tail, six(1020)).orElseThrow();
     assertThat(joined.grid()).isEqualTo(six(1020));
     assertThat(rate(joined))
         .as("the tail decides where both answer")
         .containsExactly(3, 4, 5, 7, 8, 9);
-    assertThat(memory.toRead("shop", six(1020))).isEqualTo(new TimeGrid(1000, 10, 3));
+    assertThat(toRead("shop", six(1020))).isEqualTo(new TimeGrid(1000, 10, 3));
   }
 
   @Test
   void joinsSeriesThatBeginOrEnd() {
     double[] waiting = {1, 1, 1, 1, 1, 1};
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6).with(Series.QUEUE_WAITING, waiting));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6).with(Series.QUEUE_WAITING, waiting));
     MetricsWindow tail =
         window(new TimeGrid(980, 10, 4), 4, 5, 6, 7)
             .with(Series.ACTIVATOR_PENDING_REQUESTS, new double[] {NONE, NONE, 2, 2});
-    MetricsWindow joined = memory.join("shop", tail, six(1010)).orElseThrow();
+    MetricsWindow joined = join("shop", tail, six(1010)).orElseThrow();
     assertThat(joined.column(Series.QUEUE_WAITING).orElseThrow())
         .containsExactly(1, 1, NONE, NONE, NONE, NONE);
     assertThat(joined.column(Series.ACTIVATOR_PENDING_REQUESTS).orElseThrow())
@@ -134,53 +168,54 @@ class WindowCacheTest {
 
   @Test
   void doesNotJoinATailWithoutTheNewestKnownSample() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
     MetricsWindow tail = window(new TimeGrid(980, 10, 4), NONE, NONE, NONE, 1);
-    assertThat(memory.join("shop", tail, six(1010))).isEmpty();
-    assertThat(memory.toRead("shop", six(1010))).isEqualTo(six(1010));
+    assertThat(join("shop", tail, six(1010))).isEmpty();
+    assertThat(toRead("shop", six(1010))).isEqualTo(six(1010));
   }
 
   @Test
   void doesNotJoinAnEmptyTail() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
     MetricsWindow tail = new MetricsWindow(new TimeGrid(980, 10, 3), Map.of());
-    assertThat(memory.join("shop", tail, six(1000))).isEmpty();
+    assertThat(join("shop", tail, six(1000))).isEmpty();
   }
 
   @Test
   void manyJoinsGiveTheSameWindowAsOneRead() {
     double[] all = new double[200];
     Arrays.setAll(all, i -> i * i % 17);
-    memory.keep("shop", window(six(50), Arrays.copyOfRange(all, 0, 6)));
+    keep("shop", window(six(50), Arrays.copyOfRange(all, 0, 6)));
     for (int end = 6; end < 200; end++) {
       TimeGrid whole = six(end * 10L);
-      TimeGrid part = memory.toRead("shop", whole);
+      TimeGrid part = toRead("shop", whole);
       double[] read = Arrays.copyOfRange(all, end + 1 - part.length(), end + 1);
       MetricsWindow answer = window(part, read);
       if (part.equals(whole)) {
-        memory.keep("shop", answer);
+        keep("shop", answer);
       } else {
-        answer = memory.join("shop", answer, whole).orElseThrow();
+        answer = join("shop", answer, whole).orElseThrow();
       }
       assertThat(rate(answer)).containsExactly(Arrays.copyOfRange(all, end - 5, end + 1));
     }
   }
 
-  private static final Optional<String> HALF = Optional.of("half is missing");
+  private static final DataQuality HALF =
+      DataQuality.of(DataQuality.Defect.PARTIAL, "half is missing");
 
   @Test
   void aTailInDoubtLeavesTheWindowInDoubtUntilTheWholeIsRead() {
-    memory.keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
-    MetricsWindow half = window(new TimeGrid(980, 10, 4), 2, 2, 3, 3).doubted(HALF);
-    MetricsWindow joined = memory.join("shop", half, six(1010)).orElseThrow();
-    assertThat(joined.doubt()).isEqualTo(HALF);
-    assertThat(memory.toRead("shop", six(1020)))
+    keep("shop", window(six(1000), 1, 2, 3, 4, 5, 6));
+    MetricsWindow half = window(new TimeGrid(980, 10, 4), 2, 2, 3, 3).with(HALF);
+    MetricsWindow joined = join("shop", half, six(1010)).orElseThrow();
+    assertThat(joined.quality()).isEqualTo(HALF);
+    assertThat(toRead("shop", six(1020)))
         .as("a long outage does not have the whole read each time")
         .isEqualTo(new TimeGrid(990, 10, 4));
     MetricsWindow sound = window(new TimeGrid(990, 10, 4), 6, 7, 8, 9);
-    assertThat(memory.join("shop", sound, six(1020)))
+    assertThat(join("shop", sound, six(1020)))
         .as("what lies before the tail was read by half")
         .isEmpty();
-    assertThat(memory.toRead("shop", six(1020))).isEqualTo(six(1020));
+    assertThat(toRead("shop", six(1020))).isEqualTo(six(1020));
   }
 }

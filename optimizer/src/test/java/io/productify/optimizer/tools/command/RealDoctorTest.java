@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.FreePorts;
 import io.productify.optimizer.metrics.prometheus.RealPrometheus;
 import io.productify.optimizer.metrics.prometheus.RemoteWrite;
+import io.productify.optimizer.metrics.prometheus.Store;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -13,27 +14,34 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** The command {@code doctor}, and the option {@code --load}, on a real Prometheus. */
 @Tag("real-prometheus")
+@ParameterizedClass
+@MethodSource(Store.TESTED)
 class RealDoctorTest {
+
+  @Parameter Store store;
 
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
 
   @TempDir private static Path directory;
   private static RealPrometheus prometheus;
 
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    prometheus = RealPrometheus.receiving(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(Store store) throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(store, directory);
     new RemoteWrite(NOW)
         .counter("traefik_router_requests_total{service=shop@nomad}", 250)
         .histogram("traefik_router_request_duration_seconds{service=shop@nomad}", 250, 0.04)
@@ -45,7 +53,7 @@ class RealDoctorTest {
         .to(prometheus);
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     prometheus.close();
   }
@@ -76,7 +84,6 @@ class RealDoctorTest {
             "http:cart namespace=prod 40.0 15 s\n",
             "otel:pushed 7.0 60 s\n",
             "http:cart namespace=staging 1.0 15 s\n",
-            "optimizer.scrape-interval-seconds=60",
             "load = \"traefik:shop@nomad\"\n")
         .doesNotContain("\u001b");
   }
@@ -104,7 +111,7 @@ class RealDoctorTest {
       value = {
         "--load traefik:shop;1;load = \"traefik:shop@nomad\"",
         "shop;1;load = \"traefik:shop@nomad\"",
-        "--load otel:pushed;1;optimizer.scrape-interval-seconds=60",
+        "--load otel:pushed;0;7.0 requests/s",
         "--load http:cart --load-matchers env=prod;1;with env=prod",
         "--load http:cart;0;set load_matchers to namespace=prod or namespace=staging"
       })

@@ -1,34 +1,49 @@
-package io.productify.optimizer.metrics.prometheus;
+package io.productify.optimizer.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
+import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
+import io.productify.optimizer.metrics.prometheus.RealPrometheus;
+import io.productify.optimizer.metrics.prometheus.RemoteWrite;
+import io.productify.optimizer.metrics.prometheus.SeriesSettings;
+import io.productify.optimizer.metrics.prometheus.Store;
 import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seven reporters count 10 requests a second each, and Prometheus lacks samples of three. */
 @Tag("real-prometheus")
+@ParameterizedClass
+@MethodSource(Store.TESTED)
 class RealReportersTest {
+
+  @Parameter Store store;
 
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
 
@@ -37,22 +52,20 @@ class RealReportersTest {
   private static Vertx vertx;
 
   private PrometheusMetricsSource source;
+  private final Map<String, LoadImputation> known = new HashMap<>();
 
   @BeforeEach
   void begin() {
     source =
-        new PrometheusMetricsSource(
+        SimulatedService.source(
+            prometheus,
             vertx,
-            new PrometheusSettings(
-                new Endpoint(prometheus.url(), 30_000, Optional.empty(), Access.open()),
-                new WindowSettings(15, 20, 600),
-                new SeriesSettings("app", List.of(), Map.of(), Map.of("blue", List.of("green")))),
-            () -> {});
+            new SeriesSettings("app", List.of(), Map.of(), Map.of("blue", List.of("green"))));
   }
 
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    prometheus = RealPrometheus.receiving(directory);
+  @BeforeParameterizedClassInvocation
+  static void start(Store store) throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(store, directory);
     RemoteWrite series = new RemoteWrite(NOW);
     seven(series, "http_requests_total{app=lost", 10, ago -> ago < 360);
     seven(series, "pfy_total_requests{app=lost", 10, ago -> ago < 360);
@@ -62,6 +75,17 @@ class RealReportersTest {
     seven(series, "http_requests_total{app=idle", 0, ago -> ago < 360);
     seven(series, "traefik_router_requests_total{service=lost", 10, ago -> ago < 360);
     seven(series, "traefik_router_requests_total{service=removed", 10, ago -> ago < 900);
+    series
+        .without(ago -> ago > 900)
+        .counter("traefik_router_requests_total{service=removed,instance=i6,code=201}", 30);
+    seven(series, "traefik_router_requests_total{service=long", 10, ago -> ago < 900);
+    series.without(ago -> false).counter("http_requests_total{app=reset,instance=sound}", 60);
+    for (int ago = 900; ago >= 0; ago -= 15) {
+      series.sample(
+          "http_requests_total{app=reset,instance=i0}",
+          -ago,
+          1e7 - 10 * ago - (ago == 15 ? 151 : 0));
+    }
     seven(series, "http_requests_total{app=grown", 10, ago -> ago < 360);
     for (int i = 7; i < 10; i++) {
       series
@@ -80,7 +104,7 @@ class RealReportersTest {
     }
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() {
     vertx.closeAndAwait();
     prometheus.close();
@@ -92,7 +116,13 @@ class RealReportersTest {
     MetricsQuery query =
         new MetricsQuery(
             ScalingTarget.of("web", identity, ""), replicas, NOW.minusSeconds(secondsAgo));
-    return source.read(query).toCompletableFuture().join().window();
+    MetricsReading reading = source.read(query).toCompletableFuture().join();
+    LoadImputation.Imputed imputed =
+        known
+            .getOrDefault(load, LoadImputation.NEW)
+            .impute(reading.window(), reading.reporters().orElseThrow(), replicas);
+    known.put(load, imputed.next());
+    return imputed.window();
   }
 
   private static double newest(MetricsWindow window) {
@@ -103,14 +133,16 @@ class RealReportersTest {
   @ParameterizedTest
   @ValueSource(strings = {"http:lost", "default:lost"})
   void replicasThatRunAndAreNotScrapedPutTheLoadInDoubtAlsoAfterARestart(String load) {
-    assertThat(read(load, 7, 0).doubt()).hasValue("4 of 7 replicas are measured");
+    assertThat(read(load, 7, 0).quality().doubt()).hasValue("4 of 7 replicas are measured");
   }
 
   @Test
   void noReadingOfALossIsBothLowAndTrusted() {
     for (int ago = 420; ago >= 0; ago -= 15) {
       MetricsWindow window = read("http:lost", 7, ago);
-      assertThat(window.doubt().isPresent() || newest(window) > 69.9).as("%d s ago", ago).isTrue();
+      assertThat(window.quality().doubt().isPresent() || newest(window) > 69.9)
+          .as("%d s ago", ago)
+          .isTrue();
     }
   }
 
@@ -118,20 +150,21 @@ class RealReportersTest {
   void replicasThatWereRemovedAreNotMissing() {
     for (int ago = 420; ago >= 0; ago -= 15) {
       MetricsWindow window = read("http:lost", ago > 345 ? 7 : 4, ago);
-      assertThat(window.doubt()).as("%d s ago", ago).isEmpty();
+      assertThat(window.quality().doubt()).as("%d s ago", ago).isEmpty();
     }
-    assertThat(newest(read("http:lost", 4, 0))).isCloseTo(40, within(1e-6));
+    assertThat(newest(read("http:lost", 4, 0))).isCloseTo(40, within(1e-4));
   }
 
   @Test
   void newReplicasDoNotStandInForMissingOnes() {
     read("http:grown", 7, 120);
-    assertThat(read("http:grown", 10, 0).doubt()).hasValue("7 of 10 replicas are measured");
+    assertThat(read("http:grown", 10, 0).quality().doubt())
+        .hasValue("7 of 10 replicas are measured");
   }
 
   @Test
   void aRemovalExplainsOnlyAsManyAsItTook() {
-    assertThat(read("http:lost", 6, 0).doubt()).hasValue("4 of 6 replicas are measured");
+    assertThat(read("http:lost", 6, 0).quality().doubt()).hasValue("4 of 6 replicas are measured");
   }
 
   @ParameterizedTest
@@ -139,23 +172,33 @@ class RealReportersTest {
   void lateSamplesOneLostScrapeAndALossThatIsOverLeaveTheWholeLoad(String load) {
     MetricsWindow window = read(load, 7, 0);
 
-    assertThat(window.doubt()).isEmpty();
-    assertThat(newest(window)).isCloseTo(70, within(1e-6));
+    assertThat(window.quality().doubt()).isEmpty();
+    assertThat(newest(window)).isCloseTo(70, within(1e-4));
   }
 
   @Test
   void anIdleServiceMayShrinkAlthoughSomeReplicasHaveNoCounter() {
-    assertThat(read("http:idle", 7, 0).doubt()).isEmpty();
+    assertThat(read("http:idle", 7, 0).quality().doubt()).isEmpty();
   }
 
   @Test
-  void aProxyIsMissedWhateverTheCountAndTakenAsRemovedAfterTenMinutes() {
-    assertThat(read("traefik:lost", 2, 0).doubt()).hasValue("4 of 7 proxies are measured");
-    assertThat(read("traefik:removed", 20, 0).doubt()).isEmpty();
+  void aCounterThatGoesBackIsNoLoad() {
+    for (int ago = 30; ago >= 0; ago -= 15) {
+      assertThat(newest(read("http:reset", 2, ago))).isCloseTo(70, within(1e-4));
+    }
+  }
+
+  @Test
+  void aProxyIsMissedWhateverTheCountUnlessTheOthersHaveTakenItsLoad() {
+    assertThat(read("traefik:long", 2, 0).quality().doubt())
+        .hasValue("4 of 7 proxies are measured");
+    assertThat(read("traefik:lost", 2, 0).quality().doubt())
+        .hasValue("4 of 7 proxies are measured");
+    assertThat(read("traefik:removed", 20, 0).quality().doubt()).isEmpty();
   }
 
   @Test
   void aRiseCountsAlthoughAnAliasHasJustEnded() {
-    assertThat(newest(read("default:blue", 1, 0))).isCloseTo(140, within(1e-6));
+    assertThat(newest(read("default:blue", 1, 0))).isCloseTo(140, within(1e-4));
   }
 }

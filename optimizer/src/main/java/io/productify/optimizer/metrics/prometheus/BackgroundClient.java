@@ -1,0 +1,36 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.core.Vertx;
+import java.util.function.BiFunction;
+
+/**
+ * Runs the queries that no plan has to wait for. They have a long time limit and connections of
+ * their own, and only a few run at once, so that the store has room for the queries of plans.
+ */
+final class BackgroundClient implements AutoCloseable {
+
+  private static final int READS_AT_ONCE = 4;
+
+  /** After a restart, the histories of thousands of applications wait here. */
+  private static final long PATIENCE_MILLIS = 600_000;
+
+  private final PrometheusClient client;
+  private final ReadingQueue queue = new ReadingQueue(READS_AT_ONCE, PATIENCE_MILLIS);
+
+  BackgroundClient(Vertx vertx, PrometheusSettings settings, Runnable onAnswer) {
+    Endpoint endpoint = settings.endpoint();
+    int timeoutMs = Math.max(endpoint.timeoutMs(), settings.limits().backgroundTimeoutMs());
+    this.client = new PrometheusClient(vertx, endpoint.at(endpoint.url(), timeoutMs), onAnswer);
+  }
+
+  /** Runs queries in the dialect of the store, as soon as it is their turn. */
+  <T> Uni<T> run(BiFunction<PrometheusClient, Dialect, Uni<T>> queries) {
+    return queue.run(() -> client.inDialect(dialect -> queries.apply(client, dialect)));
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

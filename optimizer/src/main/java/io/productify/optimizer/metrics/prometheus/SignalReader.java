@@ -1,0 +1,115 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Signal;
+import io.productify.optimizer.metrics.SignalReading;
+import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jboss.logging.Logger;
+
+/** Joins the queries of all signals of an application, and reads their answer. */
+final class SignalReader {
+
+  /** Signals that the Nomad client measures together with the processor use. */
+  static final Set<Signal> OF_ALLOCATIONS =
+      EnumSet.of(
+          Signal.AVERAGE_CPU,
+          Signal.MAX_CPU,
+          Signal.MEASURED,
+          Signal.THROTTLE,
+          Signal.AVERAGE_NODE_MEMORY,
+          Signal.MAX_NODE_MEMORY,
+          Signal.AVERAGE_LIMIT_MEMORY,
+          Signal.MAX_LIMIT_MEMORY);
+
+  private static final String MEASURED_AT = "measured_at";
+  private static final String JOBS = "jobs";
+
+  private final PrometheusSettings prometheus;
+  private final SignalSettings settings;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
+
+  SignalReader(PrometheusSettings prometheus, SignalSettings settings) {
+    this.prometheus = prometheus;
+    this.settings = settings;
+  }
+
+  /** Returns the queries by their names. */
+  Map<String, String> queries(ScalingTarget target, RateSpans spans, Dialect dialect) {
+    SignalQueries written = new SignalQueries(prometheus, settings, dialect);
+    Map<String, String> queries = new LinkedHashMap<>();
+    written
+        .of(target, spans.seconds())
+        .forEach((signal, text) -> queries.put(signal.label(), text));
+    written.newestSample(target).ifPresent(query -> queries.put(MEASURED_AT, query));
+    queries.put(JOBS, written.jobs(target));
+    return queries;
+  }
+
+  /**
+   * Sends queries as one. A store that cannot evaluate one of them refuses all, so they are then
+   * sent one by one, and only that one is missing.
+   *
+   * @param asked names of the metrics, for messages
+   */
+  Uni<PrometheusAnswer> ask(
+      PrometheusClient client, List<String> asked, Map<String, String> queries, Instant now) {
+    Dialect assumed = client.dialect();
+    return client
+        .instant(asked, PromQl.together(queries), now)
+        .onFailure(
+            failure -> PrometheusClient.isTooMuch(failure) && client.dialect().equals(assumed))
+        .recoverWithUni(
+            () ->
+                Uni.join()
+                    .all(queries.entrySet().stream().map(one -> alone(client, one, now)).toList())
+                    .andFailFast()
+                    .map(answers -> PrometheusAnswer.joined(asked, answers)));
+  }
+
+  private Uni<PrometheusAnswer> alone(
+      PrometheusClient client, Map.Entry<String, String> query, Instant now) {
+    return orNothing(
+        query.getKey(),
+        client.instant(List.of(query.getKey()), PromQl.together(Map.ofEntries(query)), now));
+  }
+
+  /** Returns an answer without series if a query fails, and logs each failed name once. */
+  Uni<PrometheusAnswer> orNothing(String name, Uni<PrometheusAnswer> query) {
+    return query
+        .onFailure()
+        .invoke(failure -> log.warn("signal " + name, name + " cannot be read: " + failure))
+        .onFailure()
+        .recoverWithItem(PrometheusAnswer.NONE);
+  }
+
+  /** Returns the signals of an answer. Those of a partial answer are all marked. */
+  SignalReading reading(ScalingTarget target, PrometheusAnswer answer, Instant now) {
+    double seconds = answer.value(MEASURED_AT);
+    long measuredAt = Double.isNaN(seconds) ? now.getEpochSecond() : (long) seconds;
+    Map<Signal, SignalReading.Sample> samples = new EnumMap<>(Signal.class);
+    for (Signal signal : Signal.values()) {
+      double value = answer.value(signal.label());
+      if (value >= 0) {
+        long time = OF_ALLOCATIONS.contains(signal) ? measuredAt : now.getEpochSecond();
+        samples.put(signal, new SignalReading.Sample(value, time));
+      }
+    }
+    Set<Signal> partial = answer.whole() ? Set.of() : EnumSet.allOf(Signal.class);
+    if (answer.value(JOBS) > 1) {
+      // A mean may be that of an idle namesake.
+      partial = answer.whole() ? OF_ALLOCATIONS : partial;
+      log.warn(
+          "jobs " + target.app(),
+          "%s: Nomad's series are those of several jobs, so no replica is removed. Set namespace and job in the policy."
+              .formatted(target.app()));
+    }
+    return new SignalReading(samples, partial);
+  }
+}

@@ -1,0 +1,138 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads the window of an application with one query, usually only its end. If the store needs more
+ * than half of the time limit for a whole window, or refuses it, the plan gets the newest minutes,
+ * and the rest follows in parts in the background.
+ */
+final class WindowReader {
+
+  private static final int NEWEST_POINTS = 20;
+  private static final int PART_POINTS = 120;
+
+  private final PrometheusClient client;
+  private final BackgroundClient background;
+  private final SeriesSettings series;
+  private final WindowCache windows;
+  private final Duration patience;
+  private final Set<String> filling = ConcurrentHashMap.newKeySet();
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
+
+  /** The load of an application, and the ranges of its rates. */
+  private record Load(ScalingTarget target, RateSpans spans) {
+    String app() {
+      return target.app();
+    }
+  }
+
+  WindowReader(PrometheusClient client, BackgroundClient background, PrometheusSettings settings) {
+    this.client = client;
+    this.background = background;
+    this.series = settings.series();
+    this.windows =
+        new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
+    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+  }
+
+  Uni<ScrapedLoad> read(ScalingTarget target, TimeGrid whole, RateSpans spans) {
+    if (windows.isAheadOf(whole)) {
+      List<String> requests = LoadQueries.of(series, target, client.dialect()).counterNames();
+      return Uni.createFrom()
+          .failure(
+              new MetricsUnavailableException(
+                  "The clock of this machine was set back: it is behind the newest sample of "
+                      + requests.get(0),
+                  requests));
+    }
+    Load load = new Load(target, spans);
+    TimeGrid part = windows.toRead(load.app(), whole, spans.memorySteps(whole.stepSeconds()) - 1);
+    if (part.equals(whole)) {
+      return readWhole(load, whole);
+    }
+    return query(load, part)
+        .flatMap(
+            tail ->
+                windows
+                    .join(load.app(), tail, whole)
+                    .map(joined -> Uni.createFrom().item(joined))
+                    .orElseGet(() -> readWhole(load, whole)));
+  }
+
+  /** Reads the whole window again, because its rates need a longer range. */
+  Uni<ScrapedLoad> readAgain(ScalingTarget target, TimeGrid whole, RateSpans spans) {
+    return readWhole(new Load(target, spans), whole);
+  }
+
+  private Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
+    Uni<ScrapedLoad> atOnce = query(load, whole).invoke(read -> windows.keep(load.app(), read));
+    if (whole.length() <= NEWEST_POINTS) {
+      return atOnce;
+    }
+    TimeGrid newest = whole.part(whole.length() - NEWEST_POINTS, whole.length());
+    Uni<ScrapedLoad> inParts =
+        Uni.createFrom()
+            .deferred(() -> query(load, newest))
+            .map(part -> windows.begin(load.app(), part, whole))
+            .invoke(() -> fill(load, whole.part(0, whole.length() - NEWEST_POINTS)));
+    return Uni.combine()
+        .any()
+        .of(
+            atOnce.onFailure(PrometheusClient::isTooMuch).recoverWithUni(inParts),
+            Uni.createFrom().voidItem().onItem().delayIt().by(patience).replaceWith(inParts));
+  }
+
+  /** Reads the older parts of a window one after the other, the newest first. */
+  private void fill(Load load, TimeGrid older) {
+    if (!filling.add(load.app())) {
+      return;
+    }
+    Uni<Void> parts = Uni.createFrom().voidItem();
+    for (int end = older.length(); end > 0; end -= PART_POINTS) {
+      TimeGrid part = older.part(Math.max(0, end - PART_POINTS), end);
+      parts =
+          parts
+              .chain(() -> background.run((slow, dialect) -> query(slow, load, part, dialect)))
+              .invoke(read -> windows.fill(load.app(), read))
+              .replaceWithVoid();
+    }
+    parts
+        .eventually(() -> filling.remove(load.app()))
+        .subscribe()
+        .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
+  }
+
+  private void warnOfPart(String why) {
+    log.warn("part " + why, "The older load cannot be read, plans use the newest minutes: " + why);
+  }
+
+  private Uni<ScrapedLoad> query(Load load, TimeGrid grid) {
+    return client.inDialect(dialect -> query(client, load, grid, dialect));
+  }
+
+  private Uni<ScrapedLoad> query(PrometheusClient by, Load load, TimeGrid grid, Dialect dialect) {
+    LoadQueries ofLoad = LoadQueries.of(series, load.target(), dialect);
+    Map<String, String> queries = new LinkedHashMap<>();
+    ofLoad
+        .window(load.spans().seconds())
+        .forEach((metric, text) -> queries.put(series.nameOf(metric), text));
+    List<String> asked =
+        ofLoad instanceof DefaultSeriesQueries
+            ? List.copyOf(queries.keySet())
+            : ofLoad.counterNames();
+    queries.putAll(ScrapedLoad.queries(ofLoad, load.spans(), dialect));
+    return by.range(asked, PromQl.together(queries), grid)
+        .map(answer -> ScrapedLoad.of(answer, series, grid, windows.rateBefore(load.app(), grid)));
+  }
+}

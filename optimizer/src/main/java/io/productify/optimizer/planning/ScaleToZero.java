@@ -1,0 +1,41 @@
+package io.productify.optimizer.planning;
+
+import io.productify.optimizer.demand.ReplicaProfile;
+import io.productify.optimizer.engine.PlanProblem.Workload;
+import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.headroom.Idleness;
+import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
+import io.productify.optimizer.planning.Observation.Observed;
+import java.util.Arrays;
+
+/**
+ * The last replica of an application without a service level and with {@code min = 0}. It stays
+ * while there is work, however little, and stops when the application is {@link Idleness idle}.
+ */
+final class ScaleToZero {
+
+  private ScaleToZero() {}
+
+  /** Returns a workload that takes at least one replica, or in idle steps none. */
+  static Workload applied(Workload workload, ExpectedLoad load, ReplicaProfile replica) {
+    Observed.Load measured = load.observed().load();
+    double[] recent = Idleness.recentRates(measured.samples(), measured.stepSeconds());
+    boolean works =
+        load.observed().levels().hasOtherWork() || Arrays.stream(recent).anyMatch(rate -> rate > 0);
+    boolean idle = !works && Arrays.stream(recent).allMatch(rate -> rate == 0);
+    double peak = Arrays.stream(measured.requestsPerSecond()).max().orElse(0);
+    Forecast forecast = load.forecast();
+    double[] demand = workload.demand().clone();
+    double[][] coverage = workload.coverage().clone();
+    for (int step = 0; step < demand.length; step++) {
+      if (works) {
+        coverage[step] =
+            Arrays.stream(coverage[step]).map(each -> Math.max(each, replica.capacity())).toArray();
+      } else if (idle && !Idleness.isExpected(forecast.median(step), peak)) {
+        demand[step] = 0;
+        coverage[step] = new double[coverage[step].length];
+      }
+    }
+    return new Workload(demand, coverage, workload.deferrable());
+  }
+}

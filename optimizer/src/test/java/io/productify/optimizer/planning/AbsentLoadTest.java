@@ -1,0 +1,60 @@
+package io.productify.optimizer.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.reactive.Hybrid;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Signal;
+import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.planning.Decision.Mode;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Two replicas under {@code hybrid} have counted no request, and the store has their CPU use. */
+class AbsentLoadTest {
+
+  private static Decision plan(double cpuPercent) {
+    SignalReading signals =
+        new SignalReading(
+            Map.of(
+                Signal.MAX_CPU,
+                new SignalReading.Sample(cpuPercent, Pipelines.NOW.getEpochSecond())));
+    ClusterSenses senses =
+        new ClusterSenses(
+            new ClusterSenses.Sources(
+                (target, now) -> CompletableFuture.completedStage(signals),
+                now -> CompletableFuture.completedStage(List.of())),
+            () -> PolicyBook.EMPTY,
+            new ReactiveMemory(1),
+            warning -> {});
+    MetricsWindow empty = new MetricsWindow(TimeGrid.endingAt(Pipelines.NOW, 15, 240), Map.of());
+    Engine hybrid = new Hybrid(new ExactEngine());
+    return Pipelines.plan(
+        Pipelines.pipeline(
+            new Observation.Sources(
+                Pipelines.source(empty), Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, senses),
+            Pipelines.deciders(
+                List.of(hybrid), hybrid, new Delivery(Mode.SERVE, new RecordingListener()))),
+        Pipelines.request(2, new Limits(1, 20)));
+  }
+
+  @Test
+  void theSignalsStillRaiseTheCount() {
+    assertThat(plan(99).desired()).containsOnly(5);
+  }
+
+  @Test
+  void otherwiseTheMissingLoadIsTheError() {
+    assertThatThrownBy(() -> plan(10)).hasCauseInstanceOf(MetricsUnavailableException.class);
+  }
+}
