@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-swarm test-swarm bench-swarm test-nomad bench-nomad picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -35,6 +35,16 @@ test-nomad: ## run the scenarios on a real Nomad and with real proxies (needs Go
 	@e2e/parts install || test $$? = 4
 	@e2e/parts stand
 	@$(MVN) verify -pl e2e -am -Dnomad.skip=false -Dtest='io.productify.e2e.stand.*Test,RealProgramsTest' -Dsurefire.failIfNoSpecifiedTests=false
+
+test-stores: ## run the tests of reading on Prometheus 2, Prometheus 3 and VictoriaMetrics (needs Go)
+	@e2e/parts install || test $$? = 4
+	@e2e/parts stores
+	@$(MVN) test -pl optimizer -Dstores -Dgroups=real-prometheus
+
+bench-stores: ## plan 200 and 2,000 applications every 15 s from a real Prometheus, and count the queries
+	@$(QUICK_BUILD)
+	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
+	@$(E2E) io.productify.e2e.bench.StoreLoad 200 2000
 
 bench-nomad: ## play seven short days on a real Nomad, beside target-value and fixed counts: 30 minutes (DAYS=7 SEED=1)
 	@e2e/parts install || test $$? = 4

@@ -2,6 +2,7 @@ package io.productify.e2e.soak;
 
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.soak.PrometheusProxy.Answers;
+import io.productify.e2e.soak.Workload.Samples;
 import java.util.function.Function;
 
 /** The faults that the test injects, one at a time. */
@@ -12,6 +13,13 @@ enum Fault {
   ANSWERS_HALVED(
       "half of the load, with a warning", Harm.DOUBT, stand -> answer(stand, Answers.HALVED)),
   ANSWERS_GARBAGE("garbage from Prometheus", Harm.DOUBT, stand -> answer(stand, Answers.GARBAGE)),
+  SCRAPES_LOST(
+      "a third of the replicas not scraped", Harm.NONE, stand -> deliver(stand, Samples.LOST)),
+  SAMPLES_LATE(
+      "samples of a third of the replicas late", Harm.NONE, stand -> deliver(stand, Samples.LATE)),
+  FALSE_RESETS("counters that go back", Harm.NONE, stand -> deliver(stand, Samples.GOING_BACK)),
+  STREAMS_CLOSE(
+      "bursts of closing streams", Harm.NONE, stand -> deliver(stand, Samples.STREAMS_CLOSE)),
   OPTIMIZER_KILLED("optimizer killed", Harm.SILENCE, Fault::killOptimizer),
   OPTIMIZER_STOPPED("optimizer stopped", Harm.STANDSTILL, Fault::stopOptimizer),
   FILES_EXHAUSTED("optimizer out of file descriptors", Harm.SILENCE, Fault::exhaustFiles),
@@ -93,6 +101,11 @@ enum Fault {
   private static Runnable answer(Stand stand, Answers answers) {
     stand.proxy.answer(answers);
     return () -> stand.proxy.answer(Answers.WHOLE);
+  }
+
+  private static Runnable deliver(Stand stand, Samples samples) {
+    stand.workload.deliver(samples);
+    return () -> stand.workload.deliver(Samples.WHOLE);
   }
 
   private static Runnable killOptimizer(Stand stand) {

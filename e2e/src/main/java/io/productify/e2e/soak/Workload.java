@@ -6,10 +6,14 @@ import io.productify.e2e.nomad.Cluster;
 import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -20,6 +24,32 @@ final class Workload implements AutoCloseable {
   private static final double RESPONSE_SECONDS = 0.1;
   private static final double CPU_MHZ = 500;
   private static final double MEMORY_BYTES = 256 << 20;
+
+  /** The damage to the series of every third replica, which goes on serving. */
+  enum Samples {
+    WHOLE,
+    LOST,
+    /** They come three scrapes late. */
+    LATE,
+    /** Every eighth count of requests is below the one before. */
+    GOING_BACK,
+    /** Every eighth scrape, a thousand streams of half an hour have closed. */
+    STREAMS_CLOSE
+  }
+
+  private static final int LATE_SCRAPES = 3;
+  private static final int GLITCH_EVERY = 8;
+  private static final double STREAM_SECONDS = 1000 * 1800;
+
+  /** The counters of a replica at one scrape. */
+  private record Counted(long millis, double requests, double seconds) {}
+
+  /** The last scrapes of each replica of each application, the newest last. */
+  private final Map<Application, List<Deque<Counted>>> replicas = new HashMap<>();
+
+  private volatile Samples samples = Samples.WHOLE;
+  private double lastSecond;
+  private long scrapes;
 
   private final List<Application> applications;
   private final Cluster cluster;
@@ -48,6 +78,10 @@ final class Workload implements AutoCloseable {
     return applications;
   }
 
+  void deliver(Samples changed) {
+    samples = changed;
+  }
+
   int port() {
     return server.getAddress().getPort();
   }
@@ -69,26 +103,57 @@ final class Workload implements AutoCloseable {
 
   private String series(double second, long millis) {
     StringBuilder text = new StringBuilder();
-    ToDoubleFunction<Application> requests = app -> app.requests(second);
-    counter(text, "pfy_total_requests", millis, requests);
-    counter(text, "pfy_response_time_seconds_count", millis, requests);
-    counter(
-        text,
-        "pfy_response_time_seconds_sum",
-        millis,
-        app -> RESPONSE_SECONDS * app.requests(second));
+    scrapes++;
+    applications.forEach(app -> counters(text, app, second, millis));
+    lastSecond = second;
     allocations(text, "nomad_client_allocs_cpu_allocated", CPU_MHZ);
     allocations(text, "nomad_client_allocs_memory_allocated", MEMORY_BYTES);
     return text.toString();
   }
 
-  private void counter(
-      StringBuilder text, String name, long millis, ToDoubleFunction<Application> value) {
-    text.append("# TYPE ").append(name).append(" counter\n");
-    for (Application app : applications) {
-      text.append(name).append("{app=\"").append(app.name()).append("\"} ");
-      text.append(value.applyAsDouble(app)).append(' ').append(millis).append('\n');
+  /** The running replicas share the requests since the last scrape. */
+  private void counters(StringBuilder text, Application app, double second, long millis) {
+    List<Deque<Counted>> all = replicas.computeIfAbsent(app, unknown -> new ArrayList<>());
+    int running = (int) Math.max(1, cluster.running(app.group()));
+    double share = (app.requests(second) - app.requests(lastSecond)) / running;
+    for (int i = 0; i < running; i++) {
+      if (i == all.size()) {
+        all.add(new ArrayDeque<>(List.of(new Counted(millis, 0, 0))));
+      }
+      Samples fate = i % 3 == 0 ? samples : Samples.WHOLE;
+      boolean glitch = scrapes % GLITCH_EVERY == 0;
+      Deque<Counted> scraped = all.get(i);
+      Counted before = scraped.getLast();
+      double streams = glitch && fate == Samples.STREAMS_CLOSE ? STREAM_SECONDS : 0;
+      Counted now =
+          new Counted(
+              millis,
+              before.requests() + share,
+              before.seconds() + RESPONSE_SECONDS * share + streams);
+      scraped.add(now);
+      if (scraped.size() > LATE_SCRAPES + 1) {
+        scraped.remove();
+      }
+      String labels = "{app=\"%1$s\",alloc_id=\"%1$s-%2$d\"} ".formatted(app.name(), i);
+      if (glitch && fate == Samples.GOING_BACK) {
+        write(text, labels, new Counted(millis, Math.max(0, before.requests() - 1), now.seconds()));
+      } else if (fate != Samples.LOST) {
+        write(text, labels, fate == Samples.LATE ? scraped.getFirst() : now);
+      }
     }
+  }
+
+  private static void write(StringBuilder text, String labels, Counted counted) {
+    String time = " " + counted.millis() + "\n";
+    text.append("pfy_total_requests").append(labels).append(counted.requests()).append(time);
+    text.append("pfy_response_time_seconds_count")
+        .append(labels)
+        .append(counted.requests())
+        .append(time);
+    text.append("pfy_response_time_seconds_sum")
+        .append(labels)
+        .append(counted.seconds())
+        .append(time);
   }
 
   private void allocations(StringBuilder text, String name, double value) {
