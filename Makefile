@@ -41,7 +41,7 @@ test-stores: ## run the tests of reading on Prometheus 2, Prometheus 3 and Victo
 	@e2e/parts stores
 	@$(MVN) test -pl optimizer -Dstores -Dgroups=real-prometheus
 
-bench-stores: ## plan 200 and 2,000 applications every 15 s from a real Prometheus, and count the queries
+bench-stores: ## plan 200 and 2,000 applications from a real Prometheus, and count the queries: 25 minutes
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@$(E2E) io.productify.e2e.bench.StoreLoad 200 2000

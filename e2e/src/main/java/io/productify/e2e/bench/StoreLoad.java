@@ -18,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,16 +32,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * Plans many applications every 15 s from a real Prometheus, half with {@code milp} and half with
- * {@code hybrid}, and counts the queries in the log of Prometheus.
+ * Plans many applications once a minute, then every 15 s, from a real Prometheus, half with {@code
+ * milp} and half with {@code hybrid}, and counts the queries in the log of Prometheus.
  */
 public final class StoreLoad {
 
   private static final int WINDOW_SECONDS = 4 * 3600;
-  private static final int WARM_UP_ROUNDS = 12;
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final Duration STEP = Duration.ofSeconds(WrittenFleet.STEP_SECONDS);
+  private static final int WARM_UP_ROUNDS = 4;
 
   /** Five minutes, in which every application is fitted again. */
-  private static final int ROUNDS = 20;
+  private static final int MINUTE_ROUNDS = 5;
+
+  private static final int STEP_ROUNDS = 8;
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -61,7 +66,7 @@ public final class StoreLoad {
    */
   public static void main(String[] sizes) throws Exception {
     for (String size : sizes) {
-      try (Scene scene = new Scene(Parts.fromSystemProperties(), "bench-stores")) {
+      try (Scene scene = new Scene(Parts.fromSystemProperties(), "bench-stores-" + size)) {
         new StoreLoad(scene, Integer.parseInt(size)).measure();
       }
     }
@@ -81,26 +86,31 @@ public final class StoreLoad {
                 "OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "15",
                 "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600",
                 "OPTIMIZER_JAVA_OPTS", "-Xmx640m"));
-    Bench.print(applications + " applications, from the start", rounds(optimizer, WARM_UP_ROUNDS));
-    Instant begin = Instant.now();
-    Duration byOptimizer = worked(optimizer.process());
-    Duration byStore = worked(prometheus);
-    Bench.print("then", rounds(optimizer, ROUNDS));
+    Bench.print(
+        applications + " applications, from the start", rounds(optimizer, WARM_UP_ROUNDS, MINUTE));
+    for (Duration every : List.of(MINUTE, STEP)) {
+      int rounds = every.equals(MINUTE) ? MINUTE_ROUNDS : STEP_ROUNDS;
+      Instant begin = Instant.now();
+      Duration byOptimizer = worked(optimizer.process());
+      Duration byStore = worked(prometheus);
+      Bench.print("every %d s".formatted(every.toSeconds()), rounds(optimizer, rounds, every));
+      Map<String, Long> sums = new LinkedHashMap<>();
+      sums.put(
+          "processor time of the optimizer, ms",
+          worked(optimizer.process()).minus(byOptimizer).toMillis());
+      sums.put("processor time of Prometheus, ms", worked(prometheus).minus(byStore).toMillis());
+      sums.putAll(queriesSince(begin));
+      sums.forEach(
+          (what, sum) ->
+              Bench.print(
+                  what,
+                  String.format(
+                      Locale.ROOT, "%.3f a request", (double) sum / rounds / applications)));
+    }
     writer.shutdownNow();
-    printPerPlan(
-        "processor time of the optimizer, ms",
-        worked(optimizer.process()).minus(byOptimizer).toMillis());
-    printPerPlan("processor time of Prometheus, ms", worked(prometheus).minus(byStore).toMillis());
-    queriesSince(begin).forEach((kind, count) -> printPerPlan(kind, count));
     Bench.print(
         "highest resident memory",
         ProcessStatus.of(optimizer.process().pid(), "VmHWM").orElseThrow() / 1024 + " MiB");
-  }
-
-  private void printPerPlan(String what, long sum) {
-    Bench.print(
-        what,
-        String.format(Locale.ROOT, "%.3f a plan (%d)", (double) sum / ROUNDS / applications, sum));
   }
 
   private ChildProcess startPrometheus() {
@@ -150,14 +160,14 @@ public final class StoreLoad {
   }
 
   /** Sends each request at its time, whether or not the ones before are answered. */
-  private String rounds(OptimizerService optimizer, int rounds) {
+  private String rounds(OptimizerService optimizer, int rounds, Duration every) {
     double[] millis = new double[rounds * applications];
     CompletableFuture<?>[] answers = new CompletableFuture<?>[millis.length];
     AtomicInteger failed = new AtomicInteger();
     long start = System.nanoTime();
     for (int i = 0; i < millis.length; i++) {
       int request = i;
-      long due = start + i * TimeUnit.SECONDS.toNanos(WrittenFleet.STEP_SECONDS) / applications;
+      long due = start + i * every.toNanos() / applications;
       while (due - System.nanoTime() > 0) {
         LockSupport.parkNanos(due - System.nanoTime());
       }

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
  */
 final class BackgroundClient implements AutoCloseable {
 
-  private static final int READS_AT_ONCE = 4;
+  private static final int READS_AT_ONCE = 2;
 
   /** After a restart, the histories of thousands of applications wait here. */
   private static final long PATIENCE_MILLIS = 600_000;

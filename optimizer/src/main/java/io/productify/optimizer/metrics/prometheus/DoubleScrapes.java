@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -128,20 +129,34 @@ final class DoubleScrapes {
     if (!load.isCountedByProxy()) {
       queries.put(REPLICAS, replicas(target));
     }
+    // To count the replicas of all groups is dear, so that only confirms a finding.
     queue
-        .run(() -> client.instant(load.counterNames(), PromQl.together(queries), at))
-        .onFailure()
-        .recoverWithItem(PrometheusAnswer.NONE)
+        .run(() -> remedy(load, queries, at))
+        .flatMap(
+            found -> {
+              if (found.isEmpty() || load.isCountedByProxy()) {
+                return Uni.createFrom().item(found);
+              }
+              queries.put(REPLICAS, replicas(inAllGroups(target)));
+              return queue.run(() -> remedy(load, queries, at));
+            })
         .subscribe()
-        .with(answer -> remedy(answer, scrapeSeconds).ifPresent(matcher -> warn(target, matcher)));
+        .with(found -> found.ifPresent(matcher -> warn(target, matcher)), failure -> {});
   }
 
-  /** Returns the query of the replicas in all groups, which may share an application's name. */
+  private Uni<Optional<String>> remedy(LoadQueries load, Map<String, String> queries, Instant at) {
+    return client
+        .instant(load.counterNames(), PromQl.together(queries), at)
+        .map(answer -> remedy(answer, scrapeSeconds));
+  }
+
+  /** Several groups may share the name of an application. */
+  static ScalingTarget inAllGroups(ScalingTarget target) {
+    return new ScalingTarget("", target.app(), target.task(), target.identity());
+  }
+
   static String replicas(ScalingTarget target) {
-    ScalingTarget ofAllGroups =
-        new ScalingTarget("", target.app(), target.task(), target.identity());
-    return "count(%s)"
-        .formatted(new NomadSeries(ofAllGroups).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
+    return "count(%s)".formatted(new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
   }
 
   private void warn(ScalingTarget target, String matcher) {

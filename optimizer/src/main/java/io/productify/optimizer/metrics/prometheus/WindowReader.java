@@ -10,23 +10,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import org.jboss.logging.Logger;
 
 /**
  * Reads the window of an application with one query, usually only its end. If the store needs more
  * than half of the time limit for a whole window, or refuses it, the plan gets the newest minutes,
- * and the rest follows in parts in the background.
+ * and the rest follows in parts in the background. The same holds while other whole windows are
+ * being read: after a restart, thousands of them would all take too long.
  */
 final class WindowReader {
 
   private static final int NEWEST_POINTS = 20;
-  private static final int PART_POINTS = 120;
+  private static final int PART_POINTS = 240;
+  private static final int WHOLE_READS_AT_ONCE = 3;
 
   private final PrometheusClient client;
   private final BackgroundClient background;
   private final SeriesSettings series;
   private final WindowCache windows;
   private final Duration patience;
+  private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
   private final Set<String> filling = ConcurrentHashMap.newKeySet();
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
@@ -86,11 +90,18 @@ final class WindowReader {
             .deferred(() -> query(load, newest))
             .map(part -> windows.begin(load.app(), part, whole))
             .invoke(() -> fill(load, whole.part(0, whole.length() - NEWEST_POINTS)));
-    return Uni.combine()
-        .any()
-        .of(
-            atOnce.onFailure(PrometheusClient::isTooMuch).recoverWithUni(inParts),
-            Uni.createFrom().voidItem().onItem().delayIt().by(patience).replaceWith(inParts));
+    Uni<ScrapedLoad> whicheverIsFirst =
+        Uni.combine()
+            .any()
+            .of(
+                atOnce.onFailure(PrometheusClient::isTooMuch).recoverWithUni(inParts),
+                Uni.createFrom().voidItem().onItem().delayIt().by(patience).replaceWith(inParts));
+    return Uni.createFrom()
+        .deferred(
+            () ->
+                wholeReads.tryAcquire()
+                    ? whicheverIsFirst.onTermination().invoke(() -> wholeReads.release())
+                    : inParts);
   }
 
   /** Reads the older parts of a window one after the other, the newest first. */

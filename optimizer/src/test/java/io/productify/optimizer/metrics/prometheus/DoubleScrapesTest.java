@@ -69,7 +69,9 @@ class DoubleScrapesTest {
   /** Two groups may share the name of an application, and then its load balancer. */
   @Test
   void replicasOfAllGroupsCount() {
-    assertThat(DoubleScrapes.replicas(new ScalingTarget("web-a", "shop", "server")))
+    assertThat(
+            DoubleScrapes.replicas(
+                DoubleScrapes.inAllGroups(new ScalingTarget("web-a", "shop", "server"))))
         .contains("server")
         .doesNotContain("web-a");
   }

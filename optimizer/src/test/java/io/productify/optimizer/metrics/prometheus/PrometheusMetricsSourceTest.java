@@ -429,23 +429,23 @@ class PrometheusMetricsSourceTest {
     return Stream.of(aResponse().withStatus(422), aResponse().withFixedDelay(60_000));
   }
 
-  /** The window has 240 points: 20 for the plan, then 120 and 100 in the background. */
+  /** The window has 480 points: 20 for the plan, then 240 and 220 in the background. */
   @ParameterizedTest
   @MethodSource("answersToATooLargeQuery")
   void aWindowThatIsTooMuchForTheStoreIsReadInParts(ResponseDefinitionBuilder whole)
       throws InterruptedException {
-    prometheus.load("pfy_total_requests", at(-3000, "\"3\"") + "," + at(60, "\"5\""));
+    prometheus.load("pfy_total_requests", at(-6000, "\"3\"") + "," + at(60, "\"5\""));
     prometheus.server.stubFor(
         get(urlPathEqualTo(FakePrometheus.RANGE))
-            .withQueryParam("start", equalTo("" + (T0 + 60 - 239 * 15)))
+            .withQueryParam("start", equalTo("" + (T0 + 60 - 479 * 15)))
             .withQueryParam("end", equalTo("" + (T0 + 60)))
             .willReturn(whole));
-    PrometheusSettings hour =
+    PrometheusSettings hours =
         new PrometheusSettings(
             new Endpoint(prometheus.url(), 8000, Optional.empty(), Access.open()),
-            new WindowSettings(15, 60, 600),
+            new WindowSettings(15, 120, 600),
             SeriesSettings.defaults());
-    try (PrometheusMetricsSource source = source(hour)) {
+    try (PrometheusMetricsSource source = source(hours)) {
       Supplier<Double> level =
           () ->
               source
