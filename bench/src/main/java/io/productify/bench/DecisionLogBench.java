@@ -8,16 +8,16 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Evaluation.Stage;
-import io.productify.optimizer.planning.Forecasting.Standing;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -172,13 +172,13 @@ public final class DecisionLogBench {
                 512.1234,
                 530.4321,
                 640.9876,
-                new Standing("diurnal", OptionalDouble.of(0.125)),
+                new ForecastHealth("diurnal", OptionalDouble.of(0.125)),
                 25.6789,
                 0.5,
                 Double.NaN,
                 Optional.empty(),
                 Set.of(),
-                Optional.of(new Promise(99.9, 7, 99.94321, 0.4321, false)))),
+                Optional.of(new SloStatus(99.9, 7, 99.94321, 0.4321, false)))),
         DecisionSummary.Triggers.NONE,
         "512 requests/s now, daily rise to 640 by 14:05 (upper 700): 26 replicas, 25.0"
             + " requests/s each",

@@ -6,7 +6,7 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.forecast.trees.TreeModel;
-import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -39,9 +39,9 @@ public final class HeadroomBench {
 
   public static void main(String[] arguments) {
     // Loads and compiles the classes.
-    medianMillis(new HeadroomBook(1), NOW);
+    medianMillis(new HeadroomEstimator(1), NOW);
     long before = heapBytes();
-    HeadroomBook book = new HeadroomBook(APPLICATIONS);
+    HeadroomEstimator book = new HeadroomEstimator(APPLICATIONS);
     print("first choice over 14 days: %.1f ms", medianMillis(book, NOW));
     double later = 0;
     for (int minute = 1; minute <= 60; minute++) {
@@ -77,7 +77,7 @@ public final class HeadroomBench {
         .toArray();
   }
 
-  private static double medianMillis(HeadroomBook book, Instant now) {
+  private static double medianMillis(HeadroomEstimator book, Instant now) {
     TimeGrid window = TimeGrid.endingAt(now, 15, 960);
     TimeGrid history = TimeGrid.endingAt(now, 300, 4032);
     ForecastTask.Past past =

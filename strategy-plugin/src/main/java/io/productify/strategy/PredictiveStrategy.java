@@ -4,7 +4,7 @@ import io.productify.strategy.BaseService.Settings;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.optimizer.Optimizer;
-import io.productify.strategy.optimizer.PlanBook;
+import io.productify.strategy.optimizer.PlanCache;
 import io.productify.strategy.optimizer.PlanReply;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Kind;
@@ -38,12 +38,12 @@ import java.util.function.Supplier;
 final class PredictiveStrategy {
 
   /** The plans and histories of all checks, and their clock. */
-  record Memory(PlanBook plans, Histories<CheckIdentity> histories, Supplier<Moment> clock) {
+  record Memory(PlanCache plans, Histories<CheckIdentity> histories, Supplier<Moment> clock) {
 
     private static final int MOST_HISTORIES = 10_000;
 
     Memory(Supplier<Moment> clock) {
-      this(new PlanBook(() -> clock.get().nanos()), new Histories<>(MOST_HISTORIES), clock);
+      this(new PlanCache(() -> clock.get().nanos()), new Histories<>(MOST_HISTORIES), clock);
     }
 
     /** Returns an empty memory with the machine's clocks. */

@@ -2,7 +2,7 @@ package io.productify.optimizer.api;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.productify.optimizer.serving.Ahead;
+import io.productify.optimizer.serving.PlanProjection;
 import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ public record AheadBody(
     double replicaHours,
     @Nullable Double served) {
 
-  static AheadBody of(Ahead ahead) {
+  static AheadBody of(PlanProjection ahead) {
     return new AheadBody(
         time(ahead.grid().startEpochSecond()),
         ahead.grid().stepSeconds(),

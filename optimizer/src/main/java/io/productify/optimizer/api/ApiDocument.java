@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.planning.Parameter;
 import io.quarkus.smallrye.openapi.OpenApiFilter;
@@ -181,7 +181,7 @@ public final class ApiDocument implements OASFilter {
     for (Parameter parameter : Parameter.values()) {
       overrides.addProperty(parameter.key(), legal(parameter.schema()));
     }
-    overrides.addProperty(PolicyBook.TEMPLATE, OASFactory.createSchema());
+    overrides.addProperty(PolicyCatalog.TEMPLATE, OASFactory.createSchema());
     for (PolicyField field : PolicyField.values()) {
       overrides.addProperty(field.key(), OASFactory.createSchema());
     }

@@ -3,15 +3,15 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.baseline.Comparison;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.serving.ApplicationView;
 import io.productify.optimizer.serving.ServingState;
-import io.productify.optimizer.serving.Story;
 import io.productify.optimizer.serving.Timeline;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,15 +76,15 @@ public record ApplicationBody(
   public record ComparedBody(
       double hours, ResultBody actual, ResultBody reactive, ResultBody fixed) {
 
-    static @Nullable ComparedBody of(Story story, Instant now, double promised) {
-      double hours = story.totals(now).hours();
+    static @Nullable ComparedBody of(ApplicationView view, Instant now, double promised) {
+      double hours = view.totals(now).hours();
       if (hours < 1) {
         return null;
       }
-      Timeline.Past past = story.timeline().before(now, DAY);
+      Timeline.Past past = view.timeline().before(now, DAY);
       Comparison day =
           past.replayed(
-              story.perReplica().orElseThrow(), story.ahead().limits(), story.startupSeconds());
+              view.perReplica().orElseThrow(), view.projection().limits(), view.startupSeconds());
       Comparison.Result actual = day.of("actual", past.replicas());
       return new ComparedBody(
           hours,
@@ -108,21 +108,21 @@ public record ApplicationBody(
   }
 
   static ApplicationBody of(ServingState state, Instant now) {
-    Optional<Story> story = state.story();
-    double promised = state.promise().map(Promise::serviceLevel).orElse(100.0);
+    Optional<ApplicationView> view = state.view();
+    double promised = state.slo().map(SloStatus::serviceLevel).orElse(100.0);
     return new ApplicationBody(
         now.toString(),
         ApplicationSummary.of(state, now, DAY),
         state.answer().map(last -> last.stamp().now().toString()).orElse(null),
-        story.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
+        view.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
         state.newest().reason(),
         state.newest().method().mode() == Mode.OBSERVE,
-        story.map(Story::startupSeconds).orElse(null),
-        story.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
-        ApplicationSummary.known(story.map(Story::unservedByDay).orElse(new double[0])),
-        story.map(told -> ComparedBody.of(told, now, promised)).orElse(null),
+        view.map(ApplicationView::startupSeconds).orElse(null),
+        view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
+        ApplicationSummary.known(view.map(ApplicationView::unservedByDay).orElse(new double[0])),
+        view.map(told -> ComparedBody.of(told, now, promised)).orElse(null),
         QualityBody.of(state.quality()),
-        story.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
+        view.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
   }
 
   private static Map<String, String> check(DecisionSummary answer) {
@@ -142,8 +142,8 @@ public record ApplicationBody(
     return check;
   }
 
-  private static Map<String, Object> request(DecisionSummary answer, Story story) {
-    PlanRequest.Options options = story.options();
+  private static Map<String, Object> request(DecisionSummary answer, ApplicationView view) {
+    PlanRequest.Options options = view.options();
     Map<String, Object> overrides = new TreeMap<>(options.policy());
     options.overrides().forEach((parameter, value) -> overrides.put(parameter.key(), value));
     Map<String, Object> request =
@@ -165,12 +165,8 @@ public record ApplicationBody(
                 answer.method().route().engine(),
                 "overrides",
                 overrides));
-    story
-        .reported()
-        .signals()
-        .ifPresent(signals -> request.put("signals", SignalsBody.of(signals)));
-    story
-        .reported()
+    view.reported().signals().ifPresent(signals -> request.put("signals", SignalsBody.of(signals)));
+    view.reported()
         .allocation()
         .ifPresent(size -> request.put("allocation", OptimizeRequest.AllocationBody.of(size)));
     return request;

@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.serving.Ahead;
+import io.productify.optimizer.serving.ApplicationView;
+import io.productify.optimizer.serving.Condition;
+import io.productify.optimizer.serving.PlanProjection;
 import io.productify.optimizer.serving.ServingState;
-import io.productify.optimizer.serving.Story;
 import io.productify.optimizer.serving.Timeline;
-import io.productify.optimizer.serving.Trouble;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,8 +69,8 @@ public record ApplicationSummary(
 
     static ReplicasBody of(ServingState state, Instant now) {
       PlanRequest.Counts counts = state.newest().counts();
-      Optional<Ahead> ahead = state.ahead(now);
-      Limits limits = ahead.map(Ahead::limits).orElse(counts.limits());
+      Optional<PlanProjection> ahead = state.projection(now);
+      Limits limits = ahead.map(PlanProjection::limits).orElse(counts.limits());
       return new ReplicasBody(
           counts.current(),
           state.nextCount(now),
@@ -105,19 +105,19 @@ public record ApplicationSummary(
   }
 
   static ApplicationSummary of(ServingState state, Instant now, Duration past) {
-    Optional<Story> story = state.story();
+    Optional<ApplicationView> view = state.view();
     return new ApplicationSummary(
         state.target().group(),
         state.target().app(),
         IdentityBody.of(state.target()),
         state.status(now).label(),
-        state.trouble(now).map(Trouble::label).orElse(null),
+        state.condition(now).map(Condition::label).orElse(null),
         ReplicasBody.of(state, now),
-        story.map(told -> OptimizeResponse.orNull(told.perReplica())).orElse(null),
-        state.promise().map(ServiceLevelBody::of).orElse(null),
-        story.map(told -> known(told.totals(now).saved())).orElse(null),
-        story.map(told -> PastBody.of(told.timeline().before(now, past))).orElse(null),
-        state.ahead(now).map(AheadBody::of).orElse(null));
+        view.map(told -> OptimizeResponse.orNull(told.perReplica())).orElse(null),
+        state.slo().map(ServiceLevelBody::of).orElse(null),
+        view.map(told -> known(told.totals(now).saved())).orElse(null),
+        view.map(told -> PastBody.of(told.timeline().before(now, past))).orElse(null),
+        state.projection(now).map(AheadBody::of).orElse(null));
   }
 
   static @Nullable Double known(double value) {

@@ -1,10 +1,10 @@
 package io.productify.optimizer.api;
 
 import io.productify.optimizer.metrics.load.NamedLoad;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.Condition;
 import io.productify.optimizer.serving.ServingState;
+import io.productify.optimizer.serving.ServingStates;
 import io.productify.optimizer.serving.Status;
-import io.productify.optimizer.serving.Trouble;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
@@ -42,13 +42,13 @@ public final class ApplicationsResource {
   private static final String STATUS = "^(trouble|short|holding|growing|shrinking|steady|off)$";
   private static final String AFTER = "^[0-9]{3}/[A-Za-z0-9_.:@-]*/[A-Za-z0-9_.:@~-]*$";
   private static final List<Status> WORST_FIRST = List.of(Status.values());
-  private static final List<Trouble> TROUBLES = List.of(Trouble.values());
+  private static final List<Condition> TROUBLES = List.of(Condition.values());
   private static final Duration LISTED_PAST = Duration.ofHours(2);
 
-  private final ServingBook book;
+  private final ServingStates book;
   private final Clock clock;
 
-  ApplicationsResource(ServingBook book, Clock clock) {
+  ApplicationsResource(ServingStates book, Clock clock) {
     this.book = book;
     this.clock = clock;
   }
@@ -146,14 +146,14 @@ public final class ApplicationsResource {
 
   private static boolean hasStatus(ServingState state, String status, Instant now) {
     return status.equals("trouble")
-        ? state.trouble(now).isPresent()
+        ? state.condition(now).isPresent()
         : status.isEmpty() || state.status(now).label().equals(status);
   }
 
   /** Returns a text that sorts trouble first, then broken promises, then by status and name. */
   private static String place(ServingState state, Instant now) {
     int status = WORST_FIRST.indexOf(state.status(now));
-    return state.trouble(now).map(TROUBLES::indexOf).orElse(TROUBLES.size())
+    return state.condition(now).map(TROUBLES::indexOf).orElse(TROUBLES.size())
         + (state.breaksItsPromise() ? "0" : "1")
         + status
         + "/"

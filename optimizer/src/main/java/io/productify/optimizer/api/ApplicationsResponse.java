@@ -3,10 +3,10 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.serving.Condition;
 import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Status;
 import io.productify.optimizer.serving.Timeline;
-import io.productify.optimizer.serving.Trouble;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -59,15 +59,15 @@ public record ApplicationsResponse(
       all.forEach(state -> byStatus.merge(state.status(now).label(), 1, Integer::sum));
       Timeline.Totals day =
           all.stream()
-              .flatMap(state -> state.story().stream())
-              .map(story -> story.totals(now))
+              .flatMap(state -> state.view().stream())
+              .map(view -> view.totals(now))
               .reduce(Timeline.Totals.NONE, Timeline.Totals::plus);
       return new TotalsBody(
           all.size(),
           byStatus,
           all.stream().filter(ServingState::breaksItsPromise).count(),
           all.stream()
-              .filter(state -> state.trouble(now).equals(Optional.of(Trouble.NOT_ASKED)))
+              .filter(state -> state.condition(now).equals(Optional.of(Condition.NOT_ASKED)))
               .count(),
           all.stream().mapToLong(state -> state.newest().counts().current()).sum(),
           all.stream().mapToLong(state -> state.nextCount(now)).sum(),

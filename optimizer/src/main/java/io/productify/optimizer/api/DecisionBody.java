@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -176,8 +176,8 @@ public record DecisionBody(
           finite(load.upper()),
           finite(load.demand()),
           finite(load.capacity()),
-          load.standing().regime(),
-          OptimizeResponse.orNull(load.standing().driftScore()));
+          load.health().regime(),
+          OptimizeResponse.orNull(load.health().driftScore()));
     }
   }
 
@@ -228,7 +228,7 @@ public record DecisionBody(
         decision.triggers().blockedBy().orElse(null),
         OptimizeResponse.orNull(decision.triggers().score()),
         decision.load().map(LoadBody::of).orElse(null),
-        decision.promise().map(ServiceLevelBody::of).orElse(null),
+        decision.slo().map(ServiceLevelBody::of).orElse(null),
         decision.triggers().hostSignal().orElse(null),
         stages(decision.method().stageMillis()),
         decision.shadows().stream().map(ShadowAnswerBody::of).toList());

@@ -12,10 +12,10 @@ import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.QueueService;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanningParameters;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import java.time.Instant;
@@ -138,9 +138,9 @@ public record ExplanationBody(
     int passed = decision.problem().map(PlanProblem::stepsPassed).orElse(0);
     return new ExplanationBody(
         AskedEngine.of(decision.route()),
-        load(decision, load -> tail(load.observed().load().requestsPerSecond(), tailPoints)),
-        load(decision, load -> observedUntil(load.observed().load())),
-        load(decision, load -> load.observed().load().gapRatio()),
+        load(decision, load -> tail(load.collected().load().requestsPerSecond(), tailPoints)),
+        load(decision, load -> observedUntil(load.collected().load())),
+        load(decision, load -> load.collected().load().gapRatio()),
         load(decision, load -> load.forecast().model().name()),
         load(decision, load -> load.forecast().model().reason()),
         load(decision, load -> load.forecast().mean()),
@@ -171,7 +171,7 @@ public record ExplanationBody(
     return tail(values, values.length - steps);
   }
 
-  private static String observedUntil(Observed.Load load) {
+  private static String observedUntil(CollectedLoad.Load load) {
     return Instant.ofEpochSecond(load.grid().endEpochSecond()).toString();
   }
 

@@ -3,7 +3,7 @@ package io.productify.optimizer.api;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.forecast.fit.CachedFit;
 import io.productify.optimizer.forecast.fit.FitCache;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
@@ -28,9 +28,9 @@ public final class ModelsResource {
 
   private final EngineRegistry engines;
   private final FitCache fits;
-  private final ServingBook book;
+  private final ServingStates book;
 
-  ModelsResource(EngineRegistry engines, FitCache fits, ServingBook book) {
+  ModelsResource(EngineRegistry engines, FitCache fits, ServingStates book) {
     this.engines = engines;
     this.fits = fits;
     this.book = book;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.Canary;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.forecast.fit.CachedFit;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +55,7 @@ public record ModelsResponse(
     }
   }
 
-  static ModelsResponse of(EngineRegistry engines, ServingBook book, Page.Part<CachedFit> page) {
+  static ModelsResponse of(EngineRegistry engines, ServingStates book, Page.Part<CachedFit> page) {
     return new ModelsResponse(
         engines.names().stream().map(name -> EngineBody.of(name, engines.roles())).toList(),
         page.entries().stream()

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.Limits;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.Identity;
@@ -309,7 +309,7 @@ public record OptimizeRequest(
   }
 
   private static boolean isPolicyField(String key) {
-    return key.equals(PolicyBook.TEMPLATE) || PolicyField.of(key).isPresent();
+    return key.equals(PolicyCatalog.TEMPLATE) || PolicyField.of(key).isPresent();
   }
 
   private static Object plain(JsonNode value) {

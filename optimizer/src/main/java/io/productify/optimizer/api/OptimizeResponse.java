@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
-import io.productify.optimizer.planning.Forecasting.Standing;
 import io.productify.optimizer.planning.NodeDemand;
-import io.productify.optimizer.serving.Ahead;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
+import io.productify.optimizer.serving.PlanProjection;
 import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +76,8 @@ public record OptimizeResponse(
   static OptimizeResponse of(
       Decision decision, NodeDemand nodes, @Nullable ExplanationBody explanation) {
     boolean dryRun = decision.request().options().dryRun();
-    Standing standing = decision.load().map(ExpectedLoad::standing).orElse(Standing.UNKNOWN);
+    ForecastHealth health =
+        decision.load().map(ExpectedLoad::health).orElse(ForecastHealth.UNKNOWN);
     return new OptimizeResponse(
         decision.desired(),
         decision.stepSeconds(),
@@ -84,20 +85,20 @@ public record OptimizeResponse(
         decision.route().engine(),
         decision.noChange() ? true : null,
         decision.fallback(),
-        orNull(standing.driftScore()),
-        standing.regime(),
+        orNull(health.driftScore()),
+        health.regime(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
         decision
-            .situation()
-            .map(situation -> situation.policy().pool())
+            .ruleInput()
+            .map(ruleInput -> ruleInput.policy().pool())
             .flatMap(
                 pool ->
                     nodes
                         .of(decision.request().target(), pool)
                         .map(need -> new HostsBody(pool, need.replicas(), need.text())))
             .orElse(null),
-        dryRun ? AheadBody.of(Ahead.of(decision)) : null,
+        dryRun ? AheadBody.of(PlanProjection.of(decision)) : null,
         explanation);
   }
 

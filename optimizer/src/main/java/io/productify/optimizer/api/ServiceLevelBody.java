@@ -2,7 +2,7 @@ package io.productify.optimizer.api;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 
 /**
  * The promised service level of an application, and how much of it was kept.
@@ -18,12 +18,8 @@ import io.productify.optimizer.headroom.Promise;
 public record ServiceLevelBody(
     double promised, int windowDays, double served, double errorBudgetLeft, boolean learning) {
 
-  static ServiceLevelBody of(Promise promise) {
+  static ServiceLevelBody of(SloStatus slo) {
     return new ServiceLevelBody(
-        promise.serviceLevel(),
-        promise.windowDays(),
-        promise.served(),
-        promise.budgetLeft(),
-        promise.learning());
+        slo.serviceLevel(), slo.windowDays(), slo.served(), slo.budgetLeft(), slo.learning());
   }
 }

@@ -222,7 +222,7 @@ public record ServingBody(
         answer.map(PlanServed::of).orElse(null),
         answer.map(last -> boxed(last.countAt(now))).orElse(null),
         answer.map(FallbackBody::of).orElse(null),
-        load.flatMap(DecisionSummary.Load::promise).map(ServiceLevelBody::of).orElse(null),
+        load.flatMap(DecisionSummary.Load::slo).map(ServiceLevelBody::of).orElse(null),
         state.regime().label(),
         QualityBody.DriftBody.of(state.quality()),
         QualityBody.of(state.quality()),

@@ -1,7 +1,7 @@
 package io.productify.optimizer.api;
 
-import io.productify.optimizer.serving.ServingBook;
 import io.productify.optimizer.serving.ServingState;
+import io.productify.optimizer.serving.ServingStates;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
@@ -29,10 +29,10 @@ public final class ServingResource {
   /** Path segment for the empty group. */
   private static final String NO_GROUP = "-";
 
-  private final ServingBook book;
+  private final ServingStates book;
   private final Clock clock;
 
-  ServingResource(ServingBook book, Clock clock) {
+  ServingResource(ServingStates book, Clock clock) {
     this.book = book;
     this.clock = clock;
   }

@@ -3,7 +3,7 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.serving.ServingState;
 import java.util.List;
@@ -56,7 +56,7 @@ public record ServingsResponse(
           state.regime().label(),
           OptimizeResponse.orNull(state.quality().driftScore()),
           answer.map(DecisionSummary::fallback).orElse(null),
-          state.load().flatMap(DecisionSummary::promise).map(Promise::budgetLeft).orElse(null),
+          state.load().flatMap(DecisionSummary::slo).map(SloStatus::budgetLeft).orElse(null),
           answer.map(last -> last.stamp().now().toString()).orElse(null),
           state.openFailure().map(failure -> failure.stamp().now().toString()).orElse(null));
     }

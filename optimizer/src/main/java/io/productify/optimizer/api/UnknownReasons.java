@@ -25,7 +25,7 @@ final class UnknownReasons {
           "no answer has used the load yet: the engine does not read it, or the request was late";
       List.of("service_level", "forecast_model", "replica", "series")
           .forEach(field -> why.put(field, noLoad));
-    } else if (state.load().flatMap(DecisionSummary::promise).isEmpty()) {
+    } else if (state.load().flatMap(DecisionSummary::slo).isEmpty()) {
       why.put("service_level", "none is promised: prices decide how much load is served");
     }
     if (state.regime() == Regime.UNKNOWN) {

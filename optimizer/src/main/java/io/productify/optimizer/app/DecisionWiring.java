@@ -5,20 +5,20 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.decisions.DecisionLog;
 import io.productify.optimizer.decisions.DecisionRecorder;
-import io.productify.optimizer.decisions.Fact;
 import io.productify.optimizer.decisions.LogQueue;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.Database;
 import io.productify.optimizer.decisions.sql.LogWriter;
 import io.productify.optimizer.decisions.sql.SqlDecisionLog;
 import io.productify.optimizer.decisions.sql.StoredMemory;
 import io.productify.optimizer.decisions.sql.WriterStatus;
-import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.planning.Committer.DecisionListener;
+import io.productify.optimizer.planning.Committer.SharedMemory;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
-import io.productify.optimizer.planning.Delivery.SharedMemory;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.planning.ReactiveMemory;
 import io.quarkus.runtime.StartupEvent;
@@ -85,16 +85,18 @@ class DecisionWiring {
     ReactiveMemory.Keeper changes() {
       return writer
           .<ReactiveMemory.Keeper>map(
-              log -> (target, change, fired) -> log.remember(new Fact.Acted(target, change, fired)))
+              log ->
+                  (target, change, fired) ->
+                      log.remember(new StateRecord.Acted(target, change, fired)))
           .orElse(ReactiveMemory.Keeper.NONE);
     }
 
     /** Returns the port through which the headroom of the applications is saved. */
-    HeadroomBook.Keeper headrooms() {
+    HeadroomEstimator.Keeper headrooms() {
       return writer
-          .<HeadroomBook.Keeper>map(
-              log -> (target, state) -> log.remember(new Fact.HeadroomState(target, state)))
-          .orElse(HeadroomBook.Keeper.NONE);
+          .<HeadroomEstimator.Keeper>map(
+              log -> (target, state) -> log.remember(new StateRecord.HeadroomState(target, state)))
+          .orElse(HeadroomEstimator.Keeper.NONE);
     }
   }
 
@@ -158,25 +160,26 @@ class DecisionWiring {
       @Override
       public void allocation(ScalingTarget target, Allocation allocation) {
         log.remember(
-            new Fact.ReplicaSize(target.group(), target.sizeOwner(), target.task(), allocation));
+            new StateRecord.ReplicaSize(
+                target.group(), target.sizeOwner(), target.task(), allocation));
       }
 
       @Override
       public void responseTime(String app, double seconds) {
-        log.remember(new Fact.ResponseTime(app, seconds));
+        log.remember(new StateRecord.ResponseTime(app, seconds));
       }
 
       @Override
       public void latencyLimit(double seconds, ScalingTarget target, double rate) {
-        log.remember(new Fact.LatencyLimit(seconds, target, rate));
+        log.remember(new StateRecord.LatencyLimit(seconds, target, rate));
       }
     };
   }
 
   @Produces
   @Singleton
-  HeadroomBook headrooms(Store store) {
-    return new HeadroomBook(config.servingCapacity(), store.headrooms());
+  HeadroomEstimator headrooms(Store store) {
+    return new HeadroomEstimator(config.servingCapacity(), store.headrooms());
   }
 
   /**
@@ -222,7 +225,7 @@ class DecisionWiring {
   @Produces
   @Singleton
   Restored restored(
-      LastKnown lastKnown, Store store, ReactiveMemory changes, HeadroomBook headrooms) {
+      LastKnown lastKnown, Store store, ReactiveMemory changes, HeadroomEstimator headrooms) {
     return new Restored(lastKnown, store.recorder(), changes, headrooms);
   }
 
@@ -246,21 +249,21 @@ class DecisionWiring {
       LastKnown lastKnown,
       Optional<DecisionRecorder> recorder,
       ReactiveMemory changes,
-      HeadroomBook headrooms) {
+      HeadroomEstimator headrooms) {
 
-    void take(Fact fact) {
-      if (fact instanceof Fact.ReplicaSize size) {
+    void take(StateRecord fact) {
+      if (fact instanceof StateRecord.ReplicaSize size) {
         lastKnown.restoreAllocation(size.group(), size.owner(), size.task(), size.allocation());
-      } else if (fact instanceof Fact.ResponseTime response) {
+      } else if (fact instanceof StateRecord.ResponseTime response) {
         lastKnown.restoreResponseTime(response.app(), response.seconds());
-      } else if (fact instanceof Fact.AskedCount count) {
+      } else if (fact instanceof StateRecord.AskedCount count) {
         recorder.ifPresent(decisions -> decisions.restore(count));
         changes.restore(count.target(), count.count());
-      } else if (fact instanceof Fact.Acted acted) {
+      } else if (fact instanceof StateRecord.Acted acted) {
         changes.restore(acted.target(), acted.change(), acted.triggers());
-      } else if (fact instanceof Fact.HeadroomState headroom) {
+      } else if (fact instanceof StateRecord.HeadroomState headroom) {
         headrooms.restore(headroom.target(), headroom.state());
-      } else if (fact instanceof Fact.LatencyLimit limit) {
+      } else if (fact instanceof StateRecord.LatencyLimit limit) {
         lastKnown.restoreLatencyLimit(
             limit.latencySeconds(), limit.target(), limit.requestsPerSecond());
       }

@@ -11,12 +11,12 @@ import io.productify.optimizer.engine.milp.MilpEngine;
 import io.productify.optimizer.engine.node.NodeShareEngine;
 import io.productify.optimizer.engine.reactive.Hybrid;
 import io.productify.optimizer.engine.reactive.Reactive;
-import io.productify.optimizer.planning.ClusterSenses;
+import io.productify.optimizer.planning.Committer;
+import io.productify.optimizer.planning.Committer.DecisionListener;
+import io.productify.optimizer.planning.Committer.SharedMemory;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Delivery;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
-import io.productify.optimizer.planning.Delivery.SharedMemory;
 import io.productify.optimizer.planning.Shadows;
+import io.productify.optimizer.planning.SignalCollector;
 import io.productify.optimizer.safety.SafetyShell;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -131,14 +131,14 @@ public class EngineWiring {
 
   @Produces
   @Singleton
-  ShadowThreads shadowThreads(EngineRegistry registry, ClusterSenses senses) {
+  ShadowThreads shadowThreads(EngineRegistry registry, SignalCollector clusterSignals) {
     // Shadows have engines of their own, so that a solver that hangs does not block a request.
     MilpEngine milp = newMilp();
     List<Engine> shadows =
         engines(milp, milp).stream()
             .filter(engine -> registry.roles().shadows().contains(engine.name()))
             .toList();
-    return new ShadowThreads(shadows, () -> senses.apart(config.servingCapacity()));
+    return new ShadowThreads(shadows, () -> clusterSignals.apart(config.servingCapacity()));
   }
 
   void close(@Disposes ShadowThreads threads) {
@@ -147,12 +147,12 @@ public class EngineWiring {
 
   @Produces
   @Singleton
-  Delivery delivery(ShadowThreads threads, SharedMemory memory, @All List<DecisionListener> all) {
+  Committer delivery(ShadowThreads threads, SharedMemory memory, @All List<DecisionListener> all) {
     List<DecisionListener> listeners = new ArrayList<>(all);
     if (!threads.lanes().isEmpty()) {
       listeners.add(new Shadows(threads.lanes(), DecisionListener.all(all), System::nanoTime));
     }
-    return new Delivery(mode(config), DecisionListener.all(listeners), memory);
+    return new Committer(mode(config), DecisionListener.all(listeners), memory);
   }
 
   static Mode mode(OptimizerConfig config) {

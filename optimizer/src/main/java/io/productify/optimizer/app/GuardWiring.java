@@ -6,7 +6,7 @@ import io.productify.optimizer.app.telemetry.DecisionMetrics;
 import io.productify.optimizer.app.telemetry.PrometheusReadiness;
 import io.productify.optimizer.engine.node.PoolRules;
 import io.productify.optimizer.engine.node.ScaleInCheck;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.metrics.NodeSource;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
@@ -14,10 +14,10 @@ import io.productify.optimizer.metrics.http.Connection;
 import io.productify.optimizer.metrics.nomad.NomadAccess;
 import io.productify.optimizer.metrics.nomad.NomadNodes;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
-import io.productify.optimizer.planning.ClusterSenses;
 import io.productify.optimizer.planning.NodeDemand;
 import io.productify.optimizer.planning.NodeScaleIn;
 import io.productify.optimizer.planning.ReactiveMemory;
+import io.productify.optimizer.planning.SignalCollector;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -99,7 +99,7 @@ class GuardWiring {
 
   @Produces
   @Singleton
-  ClusterSenses sensing(
+  SignalCollector withSignals(
       PrometheusSignals prometheus,
       NomadNodes nomad,
       ReactiveMemory memory,
@@ -117,10 +117,10 @@ class GuardWiring {
               throw new IllegalArgumentException(
                   "optimizer.nodes-from must be nomad or prometheus, was " + config.nodesFrom());
         };
-    Supplier<PolicyBook> policies =
-        config.policyFile().map(PolicyFile::at).orElse(() -> PolicyBook.EMPTY);
-    return new ClusterSenses(
-        new ClusterSenses.Sources(signals, nodes), policies, memory, metrics::warn);
+    Supplier<PolicyCatalog> policies =
+        config.policyFile().map(PolicyFile::at).orElse(() -> PolicyCatalog.EMPTY);
+    return new SignalCollector(
+        new SignalCollector.Sources(signals, nodes), policies, memory, metrics::warn);
   }
 
   @Produces

@@ -1,6 +1,6 @@
 package io.productify.optimizer.app;
 
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -28,14 +28,14 @@ final class PolicyFile {
    *
    * @throws IllegalArgumentException if the file is invalid
    */
-  static Supplier<PolicyBook> at(Path file) {
+  static Supplier<PolicyCatalog> at(Path file) {
     return new ReloadedFiles<>(List.of(file), () -> read(file));
   }
 
-  private static PolicyBook read(Path file) {
+  private static PolicyCatalog read(Path file) {
     try {
       Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(file));
-      return root == null ? PolicyBook.EMPTY : book(section("", root));
+      return root == null ? PolicyCatalog.EMPTY : book(section("", root));
     } catch (CharacterCodingException e) {
       throw invalid("it is not UTF-8");
     } catch (IOException e) {
@@ -49,7 +49,7 @@ final class PolicyFile {
     return new IllegalArgumentException("optimizer.policy-file: " + reason);
   }
 
-  private static PolicyBook book(Map<String, Object> root) {
+  private static PolicyCatalog book(Map<String, Object> root) {
     root.keySet().stream()
         .filter(key -> !SECTIONS.contains(key))
         .findFirst()
@@ -65,7 +65,7 @@ final class PolicyFile {
     Map<String, String> applications = new LinkedHashMap<>();
     section("applications", root.getOrDefault("applications", Map.of()))
         .forEach((app, template) -> applications.put(app, String.valueOf(template)));
-    return new PolicyBook(
+    return new PolicyCatalog(
         section("defaults", root.getOrDefault("defaults", Map.of())), templates, applications);
   }
 

@@ -1,7 +1,7 @@
 package io.productify.optimizer.app;
 
 import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.planning.Observation.Sensing;
+import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import io.productify.optimizer.planning.Shadows;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +26,13 @@ final class ShadowThreads implements AutoCloseable {
   /**
    * Starts a thread for each engine.
    *
-   * @param senses supplies a separate reader of signals and nodes for each engine
+   * @param clusterSignals supplies a separate reader of signals and nodes for each engine
    */
-  ShadowThreads(List<Engine> engines, Supplier<Sensing> senses) {
+  ShadowThreads(List<Engine> engines, Supplier<Sensing> clusterSignals) {
     for (Engine engine : engines) {
       ThreadPoolExecutor executor = executor(engine.name());
       executors.add(executor);
-      lanes.add(new Shadows.Lane(engine, executor, senses.get()));
+      lanes.add(new Shadows.Lane(engine, executor, clusterSignals.get()));
     }
   }
 

@@ -11,7 +11,7 @@ import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.fit.FitCache;
-import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
@@ -23,17 +23,17 @@ import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusObjectives;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
 import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
-import io.productify.optimizer.planning.Delivery;
-import io.productify.optimizer.planning.Evaluation.PlanningSettings;
-import io.productify.optimizer.planning.Forecasting;
-import io.productify.optimizer.planning.Observation;
-import io.productify.optimizer.planning.Observation.Sensing;
+import io.productify.optimizer.planning.Committer;
+import io.productify.optimizer.planning.MetricsCollector;
+import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.planning.PlanningPipeline;
-import io.productify.optimizer.planning.Sizing;
+import io.productify.optimizer.planning.Sizer;
+import io.productify.optimizer.planning.TrackingForecaster;
 import io.productify.optimizer.safety.SafetyShell;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -160,11 +160,11 @@ class Wiring {
   @Singleton
   PlanningPipeline pipeline(
       EngineRegistry engines,
-      Observation observation,
-      Forecasting forecasting,
-      HeadroomBook headrooms,
+      MetricsCollector observation,
+      TrackingForecaster forecasting,
+      HeadroomEstimator headrooms,
       SafetyShell shell,
-      Delivery delivery,
+      Committer delivery,
       Threads threads) {
     PlanningSettings settings =
         new PlanningSettings(
@@ -173,7 +173,7 @@ class Wiring {
         new CostModel(
             new CostModel.Coefficients(config.costCpuCapacity(), config.costMemCapacity()),
             new CostModel.Coefficients(config.costCpuMhzHour(), config.costMemGbHour()));
-    Sizing sizing = new Sizing(PrometheusWiring.demandModel(config), costs, headrooms);
+    Sizer sizing = new Sizer(PrometheusWiring.demandModel(config), costs, headrooms);
     return new PlanningPipeline(
         settings, observation, forecasting, sizing, shell, delivery, threads.compute());
   }
@@ -235,21 +235,24 @@ class Wiring {
 
   @Produces
   @Singleton
-  Observation.Sources sources(
-      MetricsSource source, Calendars calendars, Sensing senses, Objectives.Source objectives) {
-    return new Observation.Sources(
-        source, histories(source), calendars::forApp, senses, objectives);
+  MetricsCollector.Sources sources(
+      MetricsSource source,
+      Calendars calendars,
+      Sensing clusterSignals,
+      Objectives.Source objectives) {
+    return new MetricsCollector.Sources(
+        source, histories(source), calendars::forApp, clusterSignals, objectives);
   }
 
   @Produces
   @Singleton
-  Observation observation(Observation.Sources sources, LastKnown lastKnown) {
+  MetricsCollector observation(MetricsCollector.Sources sources, LastKnown lastKnown) {
     String requestRate = PrometheusWiring.series(config).requestCounter();
-    return new Observation(
+    return new MetricsCollector(
         sources,
         new ReadingRules(requestRate, config.stalenessSeconds()),
         lastKnown,
-        new Observation.Defaults(
+        new MetricsCollector.Defaults(
             requestRate,
             config.defaultResponseTimeSeconds(),
             PrometheusWiring.demandModel(config).weightOf(Series.REQUEST_RATE)));
@@ -280,13 +283,13 @@ class Wiring {
 
   @Produces
   @Singleton
-  ServingBook servingBook(FitCache fits) {
-    return new ServingBook(config.servingCapacity(), config.driftRefitThreshold(), fits::expire);
+  ServingStates servingBook(FitCache fits) {
+    return new ServingStates(config.servingCapacity(), config.driftRefitThreshold(), fits::expire);
   }
 
   @Produces
   @Singleton
-  Forecasting forecasting(Forecaster forecaster, ServingBook book) {
-    return new Forecasting(forecaster, book, config.surgeGuard());
+  TrackingForecaster forecasting(Forecaster forecaster, ServingStates book) {
+    return new TrackingForecaster(forecaster, book, config.surgeGuard());
   }
 }

@@ -2,9 +2,9 @@ package io.productify.optimizer.decisions;
 
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import java.util.Collections;
 import java.util.Map;
@@ -35,7 +35,7 @@ public final class DecisionRecorder implements DecisionListener {
     int count = decision.desired()[0];
     OptionalInt before = optional(lastCounts.put(target, count));
     if (before.isEmpty() || before.getAsInt() != count) {
-      queue.remember(new Fact.AskedCount(target, count));
+      queue.remember(new StateRecord.AskedCount(target, count));
     }
     queue.add(DecisionSummary.of(decision).withAskedBefore(before));
   }
@@ -51,7 +51,7 @@ public final class DecisionRecorder implements DecisionListener {
   }
 
   /** Takes over a count from before a restart, or from another instance. */
-  public void restore(Fact.AskedCount fact) {
+  public void restore(StateRecord.AskedCount fact) {
     lastCounts.put(fact.target(), fact.count());
   }
 

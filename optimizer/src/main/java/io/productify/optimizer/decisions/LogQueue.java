@@ -13,5 +13,5 @@ public interface LogQueue {
   void add(ShadowPlan answer);
 
   /** Takes a fact, which replaces an older one with the same key. */
-  void remember(Fact fact);
+  void remember(StateRecord fact);
 }

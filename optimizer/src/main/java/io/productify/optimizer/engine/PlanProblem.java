@@ -3,9 +3,9 @@ package io.productify.optimizer.engine;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.node.NodeView;
-import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.headroom.Headroom;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -22,10 +22,14 @@ import java.util.OptionalLong;
  * @param workload demand for each step
  * @param replica capacity and cost of one replica
  * @param terms prices, startup delay, budget and time limit
- * @param senses signals and nodes, for the engines that need them
+ * @param clusterSignals signals and nodes, for the engines that need them
  */
 public record PlanProblem(
-    Fleet fleet, Workload workload, ReplicaProfile replica, PlanTerms terms, Senses senses) {
+    Fleet fleet,
+    Workload workload,
+    ReplicaProfile replica,
+    PlanTerms terms,
+    ClusterSignals clusterSignals) {
 
   private static final double ROUNDING = 1e-9;
 
@@ -130,8 +134,8 @@ public record PlanProblem(
       Optional<Headroom> headroom) {
 
     /** Returns the promised service level; empty if prices decide. */
-    public Optional<Promise> promise() {
-      return headroom.map(Headroom::promise);
+    public Optional<SloStatus> slo() {
+      return headroom.map(Headroom::slo);
     }
 
     /** Creates terms without a service level. */
@@ -154,18 +158,19 @@ public record PlanProblem(
   /**
    * Signals and nodes, for the engines that need them.
    *
-   * @param situation signals and scaling policy; empty if not read
+   * @param ruleInput signals and scaling policy; empty if not read
    * @param nodes number of nodes and the rule for them; empty if not read
    */
-  public record Senses(Optional<Situation> situation, Optional<NodeView> nodes) {
+  public record ClusterSignals(Optional<RuleInput> ruleInput, Optional<NodeView> nodes) {
 
     /** Neither signals nor nodes were read. */
-    public static final Senses NONE = new Senses(Optional.empty(), Optional.empty());
+    public static final ClusterSignals NONE =
+        new ClusterSignals(Optional.empty(), Optional.empty());
   }
 
   /** A problem without signals and nodes. */
   public PlanProblem(Fleet fleet, Workload workload, ReplicaProfile replica, PlanTerms terms) {
-    this(fleet, workload, replica, terms, Senses.NONE);
+    this(fleet, workload, replica, terms, ClusterSignals.NONE);
   }
 
   /** Returns the number of steps. */
@@ -255,11 +260,11 @@ public record PlanProblem(
 
   /** Returns a deep copy, for an engine that may change the arrays. */
   public PlanProblem copy() {
-    return new PlanProblem(fleet, workload.copy(), replica, terms, senses);
+    return new PlanProblem(fleet, workload.copy(), replica, terms, clusterSignals);
   }
 
   /** Returns this problem with signals and nodes. */
-  public PlanProblem sensing(Senses read) {
+  public PlanProblem withSignals(ClusterSignals read) {
     return new PlanProblem(fleet, workload, replica, terms, read);
   }
 
@@ -287,6 +292,6 @@ public record PlanProblem(
 
   /** Returns this problem with other terms. */
   public PlanProblem withTerms(PlanTerms changed) {
-    return new PlanProblem(fleet, workload, replica, changed, senses);
+    return new PlanProblem(fleet, workload, replica, changed, clusterSignals);
   }
 }

@@ -28,7 +28,7 @@ final class DailyPeaks {
   }
 
   /** Saves the peaks, or takes over the saved ones. */
-  void exchange(SavedState state) {
+  void exchange(Checkpoint state) {
     newest = state.whole(newest);
     state.all(peaks);
   }

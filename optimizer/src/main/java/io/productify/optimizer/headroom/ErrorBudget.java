@@ -50,7 +50,7 @@ final class ErrorBudget {
    * Saves the slots, or takes over the saved ones. The two counts of all requests stay, because
    * they belong to this instance.
    */
-  void exchange(SavedState state) {
+  void exchange(Checkpoint state) {
     newest = state.whole(newest);
     newPeakSlot = state.whole(newPeakSlot);
     state.all(load);
@@ -97,7 +97,7 @@ final class ErrorBudget {
    * @param serviceLevel percent
    * @param learning whether less than two days of load are known
    */
-  Promise promise(double serviceLevel, int windowDays, boolean learning) {
+  SloStatus slo(double serviceLevel, int windowDays, boolean learning) {
     double requests = 0;
     double missed = 0;
     for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
@@ -105,7 +105,7 @@ final class ErrorBudget {
       missed += unserved[index(newest - back)];
     }
     double share = requests > 0 ? missed / requests : 0;
-    return new Promise(
+    return new SloStatus(
         serviceLevel,
         windowDays,
         100 * (1 - share),

@@ -8,7 +8,7 @@ import java.util.List;
  * The load that replicas must be able to serve, so that the promised service level is kept.
  *
  * @param requestsPerSecond one value for each forecast step; 0 if no replica is needed
- * @param promise the promise, and how much of it was kept
+ * @param slo the promise, and how much of it was kept
  * @param grounds the rule behind the value of each step, for people
  * @param budgetRemark why so little of the error budget is left, for people; may be empty
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record Headroom(
     double[] requestsPerSecond,
-    Promise promise,
+    SloStatus slo,
     List<String> grounds,
     String budgetRemark,
     double[] unservedByDay) {

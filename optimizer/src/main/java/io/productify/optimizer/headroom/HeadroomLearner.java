@@ -40,18 +40,18 @@ final class HeadroomLearner {
    */
   private static final double HISTORY_WEIGHT = 0.05;
 
-  private final ErrorBook errors = new ErrorBook();
+  private final ResidualHistogram residuals = new ResidualHistogram();
   private final HourPattern pattern = new HourPattern();
   private final DailyPeaks peaks = new DailyPeaks();
 
-  private final RuleRecords records = new RuleRecords();
+  private final RuleScores scores = new RuleScores();
   private final ErrorBudget budget = new ErrorBudget();
   private final ServedLoad served = new ServedLoad(budget);
-  private Jumps jumps = new Jumps();
-  private RecentHighs highs = new RecentHighs(Outlook.ROWS, 1);
+  private RecurringSpikes spikes = new RecurringSpikes();
+  private StabilizationWindow stabilization = new StabilizationWindow(ReferenceLoads.ROWS, 1);
 
   /** The packed outlook of the last request. */
-  private Optional<float[]> lastOutlook = Optional.empty();
+  private Optional<float[]> lastReferences = Optional.empty();
 
   private int stepSeconds;
   private volatile long newestEpochSecond;
@@ -99,21 +99,21 @@ final class HeadroomLearner {
     return Optional.of(state().text());
   }
 
-  private SavedState state() {
-    SavedState state = new SavedState();
+  private Checkpoint state() {
+    Checkpoint state = new Checkpoint();
     exchange(state);
     return state;
   }
 
   /** Saves everything that must survive a restart, or takes over what was saved. */
-  private void exchange(SavedState state) {
+  private void exchange(Checkpoint state) {
     newestEpochSecond = state.whole(newestEpochSecond);
     knownSinceEpochSecond = state.whole(knownSinceEpochSecond);
-    errors.exchange(state);
+    residuals.exchange(state);
     pattern.exchange(state);
     peaks.exchange(state);
-    jumps.exchange(state);
-    records.exchange(state);
+    spikes.exchange(state);
+    scores.exchange(state);
     budget.exchange(state);
   }
 
@@ -122,7 +122,7 @@ final class HeadroomLearner {
    * another version is ignored.
    */
   void restore(String text) {
-    Optional<SavedState> state = SavedState.read(text, state().size());
+    Optional<Checkpoint> state = Checkpoint.read(text, state().size());
     if (state.isEmpty()) {
       return;
     }
@@ -131,7 +131,7 @@ final class HeadroomLearner {
       return;
     }
     exchange(state.get());
-    records.start(1);
+    scores.start(1);
     savedHour = hour;
     stored = true;
     stepSeconds = 0;
@@ -160,7 +160,8 @@ final class HeadroomLearner {
       served.book(task, peaks.highest());
     }
     if (task.quality().isComplete()) {
-      lastOutlook = learn(task, lastOutlook.map(Outlook::unpacked)).map(Outlook::packed);
+      lastReferences =
+          learn(task, lastReferences.map(ReferenceLoads::unpacked)).map(ReferenceLoads::packed);
     }
   }
 
@@ -190,14 +191,14 @@ final class HeadroomLearner {
     TimeGrid grid = task.window().grid();
     if (!restored && points > 0) {
       // The history may come after the first request, and jumps are learned in the order of time.
-      jumps = new Jumps();
+      spikes = new RecurringSpikes();
       TimeGrid earlier =
           new TimeGrid(history.grid().startEpochSecond(), history.stepSeconds(), points);
       play(
           task, new LoadWindow(earlier, Arrays.copyOf(history.requestsPerSecond(), points)), since);
       double fineness =
           (double) Math.max(MINUTE_SECONDS, grid.stepSeconds()) / history.stepSeconds();
-      records.start(HISTORY_WEIGHT * Math.min(1, fineness));
+      scores.start(HISTORY_WEIGHT * Math.min(1, fineness));
     }
     LoadWindow window = task.window().fromFirstSample();
     play(task, window, since);
@@ -216,8 +217,8 @@ final class HeadroomLearner {
         (int) Math.ceil((double) task.startupSteps() * task.window().grid().stepSeconds() / step);
     restart(load, Math.max(untilEpochSecond, load.grid().startEpochSecond()));
     PastForecasts forecasts = new PastForecasts(rates, step, startup + 1);
-    int points = Jumps.pointsNeeded(step);
-    Optional<Outlook> outlook = Optional.empty();
+    int points = RecurringSpikes.pointsNeeded(step);
+    Optional<ReferenceLoads> references = Optional.empty();
     for (int i = 0; i < rates.length - 1; i++) {
       double[] medians = forecasts.at(i);
       int from = Math.max(0, i + 1 - points);
@@ -225,16 +226,16 @@ final class HeadroomLearner {
       // No rule is judged by a load that was not measured.
       newest[i - from] = load.requestsPerSecond()[i];
       TimeGrid grid = new TimeGrid(load.grid().epochSecondAt(from), step, newest.length);
-      outlook = learn(task.at(new LoadWindow(grid, newest), medians, startup), outlook);
+      references = learn(task.at(new LoadWindow(grid, newest), medians, startup), references);
     }
-    lastOutlook = outlook.map(Outlook::packed);
+    lastReferences = references.map(ReferenceLoads::packed);
   }
 
   /** Begins with another series: what waits for its steps is dropped, the records stay. */
   private void restart(LoadWindow load, long sinceEpochSecond) {
-    errors.start(load.requestsPerSecond());
+    residuals.start(load.requestsPerSecond());
     stepSeconds = load.grid().stepSeconds();
-    highs = new RecentHighs(Outlook.ROWS, stepSeconds);
+    stabilization = new StabilizationWindow(ReferenceLoads.ROWS, stepSeconds);
     newestEpochSecond = sinceEpochSecond;
   }
 
@@ -243,7 +244,7 @@ final class HeadroomLearner {
    *
    * @param before the outlook that planned the steps that have passed
    */
-  private Optional<Outlook> learn(HeadroomTask task, Optional<Outlook> before) {
+  private Optional<ReferenceLoads> learn(HeadroomTask task, Optional<ReferenceLoads> before) {
     LoadWindow window = task.window();
     long end = window.grid().endEpochSecond();
     long passed = (end - newestEpochSecond) / stepSeconds;
@@ -251,29 +252,29 @@ final class HeadroomLearner {
       return before;
     }
     double[] rates = window.requestsPerSecond();
-    double usual = Outlook.usual(window);
-    records.fade(end);
+    double usual = ReferenceLoads.usual(window);
+    scores.fade(end);
     boolean followed = passed <= task.answerSteps() + MOST_PLAYED;
     for (int i = (int) Math.max(0, rates.length - passed); i < rates.length; i++) {
       long at = window.grid().epochSecondAt(i);
       if (Double.isFinite(rates[i])) {
-        jumps.observe(window, i, peaks.highest());
+        spikes.observe(window, i, peaks.highest());
         came(at, rates[i], usual);
       }
       if (followed && before.isPresent()) {
         int step = (int) (passed - (rates.length - i));
-        records.play(task, before.get(), step, jumps.excuses(task, at) ? Double.NaN : rates[i]);
+        scores.play(task, before.get(), step, spikes.excuses(task, at) ? Double.NaN : rates[i]);
       }
     }
     newestEpochSecond = end;
-    errors.remember(Math.floorDiv(end, stepSeconds) + 1, task.medians());
+    residuals.remember(Math.floorDiv(end, stepSeconds) + 1, task.medians());
     int steps = task.startupSteps() + Math.min(MOST_PLAYED, task.answerSteps());
-    Outlook outlook = outlook(task, steps);
-    highs.holdAtLeast(task.pace().returnSteps());
-    for (int row = 0; row < Outlook.ROWS; row++) {
-      highs.observe(row, end, outlook.row(row)[task.startupSteps()]);
+    ReferenceLoads references = references(task, steps);
+    stabilization.holdAtLeast(task.pace().returnSteps());
+    for (int row = 0; row < ReferenceLoads.ROWS; row++) {
+      stabilization.observe(row, end, references.row(row)[task.startupSteps()]);
     }
-    return Optional.of(held(outlook, task));
+    return Optional.of(held(references, task));
   }
 
   /**
@@ -282,22 +283,23 @@ final class HeadroomLearner {
    * @param usual usual load of the last hour
    */
   private void came(long endEpochSecond, double rate, double usual) {
-    errors.observe(Math.floorDiv(endEpochSecond, stepSeconds), rate);
+    residuals.observe(Math.floorDiv(endEpochSecond, stepSeconds), rate);
     if (usual > 0) {
       pattern.observe(endEpochSecond, stepSeconds, rate / usual);
     }
     peaks.observe(endEpochSecond, rate);
   }
 
-  private Outlook held(Outlook outlook, HeadroomTask task) {
-    for (int row = 0; row < Outlook.ROWS; row++) {
-      highs.hold(row, outlook.row(row), task.window().grid(), task.startupSteps());
+  private ReferenceLoads held(ReferenceLoads references, HeadroomTask task) {
+    for (int row = 0; row < ReferenceLoads.ROWS; row++) {
+      stabilization.hold(row, references.row(row), task.window().grid(), task.startupSteps());
     }
-    return outlook;
+    return references;
   }
 
-  private Outlook outlook(HeadroomTask task, int steps) {
-    return Outlook.of(task, new Outlook.Known(errors, pattern, peaks, jumps), steps);
+  private ReferenceLoads references(HeadroomTask task, int steps) {
+    return ReferenceLoads.of(
+        task, new ReferenceLoads.Known(residuals, pattern, peaks, spikes), steps);
   }
 
   /**
@@ -321,28 +323,29 @@ final class HeadroomLearner {
   /** Returns the same headroom as {@link #serve}, and remembers nothing. */
   Headroom preview(HeadroomTask task, double teamLeft) {
     long known = task.window().grid().endEpochSecond() - knownSinceEpochSecond;
-    Promise promise =
-        budget.promise(
+    SloStatus slo =
+        budget.slo(
             task.serviceLevel(), task.windowDays(), known < (long) LEARNED_DAYS * DAY_SECONDS);
-    Needs needs =
-        new Needs(task, held(outlook(task, task.medians().length), task), rule(task, teamLeft));
-    if (promise.learning()) {
+    RequiredCapacity needs =
+        new RequiredCapacity(
+            task, held(references(task, task.medians().length), task), rule(task, teamLeft));
+    if (slo.learning()) {
       needs.whileLearning();
     }
     needs.whileSteady();
     needs.forEvents();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(
-        promise.withBudgetAtMost(teamLeft),
-        remark(promise, teamLeft),
+        slo.withBudgetAtMost(teamLeft),
+        remark(slo, teamLeft),
         budget.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()));
   }
 
-  private String remark(Promise promise, double teamLeft) {
-    if (teamLeft < promise.budgetLeft()) {
+  private String remark(SloStatus slo, double teamLeft) {
+    if (teamLeft < slo.budgetLeft()) {
       return "by the objectives in Sloth";
     }
-    boolean newPeak = promise.budgetLeft() <= 0 && budget.hasMissedNewPeak(promise.windowDays());
+    boolean newPeak = slo.budgetLeft() <= 0 && budget.hasMissedNewPeak(slo.windowDays());
     return newPeak ? "the load was higher than any known before" : "";
   }
 
@@ -357,6 +360,6 @@ final class HeadroomLearner {
     }
     double left = Math.min(teamLeft, 1 - budget.used(task.serviceLevel(), task.windowDays()));
     double spending = Math.max(LEAST_SPENDING, 1 + left - RESERVE);
-    return records.choose(100 - spending * (100 - task.serviceLevel()));
+    return scores.choose(100 - spending * (100 - task.serviceLevel()));
   }
 }

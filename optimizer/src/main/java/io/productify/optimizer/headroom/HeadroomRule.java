@@ -50,7 +50,7 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
       this.text = text;
     }
 
-    /** Returns its row in an {@link Outlook}. */
+    /** Returns its row in an {@link ReferenceLoads}. */
     @SuppressWarnings("EnumOrdinal") // The rows are never stored.
     int row() {
       return ordinal();

@@ -30,7 +30,7 @@ final class HourPattern {
   }
 
   /** Saves the peaks, or takes over the saved ones. */
-  void exchange(SavedState state) {
+  void exchange(Checkpoint state) {
     state.all(peaks);
   }
 

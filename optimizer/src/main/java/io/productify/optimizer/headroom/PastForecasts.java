@@ -17,7 +17,7 @@ final class PastForecasts {
 
   private final double[] roots;
   private final int day;
-  private final double[][] errors;
+  private final double[][] residuals;
 
   /**
    * @param rates requests per second, {@code NaN} where missing
@@ -29,7 +29,7 @@ final class PastForecasts {
       roots[i] = Math.sqrt(Math.max(0, rates[i]));
     }
     this.day = DAY_SECONDS / stepSeconds;
-    this.errors = new double[horizon][METHODS];
+    this.residuals = new double[horizon][METHODS];
   }
 
   /**
@@ -37,9 +37,9 @@ final class PastForecasts {
    * point in order, because the errors of the methods are learned on the way.
    */
   double[] at(int point) {
-    double[] medians = new double[errors.length];
+    double[] medians = new double[residuals.length];
     for (int ahead = 1; ahead <= medians.length; ahead++) {
-      double[] known = errors[ahead - 1];
+      double[] known = residuals[ahead - 1];
       double sum = 0;
       double total = 0;
       for (int method = 0; method < METHODS; method++) {

@@ -24,7 +24,7 @@ public final class CurrentResponseTime {
   /** Returns seconds per request; the usual ones if the window does not show others. */
   public static double of(MetricsWindow window, double usualSeconds) {
     double seconds = window.median(Series.RESPONSE_TIME, NEWEST_POINTS).orElse(usualSeconds);
-    double slow = UsualResponseTime.FAR * usualSeconds;
+    double slow = LatencyBaseline.FAR * usualSeconds;
     if (!(seconds > slow)) {
       return seconds;
     }

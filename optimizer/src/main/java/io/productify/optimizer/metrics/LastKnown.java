@@ -22,8 +22,8 @@ public final class LastKnown {
 
   private final Allocation fallback;
   private final Map<TaskKey, Allocation> allocations;
-  private final Map<String, UsualResponseTime> responseTimes;
-  private final Map<ScalingTarget, Relief> reliefs;
+  private final Map<String, LatencyBaseline> responseTimes;
+  private final Map<ScalingTarget, ScaleUpAttempt> reliefs;
   private final Map<ScalingTarget, LoadImputation> imputations;
   private final Map<ScalingTarget, SignalReading.Sample> processors;
 
@@ -105,7 +105,7 @@ public final class LastKnown {
     double before = responseTimeSeconds(app).orElse(Double.NaN);
     Optional.ofNullable(responseTimes.get(app))
         .map(known -> known.after(window))
-        .or(() -> UsualResponseTime.of(window))
+        .or(() -> LatencyBaseline.of(window))
         .ifPresent(usual -> responseTimes.put(app, usual));
     responseTimeSeconds(app)
         .filter(seconds -> seconds != before)
@@ -134,7 +134,7 @@ public final class LastKnown {
    */
   public synchronized void restoreResponseTime(String app, double seconds) {
     if (seconds > 0) {
-      responseTimes.putIfAbsent(app, UsualResponseTime.restored(seconds));
+      responseTimes.putIfAbsent(app, LatencyBaseline.restored(seconds));
     }
   }
 
@@ -167,7 +167,7 @@ public final class LastKnown {
 
   /** Returns the usual response time of the application, seconds per request. */
   public synchronized Optional<Double> responseTimeSeconds(String app) {
-    return Optional.ofNullable(responseTimes.get(app)).map(UsualResponseTime::seconds);
+    return Optional.ofNullable(responseTimes.get(app)).map(LatencyBaseline::seconds);
   }
 
   /** Returns the counts and reporters of the last windows. */
@@ -180,12 +180,12 @@ public final class LastKnown {
   }
 
   /** Remembers the last scale-up because answers were slow. */
-  public synchronized void remember(ScalingTarget target, Relief relief) {
-    reliefs.put(target, relief);
+  public synchronized void remember(ScalingTarget target, ScaleUpAttempt attempt) {
+    reliefs.put(target, attempt);
   }
 
   /** Returns the last scale-up because answers were slow. */
-  public synchronized Optional<Relief> relief(ScalingTarget target) {
+  public synchronized Optional<ScaleUpAttempt> attempt(ScalingTarget target) {
     return Optional.ofNullable(reliefs.get(target));
   }
 

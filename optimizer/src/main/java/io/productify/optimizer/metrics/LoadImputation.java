@@ -47,7 +47,7 @@ public record LoadImputation(
       return new Imputed(window, new LoadImputation(told, grid.endEpochSecond(), Optional.empty()));
     }
     double[] rates = column.get();
-    DataQuality newest = Spikes.remove(rates, reporters, replicas);
+    DataQuality newest = FalseSpikes.remove(rates, reporters, replicas);
     ReporterScan scan = new ReporterScan(grid, rates, reporters);
     Optional<Expectation> first = scan.run(told, known.atStart);
     return new Imputed(

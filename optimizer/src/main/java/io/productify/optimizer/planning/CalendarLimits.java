@@ -3,7 +3,7 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.planning.Evaluation.Horizon;
+import io.productify.optimizer.planning.PlanningContext.Horizon;
 import io.productify.optimizer.safety.SafePlan;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -28,15 +28,15 @@ final class CalendarLimits {
   private CalendarLimits() {}
 
   /** Returns the limits for the answer to a request. */
-  static Limits of(LocalCalendar calendar, Evaluation evaluation) {
-    int min = floor(calendar.events(), calendar.zone(), evaluation);
+  static Limits of(LocalCalendar calendar, PlanningContext context) {
+    int min = floor(calendar.events(), calendar.zone(), context);
     int max = 0;
-    Optional<Schedule> schedule = evaluation.parameters().schedule().flatMap(Schedule::parse);
+    Optional<Schedule> schedule = context.parameters().schedule().flatMap(Schedule::parse);
     ZoneId zone = schedule.flatMap(Schedule::zone).orElse(calendar.zone());
-    LocalDateTime now = LocalDateTime.ofInstant(evaluation.stamp().now(), zone);
+    LocalDateTime now = LocalDateTime.ofInstant(context.stamp().now(), zone);
     for (Schedule.Window window : schedule.map(Schedule::windows).orElse(List.of())) {
       List<LocalCalendar.Event> times = window.around(now.toLocalDate(), calendar).toList();
-      min = Math.max(min, floor(times, zone, evaluation));
+      min = Math.max(min, floor(times, zone, context));
       if (times.stream()
           .anyMatch(time -> !now.isBefore(time.start()) && now.isBefore(time.end()))) {
         max = Math.max(max, window.limits().max());
@@ -45,46 +45,46 @@ final class CalendarLimits {
     return new Limits(min, max == 0 ? 0 : Math.max(min, max));
   }
 
-  private static int floor(List<LocalCalendar.Event> events, ZoneId zone, Evaluation evaluation) {
+  private static int floor(List<LocalCalendar.Event> events, ZoneId zone, PlanningContext context) {
     return events.stream()
         .filter(event -> event.leastReplicas() > 0)
-        .mapToInt(event -> floor(event, zone, evaluation))
+        .mapToInt(event -> floor(event, zone, context))
         .max()
         .orElse(0);
   }
 
-  private static int floor(LocalCalendar.Event event, ZoneId zone, Evaluation evaluation) {
-    long now = evaluation.stamp().now().getEpochSecond();
+  private static int floor(LocalCalendar.Event event, ZoneId zone, PlanningContext context) {
+    long now = context.stamp().now().getEpochSecond();
     if (now >= event.end().atZone(zone).withLaterOffsetAtOverlap().toEpochSecond()) {
       return 0;
     }
-    Horizon horizon = evaluation.horizon();
-    int stepsAhead = evaluation.parameters().startupDelaySteps() + horizon.answerSteps() + 1;
+    Horizon horizon = context.horizon();
+    int stepsAhead = context.parameters().startupDelaySteps() + horizon.answerSteps() + 1;
     long start = event.start().atZone(zone).toEpochSecond();
-    int blockedSeconds = evaluation.request().reported().orderIntervalSeconds();
+    int blockedSeconds = context.request().reported().orderIntervalSeconds();
     long ordered = start - (long) stepsAhead * horizon.stepSeconds() - blockedSeconds;
     long stepsLeft = Math.max(0, Math.floorDiv(ordered - now, horizon.stepSeconds()));
-    int ramp = Math.max(1, evaluation.parameters().leastScaleUp());
+    int ramp = Math.max(1, context.parameters().leastScaleUp());
     return (int) Math.max(0, event.leastReplicas() - stepsLeft * ramp);
   }
 
   /** Returns a plan with a note if its count for now is the one that the calendar asks for. */
-  static SafePlan noted(SafePlan plan, Evaluation evaluation) {
-    Limits limits = evaluation.request().counts().limits();
-    int lowest = evaluation.fleet().limits().min();
-    int highest = evaluation.fleet().limits().max();
-    String source = evaluation.parameters().schedule().isPresent() ? "schedule" : "calendar";
+  static SafePlan noted(SafePlan plan, PlanningContext context) {
+    Limits limits = context.request().counts().limits();
+    int lowest = context.fleet().limits().min();
+    int highest = context.fleet().limits().max();
+    String source = context.parameters().schedule().isPresent() ? "schedule" : "calendar";
     if (highest != limits.max() && highest != lowest && plan.desired()[0] == highest) {
       return plan.with(Plan.Note.grounds("at most %d by the schedule".formatted(highest)));
     }
     if (lowest == limits.min() || plan.desired()[0] != lowest) {
       return plan;
     }
-    if (evaluation.request().reported().countReset()) {
+    if (context.request().reported().countReset()) {
       return plan.with(
           Plan.Note.grounds("a deploy reset the count, or replicas failed: back to " + lowest));
     }
-    int floor = evaluation.calendarLimits().min();
+    int floor = context.calendarLimits().min();
     return plan.with(
         Plan.Note.grounds(
             floor > lowest

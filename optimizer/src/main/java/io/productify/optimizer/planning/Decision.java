@@ -6,11 +6,11 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.binding.BindingLimits;
-import io.productify.optimizer.engine.reactive.Situation;
-import io.productify.optimizer.headroom.Promise;
-import io.productify.optimizer.planning.Evaluation.Horizon;
-import io.productify.optimizer.planning.Evaluation.Stage;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
+import io.productify.optimizer.engine.reactive.RuleInput;
+import io.productify.optimizer.headroom.SloStatus;
+import io.productify.optimizer.planning.PlanningContext.Horizon;
+import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import io.productify.optimizer.safety.FallbackPolicy;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.ServedSteps;
@@ -53,36 +53,36 @@ public record Decision(
     Map<Stage, Double> stageMillis) {
 
   static Decision of(
-      Evaluation evaluation, Optional<ExpectedLoad> load, PlanProblem problem, SafePlan guarded) {
-    ServedSteps served = evaluation.served(load, problem);
-    boolean promised = problem.terms().promise().isPresent();
-    PlanningParameters asked = evaluation.parameters();
+      PlanningContext context, Optional<ExpectedLoad> load, PlanProblem problem, SafePlan guarded) {
+    ServedSteps served = context.served(load, problem);
+    boolean promised = problem.terms().slo().isPresent();
+    PlanningParameters asked = context.parameters();
     boolean pricesRaised = !promised && !problem.terms().prices().equals(asked.prices());
     SafePlan noted =
-        evaluation.calendarLimits().equals(Limits.NONE)
+        context.calendarLimits().equals(Limits.NONE)
             ? guarded
-            : CalendarLimits.noted(guarded, evaluation);
+            : CalendarLimits.noted(guarded, context);
     SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
     SafePlan plan =
-        load.flatMap(expected -> expected.observed().answers().note())
+        load.flatMap(expected -> expected.collected().answers().note())
             .map(priced::with)
             .orElse(priced);
     String reason =
         load.map(expected -> Reason.forPlan(expected, problem, served.first(), plan))
-            .orElseGet(() -> Reason.withoutLoad(evaluation.request().counts().current(), plan));
+            .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
     return new Decision(
-        evaluation.request(),
-        evaluation.stamp(),
-        evaluation.route(),
+        context.request(),
+        context.stamp(),
+        context.route(),
         Mode.SERVE,
         promised ? asked : asked.with(problem.terms().prices()),
-        evaluation.horizon().stepSeconds(),
+        context.horizon().stepSeconds(),
         served,
         load,
         Optional.of(problem),
         plan,
         reason,
-        evaluation.timer().millis());
+        context.timer().millis());
   }
 
   /**
@@ -90,27 +90,27 @@ public record Decision(
    *
    * @param limitMillis time limit, milliseconds
    */
-  static Decision late(Evaluation evaluation, long limitMillis) {
-    PlanRequest request = evaluation.request();
+  static Decision late(PlanningContext context, long limitMillis) {
+    PlanRequest request = context.request();
     boolean demandPresent = request.check().demandPresent();
     int held =
         FallbackPolicy.count(request.counts().current(), demandPresent, request.counts().limits());
-    Horizon horizon = evaluation.horizon();
+    Horizon horizon = context.horizon();
     int[] desired = new int[horizon.answerSteps()];
     Arrays.fill(desired, held);
     return new Decision(
         request,
-        evaluation.stamp(),
-        evaluation.route(),
+        context.stamp(),
+        context.route(),
         Mode.SERVE,
-        evaluation.parameters(),
+        context.parameters(),
         horizon.stepSeconds(),
         new ServedSteps(horizon.firstStep(), horizon.answerSteps(), demandPresent),
         Optional.empty(),
         Optional.empty(),
         SafePlan.unplanned(desired, List.of(), List.of()),
-        Reason.forLateStage(evaluation.timer().current(), limitMillis, held),
-        evaluation.timer().millis());
+        Reason.forLateStage(context.timer().current(), limitMillis, held),
+        context.timer().millis());
   }
 
   /** Returns the decision in observe mode, which answers the current count. */
@@ -161,13 +161,13 @@ public record Decision(
   }
 
   /** Returns the promised service level and its error budget; empty if prices decide. */
-  public Optional<Promise> promise() {
-    return loadProblem().flatMap(posed -> posed.terms().promise());
+  public Optional<SloStatus> slo() {
+    return loadProblem().flatMap(posed -> posed.terms().slo());
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */
-  public Optional<Situation> situation() {
-    return problem.flatMap(posed -> posed.senses().situation());
+  public Optional<RuleInput> ruleInput() {
+    return problem.flatMap(posed -> posed.clusterSignals().ruleInput());
   }
 
   /**

@@ -4,20 +4,20 @@ import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.reactive.Block;
 import io.productify.optimizer.engine.reactive.NodeNeed;
-import io.productify.optimizer.engine.reactive.Situation;
-import io.productify.optimizer.engine.reactive.Verdict;
+import io.productify.optimizer.engine.reactive.Recommendation;
+import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.forecast.Forecast;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Direction;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Evaluation.Stage;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
-import io.productify.optimizer.planning.Forecasting.Standing;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,40 +153,40 @@ public record DecisionSummary(
    * @param observed newest measured rate, requests per second
    * @param expected expected rate, requests per second
    * @param upper upper band, requests per second
-   * @param standing the kind of load, and the drift of its forecasts
+   * @param health the kind of load, and the drift of its forecasts
    * @param demand expected demand, demand units
    * @param capacity capacity of one replica, demand units
    * @param requestsPerSecondPerReplica capacity of one replica, requests per second; not in the
    *     decision log
    * @param model the forecast model; not in the decision log
    * @param present the series that Prometheus has; not in the decision log
-   * @param promise the promised service level and its error budget; empty if prices decide
+   * @param slo the promised service level and its error budget; empty if prices decide
    */
   public record Load(
       double observed,
       double expected,
       double upper,
-      Standing standing,
+      ForecastHealth health,
       double demand,
       double capacity,
       double requestsPerSecondPerReplica,
       Optional<Forecast.Model> model,
       Set<Series> present,
-      Optional<Promise> promise) {
+      Optional<SloStatus> slo) {
 
     static Load of(ExpectedLoad load, PlanProblem problem, int firstStep) {
       int step = problem.forecastStep(firstStep);
       return new Load(
-          load.observed().load().latest(),
+          load.collected().load().latest(),
           load.forecast().mean()[step],
           load.forecast().upper()[step],
-          load.standing(),
+          load.health(),
           problem.workload().demand()[firstStep],
           problem.replica().capacity(),
           problem.replica().requestsPerSecond(),
           Optional.of(named(load.forecast().model())),
-          load.observed().present(),
-          problem.terms().promise());
+          load.collected().present(),
+          problem.terms().slo());
     }
 
     private static Forecast.Model named(Forecast.Model model) {
@@ -208,11 +208,11 @@ public record DecisionSummary(
     public static final Triggers NONE =
         new Triggers(Optional.empty(), OptionalDouble.empty(), Optional.empty());
 
-    static Triggers of(Verdict verdict) {
+    static Triggers of(Recommendation recommendation) {
       return new Triggers(
-          verdict.blockedBy().map(Block::label),
-          OptionalDouble.of(verdict.score()),
-          verdict.nodeNeed().map(NodeNeed::text));
+          recommendation.blockedBy().map(Block::label),
+          OptionalDouble.of(recommendation.score()),
+          recommendation.nodeNeed().map(NodeNeed::text));
     }
   }
 
@@ -240,23 +240,23 @@ public record DecisionSummary(
             .map(
                 problem ->
                     Load.of(decision.load().orElseThrow(), problem, decision.served().first())),
-        decision.situation().map(Situation::verdict).map(Triggers::of).orElse(Triggers.NONE),
+        decision.ruleInput().map(RuleInput::recommendation).map(Triggers::of).orElse(Triggers.NONE),
         decision.reason(),
         Optional.empty(),
         List.of());
   }
 
   /** Returns the summary of a request without an answer. */
-  static DecisionSummary ofFailure(Evaluation evaluation, Mode mode, Throwable cause) {
-    PlanRequest request = evaluation.request();
+  static DecisionSummary ofFailure(PlanningContext context, Mode mode, Throwable cause) {
+    PlanRequest request = context.request();
     Failure failure = Failure.of(cause);
     return new DecisionSummary(
-        evaluation.stamp(),
+        context.stamp(),
         request.target(),
         request.check().withoutSamples(),
         request.counts(),
         OptionalInt.empty(),
-        new Method(evaluation.route(), mode, "", Map.of()),
+        new Method(context.route(), mode, "", Map.of()),
         Optional.empty(),
         Optional.empty(),
         Triggers.NONE,
@@ -290,8 +290,8 @@ public record DecisionSummary(
   }
 
   /** Returns the promised service level and its error budget; empty if prices decide. */
-  public Optional<Promise> promise() {
-    return load.flatMap(Load::promise);
+  public Optional<SloStatus> slo() {
+    return load.flatMap(Load::slo);
   }
 
   /** Returns the answered counts, one for each step; none without an answer. */

@@ -2,8 +2,8 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Forecasting.Standing;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
 
 /** Port: compares the forecasts of each application with the load that came. Thread-safe. */
 public interface ForecastRecord {
@@ -12,7 +12,7 @@ public interface ForecastRecord {
    * Compares earlier forecasts with the newest load and returns the result. A load that may be
    * higher than measured is ignored.
    */
-  Standing observe(ScalingTarget target, Observed.Load load);
+  ForecastHealth observe(ScalingTarget target, CollectedLoad.Load load);
 
   /**
    * Returns the quantile to request for the upper band, corrected by how often the load exceeded
@@ -28,5 +28,5 @@ public interface ForecastRecord {
    *
    * @param load the load that it was made from; the forecast starts one step after its last point
    */
-  void remember(ScalingTarget target, Observed.Load load, Forecast forecast);
+  void remember(ScalingTarget target, CollectedLoad.Load load, Forecast forecast);
 }

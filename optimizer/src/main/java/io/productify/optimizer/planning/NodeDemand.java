@@ -5,10 +5,10 @@ import io.productify.optimizer.engine.node.PoolRules;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.engine.reactive.NodeNeed;
 import io.productify.optimizer.engine.reactive.ReactiveRules;
-import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -50,12 +50,12 @@ public final class NodeDemand implements DecisionListener {
   }
 
   @Override
-  public void decided(Decision decision, Situation situation) {
+  public void decided(Decision decision, RuleInput ruleInput) {
     ScalingTarget target = decision.request().target();
     Instant now = decision.stamp().now();
-    String pool = situation.policy().pool();
-    Optional<NodeNeed> need = current(decision, situation);
-    Optional<NodeNeed> planned = planned(decision, situation);
+    String pool = ruleInput.policy().pool();
+    Optional<NodeNeed> need = current(decision, ruleInput);
+    Optional<NodeNeed> planned = planned(decision, ruleInput);
     if (remember(pool, demand -> demand.after(target, need.or(() -> planned), now, rules))) {
       onNewPool.accept(this, pool);
     }
@@ -65,10 +65,10 @@ public final class NodeDemand implements DecisionListener {
    * A caller that reports its signals knows the room, so a count at its maximum is no sign of a
    * full pool.
    */
-  private static Optional<NodeNeed> current(Decision decision, Situation situation) {
+  private static Optional<NodeNeed> current(Decision decision, RuleInput ruleInput) {
     return decision.request().reported().signals().isPresent()
-        ? ReactiveRules.stuck(situation)
-        : situation.verdict().nodeNeed();
+        ? ReactiveRules.stuck(ruleInput)
+        : ruleInput.recommendation().nodeNeed();
   }
 
   /** The share of a pool's free room that the plan of one application will take. */
@@ -78,10 +78,10 @@ public final class NodeDemand implements DecisionListener {
    * Returns a need if the plans of the pool together take more than its room before a new node
    * could start.
    */
-  private synchronized Optional<NodeNeed> planned(Decision decision, Situation situation) {
+  private synchronized Optional<NodeNeed> planned(Decision decision, RuleInput ruleInput) {
     ScalingTarget target = decision.request().target();
-    OptionalDouble room = situation.signals().of(Signal.ROOM);
-    long startup = situation.policy().duration(PolicyField.NODE_STARTUP_SECONDS).toSeconds();
+    OptionalDouble room = ruleInput.signals().of(Signal.ROOM);
+    long startup = ruleInput.policy().duration(PolicyField.NODE_STARTUP_SECONDS).toSeconds();
     long steps =
         Math.floorDiv(startup - 1, decision.stepSeconds())
             + 1
@@ -89,13 +89,13 @@ public final class NodeDemand implements DecisionListener {
             + rules.pendingCycles();
     int more =
         Arrays.stream(decision.plan().wholePlan()).limit(steps).max().orElse(0)
-            - situation.signals().total();
+            - ruleInput.signals().total();
     growths.remove(target);
     if (room.isEmpty() || more <= 0 || decision.load().isEmpty()) {
       return Optional.empty();
     }
     Instant now = decision.stamp().now();
-    String pool = situation.policy().pool();
+    String pool = ruleInput.policy().pool();
     growths.values().removeIf(growth -> growth.at().plus(rules.forget()).isBefore(now));
     double taken =
         growths.values().stream()

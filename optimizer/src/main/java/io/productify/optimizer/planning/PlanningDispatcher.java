@@ -1,8 +1,8 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.planning.Decision.DecisionStamp;
-import io.productify.optimizer.planning.Evaluation.LateException;
-import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
+import io.productify.optimizer.planning.PlanningContext.LateException;
+import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -103,41 +103,41 @@ public final class PlanningDispatcher {
 
   private CompletableFuture<Decision> begin(PlanRequest request, long arrivedNanos) {
     StageTimer timer = new StageTimer(clocks.nanoTime(), arrivedNanos, bounds.timeLimitMillis());
-    Evaluation evaluation = pipeline.settings().evaluation(request, clocks.stamps().get(), timer);
-    admit(evaluation);
+    PlanningContext context = pipeline.settings().context(request, clocks.stamps().get(), timer);
+    admit(context);
     CompletableFuture<Decision> planned =
-        CompletableFuture.completedFuture(evaluation)
+        CompletableFuture.completedFuture(context)
             .thenCompose(pipeline::plan)
             .whenComplete((plan, failure) -> admitted.decrementAndGet());
     return planned
         .copy()
         .orTimeout(Math.max(0, timer.remainingMillis()), TimeUnit.MILLISECONDS)
-        .exceptionallyAsync(failure -> lateOrFailed(evaluation, failure), late)
+        .exceptionallyAsync(failure -> lateOrFailed(context, failure), late)
         .thenCompose(pipeline.delivery()::kept);
   }
 
-  private void admit(Evaluation evaluation) {
+  private void admit(PlanningContext context) {
     if (admitted.incrementAndGet() > bounds.maxUnderWay()) {
       admitted.decrementAndGet();
       OverloadedException refusal =
           new OverloadedException(
               "more than %d requests are under way".formatted(bounds.maxUnderWay()));
-      pipeline.delivery().failed(evaluation, refusal);
+      pipeline.delivery().failed(context, refusal);
       throw refusal;
     }
   }
 
-  private Decision lateOrFailed(Evaluation evaluation, Throwable failure) {
+  private Decision lateOrFailed(PlanningContext context, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
     // The pipeline may notice that the time is up just before the timer does.
     if (failure instanceof TimeoutException || cause instanceof LateException) {
-      Decision held = Decision.late(evaluation, bounds.timeLimitMillis());
-      return pipeline.delivery().record(evaluation, held);
+      Decision held = Decision.late(context, bounds.timeLimitMillis());
+      return pipeline.delivery().record(context, held);
     }
-    pipeline.delivery().failed(evaluation, cause);
+    pipeline.delivery().failed(context, cause);
     throw new CompletionException(cause);
   }
 }

@@ -4,7 +4,7 @@ import io.productify.optimizer.demand.DemandModel.Demand.Risk;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
-import io.productify.optimizer.planning.Evaluation.Horizon;
+import io.productify.optimizer.planning.PlanningContext.Horizon;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.planning.Evaluation.PlanningSettings;
-import io.productify.optimizer.planning.Evaluation.Stage;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
+import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafetyShell;
 import io.productify.optimizer.safety.SafetyShell.Proposal;
@@ -25,33 +25,33 @@ import java.util.concurrent.Executor;
  */
 public record PlanningPipeline(
     PlanningSettings settings,
-    Observation observation,
-    Forecasting forecasting,
-    Sizing sizing,
+    MetricsCollector observation,
+    TrackingForecaster forecasting,
+    Sizer sizing,
     SafetyShell shell,
-    Delivery delivery,
+    Committer delivery,
     Executor compute) {
 
   /**
    * Returns the decision. Fails with {@code MetricsUnavailableException} without metrics, and with
    * {@code InvalidCapacityException} if the size of a replica is unusable.
    */
-  CompletionStage<Decision> plan(Evaluation evaluation) {
+  CompletionStage<Decision> plan(PlanningContext context) {
     return delivery
-        .recalled(evaluation)
+        .recalled(context)
         .thenCompose(known -> observation.read(known))
         .thenApplyAsync(this::decide, compute);
   }
 
-  private Decision decide(Observation.Reading reading) {
-    Evaluation evaluation = reading.evaluation();
-    Optional<ExpectedLoad> load = forecasting.expect(evaluation, reading.observed());
-    PlanProblem problem = sizing.problem(evaluation, load).sensing(reading.senses());
-    Proposal proposal = evaluation.solve(problem);
-    evaluation.begin(Stage.GUARD);
+  private Decision decide(MetricsCollector.Reading reading) {
+    PlanningContext context = reading.context();
+    Optional<ExpectedLoad> load = forecasting.expect(context, reading.collected());
+    PlanProblem problem = sizing.problem(context, load).withSignals(reading.clusterSignals());
+    Proposal proposal = context.solve(problem);
+    context.begin(Stage.GUARD);
     SafePlan plan =
-        shell.admit(proposal, evaluation.inTimeLeft(problem), evaluation.served(load, problem));
+        shell.admit(proposal, context.inTimeLeft(problem), context.served(load, problem));
     reading.requireLoadUnlessRaised(plan);
-    return delivery.deliver(evaluation, Decision.of(evaluation, load, problem, plan));
+    return delivery.deliver(context, Decision.of(context, load, problem, plan));
   }
 }

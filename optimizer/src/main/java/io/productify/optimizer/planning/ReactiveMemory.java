@@ -2,11 +2,11 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.reactive.ReactivePolicy;
 import io.productify.optimizer.engine.reactive.ReactiveState;
-import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import java.util.Map;
 import java.util.Set;
 
@@ -55,7 +55,7 @@ public final class ReactiveMemory implements DecisionListener {
   }
 
   /** Records the signals of an evaluation, and returns them with the earlier ones. */
-  synchronized Situation situation(
+  synchronized RuleInput ruleInput(
       PlanRequest request, ReactiveState.Seen seen, ReactivePolicy policy) {
     ScalingTarget target = request.target();
     ReactiveState before = states.getOrDefault(target, ReactiveState.NEW);
@@ -64,11 +64,11 @@ public final class ReactiveMemory implements DecisionListener {
     if (!request.options().dryRun() || before.target().isEmpty()) {
       states.put(target, after);
     }
-    Situation situation = after.situation(seen, policy);
+    RuleInput ruleInput = after.ruleInput(seen, policy);
     // A reset by a deploy is no change by hand.
     return request.reported().countReset()
-        ? new Situation(situation.signals(), policy, situation.timers())
-        : situation;
+        ? new RuleInput(ruleInput.signals(), policy, ruleInput.timers())
+        : ruleInput;
   }
 
   /** Returns the count of the last answer; 0 if it is not known. */
@@ -79,23 +79,23 @@ public final class ReactiveMemory implements DecisionListener {
   /** Keeps the answer of an engine without triggers, so that a reset count can be restored. */
   @Override
   public void decided(Decision decision) {
-    if (decision.situation().isEmpty() && decision.plan().plan().isPresent()) {
+    if (decision.ruleInput().isEmpty() && decision.plan().plan().isPresent()) {
       restore(decision.request().target(), decision.desired()[0]);
     }
   }
 
   /** Starts the cooldowns from the answer. With no running replica nothing was scaled. */
   @Override
-  public synchronized void decided(Decision decision, Situation situation) {
-    if (situation.signals().running() == 0) {
+  public synchronized void decided(Decision decision, RuleInput ruleInput) {
+    if (ruleInput.signals().running() == 0) {
       return;
     }
     ScalingTarget target = decision.request().target();
-    int total = situation.signals().total();
+    int total = ruleInput.signals().total();
     int answered = decision.desired()[0];
     // In observe mode the answer is the current count, so nothing changes.
     boolean served = answered == decision.plan().desired()[0];
-    Set<Trigger> fired = situation.verdict().fired();
+    Set<Trigger> fired = ruleInput.recommendation().fired();
     ReactiveState.Acted change =
         new ReactiveState.Acted(total, served ? answered : total, decision.stamp().now());
     states.computeIfPresent(target, (key, state) -> state.answered(change, fired));

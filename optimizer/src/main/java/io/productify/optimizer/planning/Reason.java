@@ -6,11 +6,11 @@ import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.headroom.Headroom;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.LatencyCapacity;
-import io.productify.optimizer.planning.Evaluation.Stage;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import java.math.BigDecimal;
@@ -43,7 +43,7 @@ final class Reason {
 
   /** Explains a plan that was made from the load. */
   static String forPlan(ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
-    Observed.Load load = expected.observed().load();
+    CollectedLoad.Load load = expected.collected().load();
     String now =
         expected.surging()
             ? plain(load.latest()) + " requests/s now, more than forecast"
@@ -57,7 +57,7 @@ final class Reason {
             .orElse("")
         + replicas(safe.raw()[0], capacity(problem))
         + expected
-            .observed()
+            .collected()
             .objectives()
             .capacity()
             .filter(LatencyCapacity::isLimit)
@@ -75,7 +75,7 @@ final class Reason {
   }
 
   /** Describes the current load and its forecast. */
-  static String outlook(Observed.Load load, Forecast forecast) {
+  static String outlook(CollectedLoad.Load load, Forecast forecast) {
     double[] mean = forecast.mean();
     if (forecast.model().name().equals("persistence")) {
       String why = forecast.model().reason();
@@ -110,7 +110,7 @@ final class Reason {
   }
 
   /** Names an event that begins or ends before the step, else the cycle of the forecast. */
-  private static String cause(Observed.Load load, Forecast forecast, int step) {
+  private static String cause(CollectedLoad.Load load, Forecast forecast, int step) {
     CalendarCursor calendar = load.past().calendar().cursor();
     double now = calendar.multiplier(load.grid().endEpochSecond());
     if (calendar.multiplier(epochSecond(load, step)) != now) {
@@ -123,7 +123,7 @@ final class Reason {
     };
   }
 
-  private static long epochSecond(Observed.Load load, int step) {
+  private static long epochSecond(CollectedLoad.Load load, int step) {
     return load.grid().epochSecondAt(load.grid().length() + step);
   }
 
@@ -174,37 +174,35 @@ final class Reason {
             .orElse(first);
     return "; serving %s %% needs room for %s requests/s (%s)"
         .formatted(
-            BigDecimal.valueOf(headroom.promise().serviceLevel())
-                .stripTrailingZeros()
-                .toPlainString(),
+            BigDecimal.valueOf(headroom.slo().serviceLevel()).stripTrailingZeros().toPlainString(),
             plain(needed[step]),
             headroom.grounds().get(step));
   }
 
   /** Says how much of the promise was kept so far. */
   private static String kept(Headroom headroom) {
-    Promise promise = headroom.promise();
+    SloStatus slo = headroom.slo();
     String learning =
-        promise.learning() ? "; still learning: less than two days of load are known" : "";
-    if (promise.loadRequests() == 0) {
+        slo.learning() ? "; still learning: less than two days of load are known" : "";
+    if (slo.loadRequests() == 0) {
       return learning;
     }
     // Rounded down, so that a missed promise never looks kept.
     BigDecimal served =
-        BigDecimal.valueOf(promise.served()).setScale(SERVED_DECIMALS, RoundingMode.FLOOR);
+        BigDecimal.valueOf(slo.served()).setScale(SERVED_DECIMALS, RoundingMode.FLOOR);
     String left =
-        promise.budgetLeft() > 0
-            ? Math.round(100 * promise.budgetLeft()) + " % of the error budget left"
+        slo.budgetLeft() > 0
+            ? Math.round(100 * slo.budgetLeft()) + " % of the error budget left"
             : "the error budget is spent";
     String remark = headroom.budgetRemark().isEmpty() ? "" : " (" + headroom.budgetRemark() + ")";
     return "; %s %% served in %d days, %s"
-            .formatted(served.stripTrailingZeros().toPlainString(), promise.windowDays(), left)
+            .formatted(served.stripTrailingZeros().toPlainString(), slo.windowDays(), left)
         + remark
         + learning;
   }
 
   /** Names what is missing, unless a correction does. */
-  private static String doubt(Observed.Load load, SafePlan safe) {
+  private static String doubt(CollectedLoad.Load load, SafePlan safe) {
     boolean named =
         safe.corrections().stream().anyMatch(each -> each.kind() == Correction.Kind.DOUBT);
     return load.quality().doubt().filter(why -> !named).map(why -> SEPARATOR + why).orElse("");

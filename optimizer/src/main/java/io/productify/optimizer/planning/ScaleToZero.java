@@ -4,8 +4,8 @@ import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.headroom.Idleness;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import java.util.Arrays;
 
 /**
@@ -18,10 +18,11 @@ final class ScaleToZero {
 
   /** Returns a workload that takes at least one replica, or in idle steps none. */
   static Workload applied(Workload workload, ExpectedLoad load, ReplicaProfile replica) {
-    Observed.Load measured = load.observed().load();
+    CollectedLoad.Load measured = load.collected().load();
     double[] recent = Idleness.recentRates(measured.samples(), measured.stepSeconds());
     boolean works =
-        load.observed().levels().hasOtherWork() || Arrays.stream(recent).anyMatch(rate -> rate > 0);
+        load.collected().levels().hasOtherWork()
+            || Arrays.stream(recent).anyMatch(rate -> rate > 0);
     boolean idle = !works && Arrays.stream(recent).allMatch(rate -> rate == 0);
     double peak = Arrays.stream(measured.requestsPerSecond()).max().orElse(0);
     Forecast forecast = load.forecast();

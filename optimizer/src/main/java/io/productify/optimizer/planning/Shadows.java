@@ -3,10 +3,10 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.PlanProblem.Senses;
+import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
-import io.productify.optimizer.planning.Observation.Sensing;
+import io.productify.optimizer.planning.Committer.DecisionListener;
+import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import io.productify.optimizer.safety.SafetyShell;
@@ -50,9 +50,9 @@ public final class Shadows implements DecisionListener {
    *
    * @param engine the engine
    * @param executor runs its plans; bounded, and rejects tasks when full
-   * @param sensing reads signals and nodes for it
+   * @param withSignals reads signals and nodes for it
    */
-  public record Lane(Engine engine, Executor executor, Sensing sensing) {
+  public record Lane(Engine engine, Executor executor, Sensing withSignals) {
 
     /** Creates a lane for an engine that needs no signals and nodes. */
     public Lane(Engine engine, Executor executor) {
@@ -101,9 +101,10 @@ public final class Shadows implements DecisionListener {
     } else if (reads.tryAcquire()) {
       read(decision, lane)
           .whenComplete(
-              (senses, fault) -> {
+              (clusterSignals, fault) -> {
                 reads.release();
-                PlanProblem whole = problem.sensing(fault == null ? senses : Senses.NONE);
+                PlanProblem whole =
+                    problem.withSignals(fault == null ? clusterSignals : ClusterSignals.NONE);
                 submit(decision, lane, () -> plan(decision, lane, whole));
               });
     } else {
@@ -111,9 +112,10 @@ public final class Shadows implements DecisionListener {
     }
   }
 
-  private static CompletionStage<Senses> read(Decision decision, Lane lane) {
+  private static CompletionStage<ClusterSignals> read(Decision decision, Lane lane) {
     try {
-      return lane.sensing().read(decision.request(), lane.engine().needs(), decision.stamp().now());
+      return lane.withSignals()
+          .read(decision.request(), lane.engine().needs(), decision.stamp().now());
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }

@@ -1,6 +1,6 @@
 package io.productify.optimizer.serving;
 
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param load the newest answer of an engine that reads the load
  * @param failure the newest failed request
  * @param shadows the newest plan of each shadow engine, by engine name
- * @param story the last day and the plan; empty if every request failed
+ * @param view the last day and the plan; empty if every request failed
  * @param pause time between the last two requests; zero before the second
  */
 public record ServingState(
@@ -31,7 +31,7 @@ public record ServingState(
     Optional<DecisionSummary> load,
     Optional<DecisionSummary> failure,
     List<ShadowPlan> shadows,
-    Optional<Story> story,
+    Optional<ApplicationView> view,
     Duration pause) {
 
   /** Longest time after the end of a plan in which the next request must come. */
@@ -61,12 +61,12 @@ public record ServingState(
   }
 
   /** Returns the promised service level and its error budget; empty if prices decide. */
-  public Optional<Promise> promise() {
-    return load.flatMap(DecisionSummary::promise);
+  public Optional<SloStatus> slo() {
+    return load.flatMap(DecisionSummary::slo);
   }
 
   public boolean breaksItsPromise() {
-    return promise().filter(promise -> promise.budgetLeft() < 0).isPresent();
+    return slo().filter(slo -> slo.budgetLeft() < 0).isPresent();
   }
 
   /** Returns the time by which the next request must come. A slow caller gets more time. */
@@ -80,29 +80,31 @@ public record ServingState(
   }
 
   /** Returns why the application needs an operator; empty if it does not. */
-  public Optional<Trouble> trouble(Instant now) {
+  public Optional<Condition> condition(Instant now) {
     if (isForgotten(now)) {
-      return Optional.of(Trouble.NOT_ASKED);
+      return Optional.of(Condition.NOT_ASKED);
     }
     return newest()
         .error()
         .map(
             error ->
-                error == ErrorCode.METRICS_UNAVAILABLE ? Trouble.METRICS_MISSING : Trouble.NO_PLAN)
-        .or(() -> story.flatMap(Story::trouble));
+                error == ErrorCode.METRICS_UNAVAILABLE
+                    ? Condition.METRICS_MISSING
+                    : Condition.NO_PLAN)
+        .or(() -> view.flatMap(ApplicationView::condition));
   }
 
   /** Returns forecast and plan; empty if the newest request failed or is old. */
-  public Optional<Ahead> ahead(Instant now) {
+  public Optional<PlanProjection> projection(Instant now) {
     return isForgotten(now) || openFailure().isPresent()
         ? Optional.empty()
-        : story.map(Story::ahead);
+        : view.map(ApplicationView::projection);
   }
 
   /** Returns the count that the plan leads to; the current one without a plan. */
   public int nextCount(Instant now) {
     int running = newest().counts().current();
-    return ahead(now).map(plan -> plan.replicas()[plan.decisiveStep(running)]).orElse(running);
+    return projection(now).map(plan -> plan.replicas()[plan.decisiveStep(running)]).orElse(running);
   }
 
   public Status status(Instant now) {
@@ -110,6 +112,6 @@ public record ServingState(
     int next = nextCount(now);
     Status moving = next > running ? Status.GROWING : Status.SHRINKING;
     Status resting = running == 0 ? Status.OFF : Status.STEADY;
-    return trouble(now).map(Trouble::status).orElse(next == running ? resting : moving);
+    return condition(now).map(Condition::status).orElse(next == running ? resting : moving);
   }
 }

@@ -9,7 +9,7 @@ import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
 import io.productify.optimizer.planning.PlanRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,7 +44,7 @@ public final class Timeline {
   private int running;
   private boolean wasReset;
   private boolean wasRefused;
-  private @Nullable Ahead plan;
+  private @Nullable PlanProjection plan;
   private @Nullable Allocation size;
 
   /**
@@ -117,8 +117,8 @@ public final class Timeline {
   }
 
   /** Adds the time since the last decision. */
-  synchronized void add(Decision decision, Ahead ahead) {
-    long now = ahead.grid().startEpochSecond();
+  synchronized void add(Decision decision, PlanProjection projection) {
+    long now = projection.grid().startEpochSecond();
     int current = decision.request().counts().current();
     if (plan != null && now - plan.grid().endEpochSecond() <= ServingState.LONGEST_WAIT_SECONDS) {
       addReplicas(plan, now, current);
@@ -129,10 +129,10 @@ public final class Timeline {
     decision
         .load()
         .ifPresentOrElse(
-            expected -> addLoad(expected.observed().load()),
+            expected -> addLoad(expected.collected().load()),
             () ->
                 decision
-                    .situation()
+                    .ruleInput()
                     .ifPresent(
                         seen ->
                             seen.signals()
@@ -141,13 +141,13 @@ public final class Timeline {
     size =
         current == 0
             ? size
-            : decision.load().map(seen -> seen.observed().allocation()).orElse(null);
+            : decision.load().map(seen -> seen.collected().allocation()).orElse(null);
     running = current;
-    plan = ahead;
+    plan = projection;
   }
 
   /** Only requests tell the count. Between two of them it follows the plan, within both counts. */
-  private void addReplicas(Ahead followed, long now, int current) {
+  private void addReplicas(PlanProjection followed, long now, int current) {
     for (long at = followed.grid().startEpochSecond();
         at < now;
         at += followed.grid().stepSeconds()) {
@@ -162,7 +162,7 @@ public final class Timeline {
     }
   }
 
-  private void addLoad(Observed.Load window) {
+  private void addLoad(CollectedLoad.Load window) {
     TimeGrid grid = window.grid();
     int perSlot = slotSeconds / grid.stepSeconds();
     // A sample that seemed odd at first may have been confirmed since.
@@ -198,7 +198,7 @@ public final class Timeline {
     wasRefused = reported.orderRefused();
   }
 
-  private void noteChanges(Decision decision, Ahead before, long now) {
+  private void noteChanges(Decision decision, PlanProjection before, long now) {
     PlanRequest.Counts counts = decision.request().counts();
     int asked = counts.current() + counts.pending();
     int fewest = Math.min(running, Arrays.stream(before.replicas()).min().orElse(0));
@@ -209,13 +209,13 @@ public final class Timeline {
     if (decision.load().isEmpty() || before.load().length == 0) {
       return;
     }
-    Observed observed = decision.load().get().observed();
-    if (size != null && counts.current() > 0 && !size.equals(observed.allocation())) {
+    CollectedLoad collected = decision.load().get().collected();
+    if (size != null && counts.current() > 0 && !size.equals(collected.allocation())) {
       note(now, "deploy", "Deploy: new size of a replica");
     }
     int step = before.stepAt(now - 1);
     double expected = before.load()[step];
-    double rate = observed.load().latest();
+    double rate = collected.load().latest();
     if (now > before.grid().startEpochSecond()
         && expected >= 1
         && rate > SURPRISE * before.high()[step]) {

@@ -12,7 +12,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.MadeDecisions;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class ApplicationsResourceTest {
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final ServingBook book = new ServingBook(5000, 1, target -> {});
+  private final ServingStates book = new ServingStates(5000, 1, target -> {});
   private Instant now = NOON;
 
   private static PlanRequest request(String app, int running) {

@@ -7,17 +7,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.MadeDecisions;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +35,7 @@ class ServingBodyTest {
   /** These fields are null if the event did not happen, so they need no reason. */
   private static final Set<String> NEVER_HAPPENED = Set.of("last_error", "drift.last_refit");
 
-  private final ServingBook book = new ServingBook(10, 0.5, target -> {});
+  private final ServingStates book = new ServingStates(10, 0.5, target -> {});
 
   private JsonNode body() {
     return new ObjectMapper()
@@ -77,7 +77,7 @@ class ServingBodyTest {
     double[] rates = new double[40];
     Arrays.fill(rates, rate);
     TimeGrid grid = new TimeGrid(AT.getEpochSecond() + 15L * i, 15, rates.length);
-    Observed.Load load = new Observed.Load(grid, rates, rates, ForecastTask.Past.NONE);
+    CollectedLoad.Load load = new CollectedLoad.Load(grid, rates, rates, ForecastTask.Past.NONE);
     book.observe(SHOP, load);
     book.bandQuantile(SHOP, 0.9);
     book.remember(SHOP, load, forecast);
@@ -103,7 +103,7 @@ class ServingBodyTest {
 
   @Test
   void showsThePromiseAndWhatIsLeftOfItsErrorBudget() {
-    book.decided(MadeDecisions.promising(request(), new Promise(99.9, 7, 99.94, 0.4, true)));
+    book.decided(MadeDecisions.promising(request(), new SloStatus(99.9, 7, 99.94, 0.4, true)));
     JsonNode shown = body().get("service_level");
     assertThat(shown.get("promised").asDouble()).isEqualTo(99.9);
     assertThat(shown.get("window_days").asInt()).isEqualTo(7);

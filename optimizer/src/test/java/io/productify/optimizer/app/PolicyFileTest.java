@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.productify.optimizer.engine.Limits;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.io.IOException;
@@ -43,18 +43,18 @@ class PolicyFileTest {
   }
 
   private Map<PolicyField, Object> resolve(
-      PolicyBook book, String app, Map<String, Object> overrides) {
+      PolicyCatalog book, String app, Map<String, Object> overrides) {
     return book.resolve(
         ScalingTarget.of("web", app, ""), overrides, new Limits(1, 10), warnings::add);
   }
 
-  private Optional<Object> cpu(PolicyBook book, String app) {
+  private Optional<Object> cpu(PolicyCatalog book, String app) {
     return Optional.ofNullable(resolve(book, app, Map.of()).get(PolicyField.SCALE_UP_CPU_AVG));
   }
 
   @Test
   void anApplicationHasTheTemplateItIsGivenAndElseTheDefaults() throws IOException {
-    PolicyBook book = PolicyFile.at(write(BOTH)).get();
+    PolicyCatalog book = PolicyFile.at(write(BOTH)).get();
     assertThat(cpu(book, "shop")).contains(60.0);
     assertThat(cpu(book, "other")).contains(65.0);
     assertThat(resolve(book, "reports", Map.of())).containsEntry(PolicyField.COOLDOWN_AFTER_UP, 30);
@@ -62,7 +62,7 @@ class PolicyFileTest {
 
   @Test
   void theRequestNamesAnotherTemplate() throws IOException {
-    PolicyBook book = PolicyFile.at(write(BOTH)).get();
+    PolicyCatalog book = PolicyFile.at(write(BOTH)).get();
     Map<PolicyField, Object> resolved = resolve(book, "shop", Map.of("template", "batch"));
     assertThat(resolved).containsEntry(PolicyField.COOLDOWN_AFTER_UP, 30);
     assertThat(resolved).containsEntry(PolicyField.SCALE_UP_CPU_AVG, 65.0);
@@ -70,7 +70,7 @@ class PolicyFileTest {
 
   @Test
   void aTemplateThatDoesNotExistIsWarnedOfAndTheDefaultsHold() throws IOException {
-    PolicyBook book = PolicyFile.at(write(BOTH)).get();
+    PolicyCatalog book = PolicyFile.at(write(BOTH)).get();
     Map<PolicyField, Object> resolved = resolve(book, "shop", Map.of("template", "none"));
     assertThat(resolved).containsEntry(PolicyField.SCALE_UP_CPU_AVG, 65.0);
     assertThat(warnings).hasSize(1);
@@ -78,7 +78,7 @@ class PolicyFileTest {
 
   @Test
   void aChangeIsReadAndABadOneIsNot() throws IOException {
-    Supplier<PolicyBook> file = PolicyFile.at(write("defaults: {scale_up_cpu_avg: 65}"));
+    Supplier<PolicyCatalog> file = PolicyFile.at(write("defaults: {scale_up_cpu_avg: 65}"));
     write("defaults: {scale_up_cpu_avg: 6}");
     assertThat(cpu(file.get(), "shop")).contains(6.0);
     write("defaults: {scale_up_cpu_avg: [");
@@ -90,7 +90,7 @@ class PolicyFileTest {
   @Test
   void aFileThatIsGoneLeavesTheLastGoodOne() throws IOException {
     Path path = write(BOTH);
-    Supplier<PolicyBook> file = PolicyFile.at(path);
+    Supplier<PolicyCatalog> file = PolicyFile.at(path);
     Files.delete(path);
     assertThat(cpu(file.get(), "shop")).contains(60.0);
   }
@@ -114,6 +114,6 @@ class PolicyFileTest {
 
   @Test
   void anEmptyFileSaysNothing() throws IOException {
-    assertThat(PolicyFile.at(write("# nothing yet\n")).get()).isEqualTo(PolicyBook.EMPTY);
+    assertThat(PolicyFile.at(write("# nothing yet\n")).get()).isEqualTo(PolicyCatalog.EMPTY);
   }
 }

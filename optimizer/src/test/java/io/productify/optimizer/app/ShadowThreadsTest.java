@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Proportional;
-import io.productify.optimizer.planning.Observation.Sensing;
+import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

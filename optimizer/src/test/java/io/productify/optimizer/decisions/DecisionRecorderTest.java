@@ -27,7 +27,7 @@ class DecisionRecorderTest {
           public void add(ShadowPlan answer) {}
 
           @Override
-          public void remember(Fact fact) {}
+          public void remember(StateRecord fact) {}
         },
         capacity);
   }
@@ -37,7 +37,7 @@ class DecisionRecorderTest {
   }
 
   private static void restore(DecisionRecorder recorder, String app, int count) {
-    recorder.restore(new Fact.AskedCount(target(app), count));
+    recorder.restore(new StateRecord.AskedCount(target(app), count));
   }
 
   private OptionalInt last(DecisionRecorder recorder, String app) {

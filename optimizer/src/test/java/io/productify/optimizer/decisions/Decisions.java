@@ -2,17 +2,17 @@ package io.productify.optimizer.decisions;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Limits;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.Evaluation.Stage;
-import io.productify.optimizer.planning.Forecasting.Standing;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -84,13 +84,13 @@ public final class Decisions {
                 250.25,
                 260.5,
                 310.125,
-                new Standing("diurnal", OptionalDouble.of(0.25)),
+                new ForecastHealth("diurnal", OptionalDouble.of(0.25)),
                 15.5,
                 5,
                 Double.NaN,
                 Optional.empty(),
                 Set.of(),
-                Optional.of(new Promise(99.9, 7, 99.94, 0.4, true)))),
+                Optional.of(new SloStatus(99.9, 7, 99.94, 0.4, true)))),
         new DecisionSummary.Triggers(
             Optional.of("cooldown"), OptionalDouble.of(0.35), Optional.of("at max")),
         "250 requests/s now, rise to 310 by 14:05 (upper 330): 5 replicas, 81.0 requests/s each",

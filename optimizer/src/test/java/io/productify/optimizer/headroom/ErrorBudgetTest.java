@@ -14,46 +14,46 @@ class ErrorBudgetTest {
   @Test
   void theBudgetIsTheShareThatMayBeMissed() {
     budget.add(0, 100_000, 40, 40);
-    Promise promise = budget.promise(99.9, 7, false);
-    assertThat(promise.served()).isCloseTo(99.96, within(1e-6));
-    assertThat(promise.budgetLeft()).isCloseTo(0.6, within(1e-6));
+    SloStatus slo = budget.slo(99.9, 7, false);
+    assertThat(slo.served()).isCloseTo(99.96, within(1e-6));
+    assertThat(slo.budgetLeft()).isCloseTo(0.6, within(1e-6));
   }
 
   @Test
   void anOverspentBudgetIsNegative() {
     budget.add(0, 100_000, 300, 300);
-    assertThat(budget.promise(99.9, 7, false).budgetLeft()).isCloseTo(-2, within(1e-6));
+    assertThat(budget.slo(99.9, 7, false).budgetLeft()).isCloseTo(-2, within(1e-6));
   }
 
   @Test
   void withoutLoadEverythingWasServed() {
-    assertThat(budget.promise(99.9, 7, true)).isEqualTo(new Promise(99.9, 7, 100, 1, true));
+    assertThat(budget.slo(99.9, 7, true)).isEqualTo(new SloStatus(99.9, 7, 100, 1, true));
   }
 
   @Test
   void onlyTheDaysOfTheWindowCount() {
     budget.add(0, 1000, 1000, 1000);
     budget.add(6 * DAY, 1000, 0, 0);
-    assertThat(budget.promise(99, 7, false).served()).isCloseTo(50, within(1e-6));
+    assertThat(budget.slo(99, 7, false).served()).isCloseTo(50, within(1e-6));
     budget.add(7 * DAY, 1000, 0, 0);
-    assertThat(budget.promise(99, 7, false).served()).isEqualTo(100);
-    assertThat(budget.promise(99, 30, false).served()).isCloseTo(66.667, within(1e-3));
+    assertThat(budget.slo(99, 7, false).served()).isEqualTo(100);
+    assertThat(budget.slo(99, 30, false).served()).isCloseTo(66.667, within(1e-3));
   }
 
   @Test
   void aPauseLongerThanTheMemoryLeavesNothing() {
     budget.add(0, 1000, 1000, 1000);
     budget.add(100L * DAY, 1000, 0, 0);
-    assertThat(budget.promise(99, 30, false).served()).isEqualTo(100);
+    assertThat(budget.slo(99, 30, false).served()).isEqualTo(100);
   }
 
   @Test
   void theCountsOfRequestsNeverFall() {
     budget.add(0, 1000, 10, 10);
     budget.add(100L * DAY, 500, 5, 5);
-    Promise promise = budget.promise(99, 7, false);
-    assertThat(promise.loadRequests()).isEqualTo(1500);
-    assertThat(promise.unservedRequests()).isEqualTo(15);
+    SloStatus slo = budget.slo(99, 7, false);
+    assertThat(slo.loadRequests()).isEqualTo(1500);
+    assertThat(slo.unservedRequests()).isEqualTo(15);
   }
 
   /** One hour above the highest allowed count must not keep replicas high for a week. */
@@ -62,7 +62,7 @@ class ErrorBudgetTest {
     for (int slot = 0; slot < 28; slot++) {
       budget.add((long) slot * DAY / 4, 1000, 500, 0);
     }
-    assertThat(budget.promise(99, 7, false).budgetLeft()).isNegative();
+    assertThat(budget.slo(99, 7, false).budgetLeft()).isNegative();
     assertThat(budget.used(99, 7)).isZero();
   }
 

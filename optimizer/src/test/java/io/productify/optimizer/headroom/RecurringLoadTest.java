@@ -49,7 +49,7 @@ class RecurringLoadTest {
   private void play(int days, int max, Predicate<LocalDateTime> busy) {
     double[] rates = new double[days * 1440];
     Arrays.setAll(rates, minute -> busy.test(time(minute)) ? 950 : 95);
-    HeadroomBook book = new HeadroomBook(1);
+    HeadroomEstimator book = new HeadroomEstimator(1);
     ForecastTask.Past past = new ForecastTask.Past(LoadHistory.NONE, LocalCalendar.in(BERLIN));
     int running = 1;
     for (int minute = WINDOW; minute < rates.length; minute++) {
@@ -171,7 +171,7 @@ class RecurringLoadTest {
     day[11] = second;
     ForecastTask.Past past =
         new ForecastTask.Past(LoadHistory.NONE, new LocalCalendar(BERLIN, Map.of(), List.of(), 24));
-    HeadroomBook book = new HeadroomBook(1);
+    HeadroomEstimator book = new HeadroomEstimator(1);
     double[] needed = {};
     for (int known = 4 + phase; known <= 3 * 24 + 1; known += 2) {
       LoadWindow window =

@@ -196,9 +196,9 @@ class LastKnownTest {
 
   @Test
   void aScaleUpForSlowAnswersBelongsToItsTarget() {
-    Relief relief = new Relief(4, 9, 400, END);
-    known.remember(TARGET, relief);
-    assertThat(known.relief(TARGET)).hasValue(relief);
-    assertThat(known.relief(new ScalingTarget("db", "shop", "server"))).isEmpty();
+    ScaleUpAttempt attempt = new ScaleUpAttempt(4, 9, 400, END);
+    known.remember(TARGET, attempt);
+    assertThat(known.attempt(TARGET)).hasValue(attempt);
+    assertThat(known.attempt(new ScalingTarget("db", "shop", "server"))).isEmpty();
   }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.reactive.Hybrid;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
@@ -29,22 +29,25 @@ class AbsentLoadTest {
             Map.of(
                 Signal.MAX_CPU,
                 new SignalReading.Sample(cpuPercent, Pipelines.NOW.getEpochSecond())));
-    ClusterSenses senses =
-        new ClusterSenses(
-            new ClusterSenses.Sources(
+    SignalCollector clusterSignals =
+        new SignalCollector(
+            new SignalCollector.Sources(
                 (target, now) -> CompletableFuture.completedStage(signals),
                 now -> CompletableFuture.completedStage(List.of())),
-            () -> PolicyBook.EMPTY,
+            () -> PolicyCatalog.EMPTY,
             new ReactiveMemory(1),
             warning -> {});
     MetricsWindow empty = new MetricsWindow(TimeGrid.endingAt(Pipelines.NOW, 15, 240), Map.of());
     Engine hybrid = new Hybrid(new ExactEngine());
     return Pipelines.plan(
         Pipelines.pipeline(
-            new Observation.Sources(
-                Pipelines.source(empty), Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, senses),
+            new MetricsCollector.Sources(
+                Pipelines.source(empty),
+                Pipelines.NO_HISTORY,
+                app -> LocalCalendar.UTC,
+                clusterSignals),
             Pipelines.deciders(
-                List.of(hybrid), hybrid, new Delivery(Mode.SERVE, new RecordingListener()))),
+                List.of(hybrid), hybrid, new Committer(Mode.SERVE, new RecordingListener()))),
         Pipelines.request(2, new Limits(1, 20)));
   }
 

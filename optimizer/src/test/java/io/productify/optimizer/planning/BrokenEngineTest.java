@@ -35,7 +35,7 @@ class BrokenEngineTest {
 
   private Decision answer(Engine engine, int current) {
     return Pipelines.dispatcher(
-            Pipelines.deciders(List.of(engine), milp, new Delivery(Mode.SERVE, listener)))
+            Pipelines.deciders(List.of(engine), milp, new Committer(Mode.SERVE, listener)))
         .answer(Pipelines.request(current, ONE_TO_TWENTY))
         .toCompletableFuture()
         .join();
@@ -88,7 +88,7 @@ class BrokenEngineTest {
     Engine broken = FakeEngine.throwing("milp", bug);
     Decision answer =
         Pipelines.dispatcher(
-                Pipelines.deciders(List.of(broken), broken, new Delivery(Mode.SERVE, listener)))
+                Pipelines.deciders(List.of(broken), broken, new Committer(Mode.SERVE, listener)))
             .answer(Pipelines.request(3, ONE_TO_TWENTY))
             .toCompletableFuture()
             .join();

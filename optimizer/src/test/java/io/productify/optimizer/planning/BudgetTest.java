@@ -3,7 +3,7 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.demand.ReplicaProfile;
-import io.productify.optimizer.planning.Evaluation.Horizon;
+import io.productify.optimizer.planning.PlanningContext.Horizon;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.EnumMap;

@@ -11,7 +11,7 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.LocalCalendar.Event;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
+import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -69,22 +69,22 @@ class CalendarLimitsTest {
     PlanRequest.Reported facts =
         new PlanRequest.Reported(
             Optional.empty(), Optional.empty(), false, orderIntervalSeconds, false);
-    Evaluation evaluation =
+    PlanningContext context =
         Pipelines.pipeline(Pipelines.source(Pipelines.window(100)))
             .settings()
-            .evaluation(
+            .context(
                 new PlanRequest(
                     plain.target(), plain.check(), plain.counts(), plain.options(), facts),
                 new DecisionStamp("id", Pipelines.NOW),
                 new StageTimer(() -> 0, 0, 1000));
-    return CalendarLimits.of(calendar, evaluation).min();
+    return CalendarLimits.of(calendar, context).min();
   }
 
   private static Decision during(LocalCalendar calendar, Engine engine, PlanRequest request) {
-    Observation.Sources sources =
-        new Observation.Sources(
+    MetricsCollector.Sources sources =
+        new MetricsCollector.Sources(
             Pipelines.source(Pipelines.window(100)), Pipelines.NO_HISTORY, app -> calendar);
-    Delivery delivery = new Delivery(Mode.SERVE, new RecordingListener());
+    Committer delivery = new Committer(Mode.SERVE, new RecordingListener());
     return Pipelines.plan(
         Pipelines.pipeline(sources, Pipelines.deciders(List.of(engine), engine, delivery)),
         request);
@@ -163,13 +163,13 @@ class CalendarLimitsTest {
   void windowsFollowTheClockOfTheUsers(String schedule, String utc, int min, int max) {
     LocalCalendar calendar =
         new LocalCalendar(BERLIN, Map.of(LocalDate.of(2026, 1, 1), DayOfWeek.SUNDAY), List.of());
-    Evaluation evaluation =
-        Pipelines.evaluation(
+    PlanningContext context =
+        Pipelines.context(
             Pipelines.pipeline(Pipelines.source(Pipelines.window(100))).settings(),
             scheduled(schedule, UP_TO_20),
             Instant.parse("2026-" + utc + "Z"));
 
-    assertThat(CalendarLimits.of(calendar, evaluation)).isEqualTo(new Limits(min, max));
+    assertThat(CalendarLimits.of(calendar, context)).isEqualTo(new Limits(min, max));
   }
 
   @ParameterizedTest

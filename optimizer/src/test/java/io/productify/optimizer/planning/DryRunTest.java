@@ -8,9 +8,9 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -69,7 +69,7 @@ class DryRunTest {
         Pipelines.deciders(
             List.of(new Proportional()),
             new Proportional(),
-            new Delivery(Mode.SERVE, DecisionListener.all(List.of(told, shadows))));
+            new Committer(Mode.SERVE, DecisionListener.all(List.of(told, shadows))));
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
             Pipelines.pipeline(source, deciders, Runnable::run),

@@ -8,7 +8,7 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.node.NodeShareEngine;
 import io.productify.optimizer.engine.node.PoolRules;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.reactive.Hybrid;
 import io.productify.optimizer.engine.reactive.Reactive;
 import io.productify.optimizer.engine.reactive.ReactiveState;
@@ -22,11 +22,11 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
-import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
-import io.productify.optimizer.planning.Observation.Sensing;
+import io.productify.optimizer.planning.MetricsCollector.Sensing;
+import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +60,8 @@ class EngineNeedsTest {
   private ReactiveMemory memory = memory();
   private final NodeDemand hosts =
       new NodeDemand(PoolRules.DEFAULT, (book, pool) -> newPools.add(pool));
-  private PolicyBook book = new PolicyBook(Map.of("scale_up_duration", 30), Map.of(), Map.of());
+  private PolicyCatalog book =
+      new PolicyCatalog(Map.of("scale_up_duration", 30), Map.of(), Map.of());
   private NodeSource nodes = NO_NODES;
   private int signalReads;
   private Mode mode = Mode.SERVE;
@@ -89,17 +90,18 @@ class EngineNeedsTest {
                   samples.put(signal, new SignalReading.Sample(value, now.getEpochSecond())));
           return CompletableFuture.completedFuture(new SignalReading(samples));
         };
-    Sensing senses =
-        new ClusterSenses(
-            new ClusterSenses.Sources(reader, now -> nodes.nodes(now)),
+    Sensing clusterSignals =
+        new SignalCollector(
+            new SignalCollector.Sources(reader, now -> nodes.nodes(now)),
             () -> book,
             memory,
             warnings::add);
     DecisionListener listeners = DecisionListener.all(List.of(memory, hosts));
     PlanningPipeline pipeline =
         Pipelines.pipeline(
-            new Observation.Sources(load, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, senses),
-            Pipelines.deciders(List.of(engine), engine, new Delivery(mode, listeners)));
+            new MetricsCollector.Sources(
+                load, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, clusterSignals),
+            Pipelines.deciders(List.of(engine), engine, new Committer(mode, listeners)));
     PlanRequest request =
         Pipelines.request(
             current,
@@ -110,7 +112,7 @@ class EngineNeedsTest {
         .plan(
             pipeline
                 .settings()
-                .evaluation(
+                .context(
                     request, new DecisionStamp("id", now), new StageTimer(() -> 0, 0, 3_600_000)))
         .toCompletableFuture()
         .join();
@@ -125,7 +127,7 @@ class EngineNeedsTest {
   @Test
   void nodeShareWorksForAServiceWithoutTrafficMetrics() {
     nodes = nodes(13);
-    book = new PolicyBook(Map.of("node_percentage", 50), Map.of(), Map.of());
+    book = new PolicyCatalog(Map.of("node_percentage", 50), Map.of(), Map.of());
     Decision answer = ask(new NodeShareEngine(), 4, 0);
     assertThat(answer.desired()).containsOnly(6);
     assertThat(answer.reason()).isEqualTo("node share: 50 % of 13 eligible nodes is 6");
@@ -135,7 +137,7 @@ class EngineNeedsTest {
 
   @Test
   void nodesThatCannotBeReadHoldTheCount() {
-    book = new PolicyBook(Map.of("node_percentage", 50), Map.of(), Map.of());
+    book = new PolicyCatalog(Map.of("node_percentage", 50), Map.of(), Map.of());
     Decision answer = ask(new NodeShareEngine(), 4, 0);
     assertThat(answer.desired()).containsOnly(4);
     assertThat(answer.fallback()).isTrue();
@@ -144,14 +146,14 @@ class EngineNeedsTest {
 
   @Test
   void aStaticCountNeedsNoNodes() {
-    book = new PolicyBook(Map.of("node_static_servers", 5), Map.of(), Map.of());
+    book = new PolicyCatalog(Map.of("node_static_servers", 5), Map.of(), Map.of());
     assertThat(ask(new NodeShareEngine(), 4, 0).desired()).containsOnly(5);
   }
 
   @Test
   void aShareThatMakesNoSenseIsWarnedOfAndHolds() {
     nodes = nodes(13);
-    book = new PolicyBook(Map.of("node_percentage", 500), Map.of(), Map.of());
+    book = new PolicyCatalog(Map.of("node_percentage", 500), Map.of(), Map.of());
     assertThat(ask(new NodeShareEngine(), 4, 0).desired()).containsOnly(4);
     assertThat(warnings).containsExactly("node share: percentage must be 1 to 100, was 500");
   }
@@ -339,7 +341,7 @@ class EngineNeedsTest {
 
   @Test
   void anApplicationOfThePoolGpuThatIsStuckGrowsThatPoolAlone() {
-    book = new PolicyBook(Map.of("pool", "gpu"), Map.of(), Map.of());
+    book = new PolicyCatalog(Map.of("pool", "gpu"), Map.of(), Map.of());
     signals.put(Signal.AVERAGE_CPU, 50.0);
     signals.put(Signal.QUEUED, 2.0);
     Engine reactive = new Reactive();

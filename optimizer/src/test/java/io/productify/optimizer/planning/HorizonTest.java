@@ -3,7 +3,7 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.productify.optimizer.planning.Evaluation.Horizon;
+import io.productify.optimizer.planning.PlanningContext.Horizon;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.reactive.Hybrid;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -76,21 +76,21 @@ class LostLoadTest {
   @CsvSource({"99.9, true, 5", "99.9, false, 3", "0, true, 3"})
   void theRulesDecideAloneButKeepTheHeadroomOfAPromise(
       double serviceLevel, boolean known, int count) {
-    ClusterSenses senses =
-        new ClusterSenses(
-            new ClusterSenses.Sources(
+    SignalCollector clusterSignals =
+        new SignalCollector(
+            new SignalCollector.Sources(
                 (target, now) -> CompletableFuture.completedStage(SignalReading.NONE),
                 now -> CompletableFuture.completedStage(List.of())),
-            () -> PolicyBook.EMPTY,
+            () -> PolicyCatalog.EMPTY,
             new ReactiveMemory(1),
             warning -> {});
     Engine hybrid = new Hybrid(new ExactEngine());
     PlanningPipeline pipeline =
         Pipelines.pipeline(
-            new Observation.Sources(
-                this::read, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, senses),
+            new MetricsCollector.Sources(
+                this::read, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, clusterSignals),
             Pipelines.deciders(
-                List.of(hybrid), hybrid, new Delivery(Mode.SERVE, new RecordingListener())));
+                List.of(hybrid), hybrid, new Committer(Mode.SERVE, new RecordingListener())));
     readable = known;
     Pipelines.plan(pipeline, request(serviceLevel));
     readable = false;

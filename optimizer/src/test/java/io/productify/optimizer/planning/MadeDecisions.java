@@ -8,14 +8,14 @@ import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.headroom.Headroom;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Evaluation.PlanningSettings;
-import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
+import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.ServedSteps;
 import java.time.Instant;
@@ -70,7 +70,7 @@ public final class MadeDecisions {
   }
 
   /** Returns the decision of {@link #ofSteadyLoad} with a promised service level. */
-  public static Decision promising(PlanRequest request, Promise promise) {
+  public static Decision promising(PlanRequest request, SloStatus slo) {
     Decision decision = ofSteadyLoad(request);
     PlanProblem problem = decision.problem().orElseThrow();
     PlanTerms terms = problem.terms();
@@ -90,8 +90,7 @@ public final class MadeDecisions {
                     terms.startupDelaySteps(),
                     terms.budgetReplicaSteps(),
                     terms.timeLimit(),
-                    Optional.of(
-                        new Headroom(new double[0], promise, List.of(), "", new double[0]))))),
+                    Optional.of(new Headroom(new double[0], slo, List.of(), "", new double[0]))))),
         decision.plan(),
         decision.reason(),
         decision.stageMillis());
@@ -100,8 +99,8 @@ public final class MadeDecisions {
   /** Returns a request that ended without an answer. */
   public static DecisionSummary failed(PlanRequest request, Instant at, Throwable cause) {
     StageTimer timer = new StageTimer(() -> 0, 0, 1000);
-    Evaluation evaluation = SETTINGS.evaluation(request, new DecisionStamp("id", at), timer);
-    return DecisionSummary.ofFailure(evaluation, Mode.SERVE, cause);
+    PlanningContext context = SETTINGS.context(request, new DecisionStamp("id", at), timer);
+    return DecisionSummary.ofFailure(context, Mode.SERVE, cause);
   }
 
   /**

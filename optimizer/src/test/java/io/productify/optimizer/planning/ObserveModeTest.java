@@ -9,7 +9,7 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.milp.MilpEngine;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Evaluation.Stage;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +23,7 @@ class ObserveModeTest {
   private final RecordingListener listener = new RecordingListener();
 
   private Decision answer(Mode mode, Engine engine, PlanRequest request) {
-    Delivery delivery = new Delivery(mode, listener);
+    Committer delivery = new Committer(mode, listener);
     return Pipelines.dispatcher(Pipelines.deciders(List.of(engine, new Hold()), engine, delivery))
         .answer(request)
         .toCompletableFuture()
@@ -95,7 +95,7 @@ class ObserveModeTest {
 
   @Test
   void aLateAnswerIsObservedToo() {
-    Delivery delivery = new Delivery(Mode.OBSERVE, listener);
+    Committer delivery = new Committer(Mode.OBSERVE, listener);
     Engine hold = new Hold();
     Engine needy = FakeEngine.failing("milp");
     PlanningDispatcher dispatcher =

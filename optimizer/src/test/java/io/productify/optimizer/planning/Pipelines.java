@@ -12,7 +12,7 @@ import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Persistence;
-import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
@@ -25,9 +25,9 @@ import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Evaluation.PlanningSettings;
-import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
 import io.productify.optimizer.safety.SafetyShell;
 import java.time.Instant;
 import java.util.Arrays;
@@ -82,15 +82,15 @@ final class Pipelines {
   }
 
   static PlanningPipeline pipeline(MetricsSource source, List<Engine> engines, Executor compute) {
-    Delivery delivery = new Delivery(Mode.SERVE, new RecordingListener());
+    Committer delivery = new Committer(Mode.SERVE, new RecordingListener());
     return pipeline(source, deciders(engines, engines.get(0), delivery), compute);
   }
 
   /** Engines, and the fate of their plans. */
-  record Deciders(EngineRegistry engines, SafetyShell shell, Delivery delivery) {}
+  record Deciders(EngineRegistry engines, SafetyShell shell, Committer delivery) {}
 
   /** The first engine is the preferred one. */
-  static Deciders deciders(List<Engine> engines, Engine rescue, Delivery delivery) {
+  static Deciders deciders(List<Engine> engines, Engine rescue, Committer delivery) {
     return new Deciders(
         new EngineRegistry(engines, EngineRegistry.Roles.only(engines.get(0).name())),
         new SafetyShell(rescue),
@@ -108,10 +108,12 @@ final class Pipelines {
 
   static PlanningPipeline pipeline(MetricsSource source, Deciders deciders, Executor compute) {
     return pipeline(
-        new Observation.Sources(source, NO_HISTORY, app -> LocalCalendar.UTC), deciders, compute);
+        new MetricsCollector.Sources(source, NO_HISTORY, app -> LocalCalendar.UTC),
+        deciders,
+        compute);
   }
 
-  static PlanningPipeline pipeline(Observation.Sources sources, Deciders deciders) {
+  static PlanningPipeline pipeline(MetricsCollector.Sources sources, Deciders deciders) {
     return pipeline(sources, deciders, Runnable::run);
   }
 
@@ -119,30 +121,33 @@ final class Pipelines {
   static PlanningPipeline forecasting(Forecaster forecaster) {
     MilpEngine milp = MilpEngine.unaided(System::nanoTime);
     return pipeline(
-        new Observation.Sources(source(window(250)), NO_HISTORY, app -> LocalCalendar.UTC),
+        new MetricsCollector.Sources(source(window(250)), NO_HISTORY, app -> LocalCalendar.UTC),
         forecaster,
-        deciders(List.of(milp), milp, new Delivery(Mode.SERVE, new RecordingListener())),
+        deciders(List.of(milp), milp, new Committer(Mode.SERVE, new RecordingListener())),
         Runnable::run);
   }
 
   private static PlanningPipeline pipeline(
-      Observation.Sources sources, Deciders deciders, Executor compute) {
+      MetricsCollector.Sources sources, Deciders deciders, Executor compute) {
     return pipeline(sources, new Persistence(), deciders, compute);
   }
 
   static PlanningPipeline pipeline(
-      Observation.Sources sources, Forecaster forecaster, Deciders deciders, Executor compute) {
-    Observation observation =
-        new Observation(
+      MetricsCollector.Sources sources,
+      Forecaster forecaster,
+      Deciders deciders,
+      Executor compute) {
+    MetricsCollector observation =
+        new MetricsCollector(
             sources,
             new ReadingRules("pfy_total_requests", 300),
             new LastKnown(LastKnown.DEFAULT_FALLBACK, 10),
-            new Observation.Defaults("pfy_total_requests", 0.1));
+            new MetricsCollector.Defaults("pfy_total_requests", 0.1));
     return new PlanningPipeline(
         new PlanningSettings(deciders.engines(), Map.of(), STEP_SECONDS),
         observation,
-        new Forecasting(forecaster, new UnjudgedForecasts(), true),
-        new Sizing(DemandModel.DEFAULT, CostModel.DEFAULT, new HeadroomBook(100)),
+        new TrackingForecaster(forecaster, new UnjudgedForecasts(), true),
+        new Sizer(DemandModel.DEFAULT, CostModel.DEFAULT, new HeadroomEstimator(100)),
         deciders.shell(),
         deciders.delivery(),
         compute);
@@ -165,14 +170,11 @@ final class Pipelines {
   }
 
   static Decision plan(PlanningPipeline pipeline, PlanRequest request, Instant now) {
-    return pipeline
-        .plan(evaluation(pipeline.settings(), request, now))
-        .toCompletableFuture()
-        .join();
+    return pipeline.plan(context(pipeline.settings(), request, now)).toCompletableFuture().join();
   }
 
-  static Evaluation evaluation(PlanningSettings settings, PlanRequest request, Instant now) {
-    return settings.evaluation(
+  static PlanningContext context(PlanningSettings settings, PlanRequest request, Instant now) {
+    return settings.context(
         request, new DecisionStamp("id", now), new StageTimer(() -> 0, 0, AN_HOUR_MILLIS));
   }
 }

@@ -133,7 +133,7 @@ class PlanningDispatcherTest {
     RecordingListener told = new RecordingListener();
     Pipelines.Deciders deciders =
         Pipelines.deciders(
-            List.of(new Proportional()), new Proportional(), new Delivery(Mode.SERVE, told));
+            List.of(new Proportional()), new Proportional(), new Committer(Mode.SERVE, told));
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
             Pipelines.pipeline(source, deciders, Runnable::run),

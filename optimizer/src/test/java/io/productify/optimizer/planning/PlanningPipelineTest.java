@@ -17,8 +17,8 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
-import io.productify.optimizer.planning.Evaluation.LateException;
-import io.productify.optimizer.planning.Evaluation.Stage.StageTimer;
+import io.productify.optimizer.planning.PlanningContext.LateException;
+import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -63,12 +63,12 @@ class PlanningPipelineTest {
   void aRequestThatIsLateAlreadyIsNotPlanned() {
     PlanningPipeline pipeline = Pipelines.pipeline(Pipelines.source(Pipelines.window(250)));
     StageTimer late = new StageTimer(() -> 0, 0, 0);
-    Evaluation evaluation =
+    PlanningContext context =
         pipeline
             .settings()
-            .evaluation(
+            .context(
                 Pipelines.request(3, ONE_TO_TWENTY), new DecisionStamp("id", Pipelines.NOW), late);
-    assertThatThrownBy(() -> pipeline.plan(evaluation)).isInstanceOf(LateException.class);
+    assertThatThrownBy(() -> pipeline.plan(context)).isInstanceOf(LateException.class);
   }
 
   @Test
@@ -209,7 +209,7 @@ class PlanningPipelineTest {
     Decision held = planQueued(-3);
     assertThat(held.desired()).containsOnly(5);
     assertThat(held.reason()).contains("no fewer than 5", "queue-waiting is negative");
-    assertThat(held.load().orElseThrow().observed().load().quality().allowsFit()).isTrue();
+    assertThat(held.load().orElseThrow().collected().load().quality().allowsFit()).isTrue();
     assertThat(planQueued(0).desired()).startsWith(3);
   }
 

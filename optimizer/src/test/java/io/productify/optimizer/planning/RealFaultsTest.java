@@ -90,7 +90,7 @@ class RealFaultsTest {
   }
 
   private static double highestKnownRate(Decision decision) {
-    return Arrays.stream(decision.load().orElseThrow().observed().load().requestsPerSecond())
+    return Arrays.stream(decision.load().orElseThrow().collected().load().requestsPerSecond())
         .max()
         .orElseThrow();
   }
@@ -118,7 +118,8 @@ class RealFaultsTest {
     shop.playUntil(660);
     assertThat(shop.newest().served().doubt()).isEmpty();
     assertThat(
-            Arrays.stream(shop.newest().load().orElseThrow().observed().load().requestsPerSecond()))
+            Arrays.stream(
+                shop.newest().load().orElseThrow().collected().load().requestsPerSecond()))
         .allMatch(rate -> rate > 510);
   }
 
@@ -173,10 +174,10 @@ class RealFaultsTest {
     List<Integer> counts = shop.playUntil(180);
     assertThat(counts).allMatch(count -> count >= 10).last().matches(count -> count <= 11);
     assertThat(factor > 1 || Collections.max(counts) <= 11).as("%s", counts).isTrue();
-    assertThat(shop.newest().promise().orElseThrow().unservedRequests()).isZero();
+    assertThat(shop.newest().slo().orElseThrow().unservedRequests()).isZero();
     assertThat(highestKnownRate(shop.newest())).isLessThan(640);
     double[] history =
-        shop.newest().load().orElseThrow().observed().load().past().history().requestsPerSecond();
+        shop.newest().load().orElseThrow().collected().load().past().history().requestsPerSecond();
     assertThat(Arrays.stream(history)).isNotEmpty().noneMatch(rate -> rate > 640);
   }
 
@@ -184,7 +185,7 @@ class RealFaultsTest {
   void aRealSurgeOfFiftyTimesIsAnsweredAtOnceAndSpendsTheBudget() throws Exception {
     SimulatedService shop = service(second -> second < 30 ? 50 : 2500, 1);
     assertThat(shop.playUntil(75).get(4)).isGreaterThanOrEqualTo(6);
-    assertThat(shop.newest().promise().orElseThrow().unservedRequests()).isGreaterThan(10_000);
+    assertThat(shop.newest().slo().orElseThrow().unservedRequests()).isGreaterThan(10_000);
   }
 
   @ParameterizedTest(name = "a mean of {0} s for {1} s")
@@ -193,7 +194,7 @@ class RealFaultsTest {
     SimulatedService shop = service(second -> 570, 10);
     shop.responseSeconds = second -> second >= 30 && second < 30 + seconds ? meanSeconds : 0.1;
     assertThat(shop.playUntil(210)).allMatch(count -> count <= 11);
-    assertThat(shop.newest().promise().orElseThrow().unservedRequests()).isZero();
+    assertThat(shop.newest().slo().orElseThrow().unservedRequests()).isZero();
   }
 
   @ParameterizedTest(name = "service level {0}")

@@ -7,7 +7,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.Loads;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -41,7 +41,7 @@ class ReasonTest {
   private static String outlook(double now, LocalCalendar calendar, Forecast forecast) {
     double[] rates = {40, now};
     return Reason.outlook(
-        new Observed.Load(
+        new CollectedLoad.Load(
             Loads.window(rates).grid(),
             rates,
             rates,

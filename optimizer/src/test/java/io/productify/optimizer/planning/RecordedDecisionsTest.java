@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.productify.optimizer.decisions.DecisionRecorder;
-import io.productify.optimizer.decisions.Fact;
 import io.productify.optimizer.decisions.LogQueue;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.FakeEngine;
@@ -17,8 +17,8 @@ import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Direction;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ class RecordedDecisionsTest {
   private static final class Queue implements LogQueue {
     private final List<DecisionSummary> decisions = new ArrayList<>();
     private final List<ShadowPlan> shadows = new ArrayList<>();
-    private final List<Fact> facts = new ArrayList<>();
+    private final List<StateRecord> facts = new ArrayList<>();
 
     @Override
     public void add(DecisionSummary decision) {
@@ -53,7 +53,7 @@ class RecordedDecisionsTest {
     }
 
     @Override
-    public void remember(Fact fact) {
+    public void remember(StateRecord fact) {
       facts.add(fact);
     }
 
@@ -63,7 +63,7 @@ class RecordedDecisionsTest {
   }
 
   private PlanningDispatcher dispatcher(Mode mode, List<Engine> offered) {
-    Delivery delivery = new Delivery(mode, recorder);
+    Committer delivery = new Committer(mode, recorder);
     return Pipelines.dispatcher(Pipelines.deciders(offered, offered.get(0), delivery));
   }
 
@@ -127,7 +127,7 @@ class RecordedDecisionsTest {
     answer(Mode.SERVE, Pipelines.request(3, ONE_TO_TWENTY));
     assertThat(queue.last().askedBefore()).hasValue(7);
     assertThat(queue.facts)
-        .extracting(fact -> ((Fact.AskedCount) fact).count())
+        .extracting(fact -> ((StateRecord.AskedCount) fact).count())
         .containsExactly(7, 3);
   }
 
@@ -151,7 +151,7 @@ class RecordedDecisionsTest {
                 CompletableFuture.failedFuture(
                     new MetricsUnavailableException(
                         "connection refused", List.of("pfy_total_requests"))),
-            Pipelines.deciders(engines, engines.get(0), new Delivery(Mode.SERVE, recorder)),
+            Pipelines.deciders(engines, engines.get(0), new Committer(Mode.SERVE, recorder)),
             Runnable::run);
     PlanningDispatcher dispatcher = dispatching(pipeline, 100);
     PlanRequest request = Pipelines.request(9, ONE_TO_TWENTY);
@@ -179,7 +179,7 @@ class RecordedDecisionsTest {
     PlanningPipeline pipeline =
         Pipelines.pipeline(
             query -> new CompletableFuture<>(),
-            Pipelines.deciders(engines, engines.get(0), new Delivery(Mode.SERVE, recorder)),
+            Pipelines.deciders(engines, engines.get(0), new Committer(Mode.SERVE, recorder)),
             Runnable::run);
     PlanningDispatcher dispatcher = dispatching(pipeline, 1);
     CompletableFuture<Decision> first =

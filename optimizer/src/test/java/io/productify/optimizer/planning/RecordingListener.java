@@ -1,7 +1,7 @@
 package io.productify.optimizer.planning;
 
-import io.productify.optimizer.planning.Delivery.DecisionListener;
-import io.productify.optimizer.planning.Evaluation.Stage;
+import io.productify.optimizer.planning.Committer.DecisionListener;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.planning.Decision.Mode;
@@ -23,18 +23,18 @@ class ReportedOrdersTest {
   private final Engine exact = new ExactEngine();
   private final PlanningPipeline pipeline =
       Pipelines.pipeline(
-          new Observation.Sources(
+          new MetricsCollector.Sources(
               Pipelines.source(Pipelines.window(1150)),
               Pipelines.NO_HISTORY,
               app -> LocalCalendar.UTC,
-              new ClusterSenses(
-                  new ClusterSenses.Sources(
+              new SignalCollector(
+                  new SignalCollector.Sources(
                       (target, now) -> CompletableFuture.completedStage(SignalReading.NONE),
                       now -> CompletableFuture.completedStage(List.of())),
-                  () -> PolicyBook.EMPTY,
+                  () -> PolicyCatalog.EMPTY,
                   memory,
                   warning -> {})),
-          Pipelines.deciders(List.of(exact), exact, new Delivery(Mode.SERVE, memory)));
+          Pipelines.deciders(List.of(exact), exact, new Committer(Mode.SERVE, memory)));
 
   private int count(int running, boolean reset, int orderIntervalSeconds) {
     PlanRequest plain =

@@ -10,19 +10,19 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.PlanProblem.Senses;
+import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.node.NodeRule;
 import io.productify.optimizer.engine.node.NodeShareEngine;
 import io.productify.optimizer.engine.node.NodeView;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.reactive.Reactive;
-import io.productify.optimizer.engine.reactive.Situation;
+import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
-import io.productify.optimizer.planning.Observation.Sensing;
+import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +74,7 @@ class ShadowsTest {
         Pipelines.deciders(
             List.of(served, new Hold()),
             served,
-            new Delivery(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
+            new Committer(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
   }
 
   private static Decision answer(PlanningDispatcher dispatcher, int current) {
@@ -96,7 +96,7 @@ class ShadowsTest {
     return answer(
         Pipelines.dispatcher(
             Pipelines.deciders(
-                List.of(served), served, new Delivery(Mode.SERVE, new RecordingListener()))),
+                List.of(served), served, new Committer(Mode.SERVE, new RecordingListener()))),
         current);
   }
 
@@ -130,25 +130,26 @@ class ShadowsTest {
     assertSame(answer, unshadowed(3));
   }
 
-  private PlanningDispatcher dispatcher(Engine shadow, Sensing sensing) {
+  private PlanningDispatcher dispatcher(Engine shadow, Sensing withSignals) {
     Shadows shadows =
-        new Shadows(List.of(new Shadows.Lane(shadow, thread, sensing)), listener, System::nanoTime);
+        new Shadows(
+            List.of(new Shadows.Lane(shadow, thread, withSignals)), listener, System::nanoTime);
     Engine served = new Proportional();
     return Pipelines.dispatcher(
         Pipelines.deciders(
             List.of(served),
             served,
-            new Delivery(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
+            new Committer(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
   }
 
-  private static Senses nodes(int count) {
+  private static ClusterSignals nodes(int count) {
     NodeRule.Share half = new NodeRule.Share(50, OptionalInt.empty(), OptionalInt.empty());
-    return new Senses(Optional.empty(), Optional.of(new NodeView(half, count)));
+    return new ClusterSignals(Optional.empty(), Optional.of(new NodeView(half, count)));
   }
 
   @Test
   void whatAShadowNeedsBesideTheLoadIsReadForItAloneAndAfterTheAnswer() throws Exception {
-    CompletableFuture<Senses> read = new CompletableFuture<>();
+    CompletableFuture<ClusterSignals> read = new CompletableFuture<>();
     List<Set<Need>> needs = new CopyOnWriteArrayList<>();
     Sensing late =
         (request, wanted, now) -> {
@@ -194,27 +195,27 @@ class ShadowsTest {
     Map<Signal, SignalReading.Sample> hot =
         Map.of(Signal.MAX_CPU, new SignalReading.Sample(99, Pipelines.NOW.getEpochSecond()));
     ReactiveMemory serving = new ReactiveMemory(10);
-    ClusterSenses senses =
-        new ClusterSenses(
-            new ClusterSenses.Sources(
+    SignalCollector clusterSignals =
+        new SignalCollector(
+            new SignalCollector.Sources(
                 (target, now) -> CompletableFuture.completedStage(new SignalReading(hot)),
                 now -> CompletableFuture.completedStage(List.of())),
-            () -> PolicyBook.EMPTY,
+            () -> PolicyCatalog.EMPTY,
             serving,
             warning -> {});
-    PlanningDispatcher dispatcher = dispatcher(new Reactive(), senses.apart(10));
+    PlanningDispatcher dispatcher = dispatcher(new Reactive(), clusterSignals.apart(10));
     for (int i = 0; i < 2; i++) {
       answer(dispatcher, 3);
       // Three more each time: nobody acted on the first plan, so that no cooldown has begun.
       assertThat(listener.shadows.take().planned()).containsExactly(6, 6, 6, 6);
     }
     PlanRequest request = Pipelines.request(3, ONE_TO_A_HUNDRED);
-    Situation first =
-        senses
+    RuleInput first =
+        clusterSignals
             .read(request, Set.of(Need.SIGNALS), Pipelines.NOW.plusSeconds(60))
             .toCompletableFuture()
             .join()
-            .situation()
+            .ruleInput()
             .orElseThrow();
     assertThat(first.timers().highFor()).as("seen for the first time").isZero();
   }

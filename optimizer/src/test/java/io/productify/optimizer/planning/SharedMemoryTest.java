@@ -6,8 +6,8 @@ import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.planning.Committer.SharedMemory;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Delivery.SharedMemory;
 import io.productify.optimizer.safety.SafetyShell;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ class SharedMemoryTest {
             new Pipelines.Deciders(
                 new EngineRegistry(List.of(engine), EngineRegistry.Roles.only(engine.name())),
                 new SafetyShell(engine),
-                new Delivery(Mode.SERVE, told, memory)));
+                new Committer(Mode.SERVE, told, memory)));
     return dispatcher.answer(Pipelines.request(current, new Limits(1, 20))).toCompletableFuture();
   }
 

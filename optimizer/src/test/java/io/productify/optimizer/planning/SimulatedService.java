@@ -107,14 +107,14 @@ final class SimulatedService implements AutoCloseable {
     FitListener deaf = new FitListener() {};
     this.pipeline =
         Pipelines.pipeline(
-            new Observation.Sources(
+            new MetricsCollector.Sources(
                 source,
                 new HistoryMemory(source, new HistorySettings(3, 300, 600), 1),
                 name -> LocalCalendar.UTC),
             new LoadForecaster(
                 new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), 1, deaf, () -> 0), deaf),
             Pipelines.deciders(
-                List.of(engine), engine, new Delivery(Mode.SERVE, new RecordingListener())),
+                List.of(engine), engine, new Committer(Mode.SERVE, new RecordingListener())),
             Runnable::run);
     add(replicas, 3 * 86_400 * 100);
   }

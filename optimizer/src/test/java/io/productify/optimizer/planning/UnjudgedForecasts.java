@@ -2,15 +2,15 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Forecasting.Standing;
-import io.productify.optimizer.planning.Observation.Observed;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
 
 /** Judges nothing. */
 final class UnjudgedForecasts implements ForecastRecord {
 
   @Override
-  public Standing observe(ScalingTarget target, Observed.Load load) {
-    return Standing.UNKNOWN;
+  public ForecastHealth observe(ScalingTarget target, CollectedLoad.Load load) {
+    return ForecastHealth.UNKNOWN;
   }
 
   @Override
@@ -19,5 +19,5 @@ final class UnjudgedForecasts implements ForecastRecord {
   }
 
   @Override
-  public void remember(ScalingTarget target, Observed.Load load, Forecast forecast) {}
+  public void remember(ScalingTarget target, CollectedLoad.Load load, Forecast forecast) {}
 }

@@ -5,7 +5,7 @@ import io.productify.swarm.Log;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.pools.Pool;
-import io.productify.swarm.watch.NodeCare;
+import io.productify.swarm.watch.NodeReconciler;
 import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
 import java.time.Duration;
@@ -78,8 +78,8 @@ final class Watch implements Runnable {
             setup.docker(),
             setup.optimizer(),
             log);
-    NodeCare nodes =
-        new NodeCare(
+    NodeReconciler nodes =
+        new NodeReconciler(
             machines,
             settings.moveLimit(),
             Settings.within("--dead-cycles", deadCycles, 1_000_000));
@@ -106,7 +106,7 @@ final class Watch implements Runnable {
     }
   }
 
-  private boolean cycle(WatchLoop loop, NodeCare nodes) {
+  private boolean cycle(WatchLoop loop, NodeReconciler nodes) {
     try {
       Cluster cluster = loop.cycle();
       log.mended("cycle");

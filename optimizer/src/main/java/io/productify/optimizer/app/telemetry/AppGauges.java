@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.productify.optimizer.engine.binding.Limit;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision;
@@ -82,8 +82,8 @@ final class AppGauges {
   private static final class Served {
     private volatile Map<DecisionGauge, Double> latest;
     private volatile Optional<ForecastQuality> quality = Optional.empty();
-    private volatile Optional<Promise> promise = Optional.empty();
-    private volatile Optional<Promise> counted = Optional.empty();
+    private volatile Optional<SloStatus> slo = Optional.empty();
+    private volatile Optional<SloStatus> counted = Optional.empty();
     private volatile double dueEpochSecond = Double.NaN;
     private volatile long refusedOrders;
     private boolean wasRefused;
@@ -120,8 +120,8 @@ final class AppGauges {
      */
     void promised(Decision answer) {
       if (answer.loadProblem().isPresent()) {
-        promise = answer.promise();
-        counted = promise.isPresent() ? promise : counted;
+        slo = answer.slo();
+        counted = slo.isPresent() ? slo : counted;
       }
     }
 
@@ -220,7 +220,7 @@ final class AppGauges {
     }
     for (PromiseGauge gauge : PromiseGauge.values()) {
       entry.meters.add(
-          Gauge.builder(gauge.metricName(), entry, served -> gauge.of(served.promise))
+          Gauge.builder(gauge.metricName(), entry, served -> gauge.of(served.slo))
               .description(gauge.help())
               .tags(tags)
               .register(meters));
@@ -264,19 +264,19 @@ final class AppGauges {
             .tags(tags)
             .register(meters));
     entry.meters.add(
-        requests("pfy_load_requests", entry, Promise::loadRequests)
+        requests("pfy_load_requests", entry, SloStatus::loadRequests)
             .description("requests that came, for an application with a promised service level")
             .tags(tags)
             .register(meters));
     entry.meters.add(
-        requests("pfy_unserved_requests", entry, Promise::unservedRequests)
+        requests("pfy_unserved_requests", entry, SloStatus::unservedRequests)
             .description("requests among these that replicas lacked the capacity to serve")
             .tags(tags)
             .register(meters));
   }
 
   private static FunctionCounter.Builder<Served> requests(
-      String name, Served entry, Function<Promise, Double> count) {
+      String name, Served entry, Function<SloStatus, Double> count) {
     return FunctionCounter.builder(name, entry, served -> served.counted.map(count).orElse(0.0));
   }
 

@@ -1,7 +1,7 @@
 package io.productify.optimizer.app.telemetry;
 
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import io.smallrye.health.api.Wellness;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
@@ -19,9 +19,9 @@ class DataWellness implements HealthCheck {
 
   private static final int MOST_NAMED = 20;
 
-  private final ServingBook book;
+  private final ServingStates book;
 
-  DataWellness(ServingBook book) {
+  DataWellness(ServingStates book) {
     this.book = book;
   }
 

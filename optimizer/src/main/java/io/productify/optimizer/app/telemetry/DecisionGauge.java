@@ -3,7 +3,7 @@ package io.productify.optimizer.app.telemetry;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.Forecasting.ExpectedLoad;
+import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
@@ -21,7 +21,7 @@ enum DecisionGauge {
   PLANNED_REPLICAS(
       "the planned count for now, also in observe mode", decision -> decision.plan().desired()[0]),
   OBSERVED_REQUESTS_PER_SECOND(
-      "the newest measured request rate", load(view -> view.observed().load().latest())),
+      "the newest measured request rate", load(view -> view.collected().load().latest())),
   FORECAST_REQUESTS_PER_SECOND(
       "the expected request rate now", load(view -> view.forecast().mean()[0])),
   UPPER_REQUESTS_PER_SECOND(
@@ -31,7 +31,7 @@ enum DecisionGauge {
       "work one replica serves, demand units", sized(problem -> problem.replica().capacity())),
   DRIFT_SCORE(
       "growth of the forecast error since the fit: 0.5 is twice the error",
-      load(view -> view.standing().driftScore().orElse(Double.NaN)));
+      load(view -> view.health().driftScore().orElse(Double.NaN)));
 
   private final String metricName = "pfy_optimizer_" + name().toLowerCase(Locale.ROOT);
   private final String help;

@@ -9,15 +9,15 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Delivery.DecisionListener;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.Evaluation.Stage;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Arrays;
@@ -56,13 +56,13 @@ public final class DecisionMetrics implements DecisionListener {
 
   private final MeterRegistry meters;
   private final AppGauges gauges;
-  private final ServingBook book;
+  private final ServingStates book;
   private final Set<String> logged =
       Collections.synchronizedSet(
           Collections.newSetFromMap(BoundedMap.leastRecentlyUsed(MOST_LOGGED)));
 
   DecisionMetrics(
-      MeterRegistry meters, OptimizerConfig config, EngineRegistry engines, ServingBook book) {
+      MeterRegistry meters, OptimizerConfig config, EngineRegistry engines, ServingStates book) {
     this.meters = meters;
     this.book = book;
     this.gauges = new AppGauges(meters, config.servingCapacity());
@@ -85,7 +85,7 @@ public final class DecisionMetrics implements DecisionListener {
     gauges.show(decision, book.state(target.group(), target.app()));
     decision
         .load()
-        .ifPresent(load -> absent(load.observed().present()).forEach(Counter::increment));
+        .ifPresent(load -> absent(load.collected().present()).forEach(Counter::increment));
     if (decision.plan().fallback()) {
       replaced(decision.route().engine()).increment();
     }

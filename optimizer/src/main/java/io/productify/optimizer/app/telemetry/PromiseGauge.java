@@ -1,6 +1,6 @@
 package io.productify.optimizer.app.telemetry;
 
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -12,18 +12,18 @@ import java.util.function.ToDoubleFunction;
 enum PromiseGauge {
   SERVICE_LEVEL_RATIO(
       "share of the load that replicas must have the capacity to serve, as promised",
-      promise -> promise.serviceLevel() / 100),
+      slo -> slo.serviceLevel() / 100),
   SERVED_RATIO(
       "share of the load that replicas had the capacity to serve, in the days of the promise",
-      promise -> promise.served() / 100),
+      slo -> slo.served() / 100),
   ERROR_BUDGET_REMAINING_RATIO(
-      "share of the error budget that is left, below 0 if it was overspent", Promise::budgetLeft);
+      "share of the error budget that is left, below 0 if it was overspent", SloStatus::budgetLeft);
 
   private final String metricName = "pfy_" + name().toLowerCase(Locale.ROOT);
   private final String help;
-  private final ToDoubleFunction<Promise> value;
+  private final ToDoubleFunction<SloStatus> value;
 
-  PromiseGauge(String help, ToDoubleFunction<Promise> value) {
+  PromiseGauge(String help, ToDoubleFunction<SloStatus> value) {
     this.help = help;
     this.value = value;
   }
@@ -36,7 +36,7 @@ enum PromiseGauge {
     return help;
   }
 
-  double of(Optional<Promise> promise) {
-    return promise.map(value::applyAsDouble).orElse(Double.NaN);
+  double of(Optional<SloStatus> slo) {
+    return slo.map(value::applyAsDouble).orElse(Double.NaN);
   }
 }

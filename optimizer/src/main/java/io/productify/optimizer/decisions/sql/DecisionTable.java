@@ -2,7 +2,7 @@ package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Limits;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -12,10 +12,10 @@ import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.Forecasting.Standing;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -113,15 +113,15 @@ final class DecisionTable {
           load("observed_rps", load -> Cells.finite(load.observed())),
           load("forecast_rps", load -> Cells.finite(load.expected())),
           load("upper_rps", load -> Cells.finite(load.upper())),
-          load("regime", load -> load.standing().regime()),
-          load("drift", load -> Cells.orNull(load.standing().driftScore())),
+          load("regime", load -> load.health().regime()),
+          load("drift", load -> Cells.orNull(load.health().driftScore())),
           load("demand", load -> Cells.finite(load.demand())),
           load("capacity", load -> Cells.finite(load.capacity())),
-          promise("service_level", Promise::serviceLevel),
-          promise("service_level_days", Promise::windowDays),
-          promise("served_percent", promise -> Cells.finite(promise.served())),
-          promise("error_budget_left", promise -> Cells.finite(promise.budgetLeft())),
-          promise("service_level_learning", Promise::learning),
+          slo("service_level", SloStatus::serviceLevel),
+          slo("service_level_days", SloStatus::windowDays),
+          slo("served_percent", slo -> Cells.finite(slo.served())),
+          slo("error_budget_left", slo -> Cells.finite(slo.budgetLeft())),
+          slo("service_level_learning", SloStatus::learning),
           new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
           new Column("stage_millis", d -> Cells.millis(d.method().stageMillis())));
 
@@ -151,8 +151,8 @@ final class DecisionTable {
     return new Column(name, d -> d.load().map(value).orElse(null));
   }
 
-  private static Column promise(String name, Function<Promise, @Nullable Object> value) {
-    return new Column(name, d -> d.promise().map(value).orElse(null));
+  private static Column slo(String name, Function<SloStatus, @Nullable Object> value) {
+    return new Column(name, d -> d.slo().map(value).orElse(null));
   }
 
   static void write(Connection connection, List<Row> rows) throws SQLException {
@@ -322,22 +322,22 @@ final class DecisionTable {
             Cells.number(row, "observed_rps"),
             Cells.number(row, "forecast_rps"),
             Cells.number(row, "upper_rps"),
-            new Standing(regime.get(), Cells.optionalDouble(row, "drift")),
+            new ForecastHealth(regime.get(), Cells.optionalDouble(row, "drift")),
             Cells.number(row, "demand"),
             Cells.number(row, "capacity"),
             Double.NaN,
             Optional.empty(),
             Set.of(),
-            promise(row)));
+            slo(row)));
   }
 
-  private static Optional<Promise> promise(ResultSet row) throws SQLException {
+  private static Optional<SloStatus> slo(ResultSet row) throws SQLException {
     OptionalDouble level = Cells.optionalDouble(row, "service_level");
     if (level.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        new Promise(
+        new SloStatus(
             level.getAsDouble(),
             row.getInt("service_level_days"),
             Cells.number(row, "served_percent"),

@@ -1,6 +1,6 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.decisions.Fact;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.metrics.Allocation;
@@ -27,7 +27,7 @@ final class LastKnownTable {
    * @param fact the fact
    * @param atMillis since when it is known, epoch milliseconds
    */
-  record Known(Fact fact, long atMillis) {}
+  record Known(StateRecord fact, long atMillis) {}
 
   private static final String SIZE = "replica_size";
 
@@ -88,17 +88,17 @@ final class LastKnownTable {
     }
   }
 
-  private static void bind(PreparedStatement statement, Fact fact) throws SQLException {
-    if (fact instanceof Fact.ReplicaSize size) {
+  private static void bind(PreparedStatement statement, StateRecord fact) throws SQLException {
+    if (fact instanceof StateRecord.ReplicaSize size) {
       bindKey(statement, 1, key(SIZE, new ScalingTarget(size.group(), size.owner(), size.task())));
       bindValues(statement, size.allocation().cpuMhz(), size.allocation().memoryBytes());
-    } else if (fact instanceof Fact.ResponseTime response) {
+    } else if (fact instanceof StateRecord.ResponseTime response) {
       bindKey(statement, 1, key(RESPONSE, new ScalingTarget("", response.app(), "")));
       bindValues(statement, null, null, response.seconds());
-    } else if (fact instanceof Fact.AskedCount asked) {
+    } else if (fact instanceof StateRecord.AskedCount asked) {
       bindKey(statement, 1, key(ASKED, asked.target()));
       bindValues(statement, null, null, null, asked.count());
-    } else if (fact instanceof Fact.Acted acted) {
+    } else if (fact instanceof StateRecord.Acted acted) {
       bindKey(statement, 1, key(ACTED, acted.target()));
       bindValues(
           statement,
@@ -109,10 +109,10 @@ final class LastKnownTable {
           acted.change().from(),
           acted.change().at().toEpochMilli(),
           Cells.words(acted.triggers().stream().map(Trigger::name).sorted().toList()));
-    } else if (fact instanceof Fact.HeadroomState headroom) {
+    } else if (fact instanceof StateRecord.HeadroomState headroom) {
       bindKey(statement, 1, key(HEADROOM, headroom.target()));
       bindValues(statement, null, null, null, null, null, null, null, headroom.state());
-    } else if (fact instanceof Fact.LatencyLimit limit) {
+    } else if (fact instanceof StateRecord.LatencyLimit limit) {
       bindKey(statement, 1, key(LATENCY, limit.target()));
       bindValues(
           statement,
@@ -194,20 +194,20 @@ final class LastKnownTable {
     }
   }
 
-  private static Fact fact(ResultSet row) throws SQLException {
+  private static StateRecord fact(ResultSet row) throws SQLException {
     String group = row.getString("task_group");
     String app = row.getString("app");
     String task = row.getString("task");
     return switch (row.getString("kind")) {
       case SIZE ->
-          new Fact.ReplicaSize(
+          new StateRecord.ReplicaSize(
               group,
               app,
               task,
               new Allocation(row.getDouble("cpu_mhz"), row.getDouble("memory_bytes")));
-      case RESPONSE -> new Fact.ResponseTime(app, row.getDouble("response_seconds"));
+      case RESPONSE -> new StateRecord.ResponseTime(app, row.getDouble("response_seconds"));
       case ACTED ->
-          new Fact.Acted(
+          new StateRecord.Acted(
               new ScalingTarget(group, app, task),
               new ReactiveState.Acted(
                   row.getInt("acted_from"),
@@ -215,14 +215,16 @@ final class LastKnownTable {
                   Instant.ofEpochMilli(row.getLong("acted_millis"))),
               triggers(Cells.words(row.getString("acted_for"))));
       case LATENCY ->
-          new Fact.LatencyLimit(
+          new StateRecord.LatencyLimit(
               row.getDouble("response_seconds"),
               new ScalingTarget(group, app, task),
               row.getDouble("latency_limit"));
       case HEADROOM ->
-          new Fact.HeadroomState(new ScalingTarget(group, app, task), row.getString("headroom"));
+          new StateRecord.HeadroomState(
+              new ScalingTarget(group, app, task), row.getString("headroom"));
       default ->
-          new Fact.AskedCount(new ScalingTarget(group, app, task), row.getInt("asked_count"));
+          new StateRecord.AskedCount(
+              new ScalingTarget(group, app, task), row.getInt("asked_count"));
     };
   }
 

@@ -1,8 +1,8 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.decisions.Fact;
 import io.productify.optimizer.decisions.LogQueue;
 import io.productify.optimizer.decisions.LogUnavailableException;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.DecisionTable.Row;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import io.productify.optimizer.planning.DecisionSummary;
@@ -58,7 +58,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   private final Thread thread;
 
   private volatile long deadlineNanos = Long.MAX_VALUE;
-  private Consumer<Fact> restore = fact -> {};
+  private Consumer<StateRecord> restore = fact -> {};
   private long factsDueNanos;
   private long deleteDueNanos;
 
@@ -110,7 +110,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
    *
    * @param restore takes these facts, on that thread
    */
-  public void start(Consumer<Fact> restore) {
+  public void start(Consumer<StateRecord> restore) {
     this.restore = restore;
     thread.start();
   }
@@ -148,9 +148,9 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   /** Wakes the thread for a change with cooldowns, because a request may wait for it. */
   @Override
-  public void remember(Fact fact) {
+  public void remember(StateRecord fact) {
     facts.put(new Known(fact, clock.millis()));
-    if (fact instanceof Fact.Acted) {
+    if (fact instanceof StateRecord.Acted) {
       woken.release();
     }
   }
@@ -161,7 +161,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   }
 
   /** Returns those of the stored facts that are later than the ones that wait here. */
-  List<Fact> later(List<Known> stored) {
+  List<StateRecord> later(List<Known> stored) {
     return facts.later(stored);
   }
 

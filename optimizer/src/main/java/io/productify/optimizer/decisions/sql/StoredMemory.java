@@ -1,9 +1,9 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.decisions.Fact;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Delivery.SharedMemory;
+import io.productify.optimizer.planning.Committer.SharedMemory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
@@ -38,7 +38,7 @@ public final class StoredMemory implements SharedMemory, AutoCloseable {
   private static final int READERS = 4;
 
   private final LogWriter writer;
-  private final Consumer<Fact> memory;
+  private final Consumer<StateRecord> memory;
   private final Executor late;
   private final Map<ScalingTarget, Service> served;
   private final Queue<Store> idle = new ConcurrentLinkedQueue<>();
@@ -64,7 +64,7 @@ public final class StoredMemory implements SharedMemory, AutoCloseable {
    * @param memory takes over the facts of other instances
    * @param late continues requests for which the store was too slow
    */
-  public StoredMemory(LogWriter writer, Consumer<Fact> memory, Executor late) {
+  public StoredMemory(LogWriter writer, Consumer<StateRecord> memory, Executor late) {
     this.writer = writer;
     this.memory = memory;
     this.late = late;
@@ -124,7 +124,7 @@ public final class StoredMemory implements SharedMemory, AutoCloseable {
 
   @Override
   public CompletionStage<Void> kept(ScalingTarget target) {
-    CompletableFuture<Void> written = writer.written(Fact.Acted.keyOf(target));
+    CompletableFuture<Void> written = writer.written(StateRecord.Acted.keyOf(target));
     return written.isDone() || !writer.status().isUp()
         ? CompletableFuture.completedStage(null)
         : written

@@ -1,6 +1,6 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.decisions.Fact;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +34,7 @@ final class WaitingFacts {
     this.capacity = capacity;
   }
 
-  private Map<Object, Waiting> like(Fact fact) {
+  private Map<Object, Waiting> like(StateRecord fact) {
     return fact.isChange() ? changes : others;
   }
 
@@ -81,7 +81,7 @@ final class WaitingFacts {
   }
 
   /** Returns those of the stored facts that are later than the ones that wait here. */
-  List<Fact> later(List<Known> stored) {
+  List<StateRecord> later(List<Known> stored) {
     return stored.stream().filter(this::isLater).map(Known::fact).toList();
   }
 

@@ -27,7 +27,7 @@ public final class NodeShareEngine implements Engine {
   public Plan plan(PlanProblem problem) {
     NodeView view =
         problem
-            .senses()
+            .clusterSignals()
             .nodes()
             .orElseThrow(
                 () ->

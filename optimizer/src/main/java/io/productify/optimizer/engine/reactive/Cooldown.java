@@ -9,22 +9,22 @@ final class Cooldown {
 
   private Cooldown() {}
 
-  static Optional<Verdict> afterUp(Situation situation) {
-    Duration cooldown = situation.policy().duration(PolicyField.COOLDOWN_AFTER_UP);
-    return situation
+  static Optional<Recommendation> afterUp(RuleInput ruleInput) {
+    Duration cooldown = ruleInput.policy().duration(PolicyField.COOLDOWN_AFTER_UP);
+    return ruleInput
         .timers()
         .sinceUp()
         .filter(since -> since.compareTo(cooldown) < 0)
-        .map(since -> blocked(situation, Block.COOLDOWN_UP, text(since, cooldown) + "added"));
+        .map(since -> blocked(ruleInput, Block.COOLDOWN_UP, text(since, cooldown) + "added"));
   }
 
-  static Optional<Verdict> afterDown(Situation situation) {
-    Duration cooldown = situation.policy().duration(PolicyField.COOLDOWN_AFTER_DOWN);
-    return situation
+  static Optional<Recommendation> afterDown(RuleInput ruleInput) {
+    Duration cooldown = ruleInput.policy().duration(PolicyField.COOLDOWN_AFTER_DOWN);
+    return ruleInput
         .timers()
         .sinceDown()
         .filter(since -> since.compareTo(cooldown) < 0)
-        .map(since -> blocked(situation, Block.COOLDOWN_DOWN, text(since, cooldown) + "removed"));
+        .map(since -> blocked(ruleInput, Block.COOLDOWN_DOWN, text(since, cooldown) + "removed"));
   }
 
   private static String text(Duration since, Duration cooldown) {
@@ -33,8 +33,8 @@ final class Cooldown {
   }
 
   /** The need for nodes stays during a cooldown, because nodes take time to start, too. */
-  private static Verdict blocked(Situation situation, Block block, String text) {
-    return Verdict.blocked(block, ScaleUpScore.of(situation), text)
-        .needing(ScaleUp.stuck(situation));
+  private static Recommendation blocked(RuleInput ruleInput, Block block, String text) {
+    return Recommendation.blocked(block, ScaleUpScore.of(ruleInput), text)
+        .needing(ScaleUp.stuck(ruleInput));
   }
 }

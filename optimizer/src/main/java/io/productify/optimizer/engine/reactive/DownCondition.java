@@ -91,9 +91,9 @@ enum DownCondition {
   private static final Set<DownCondition> IDLE =
       EnumSet.of(AVERAGE_CPU_LOW, AVERAGE_MEMORY_LOW, RESPONSES_FAST);
 
-  private final BiFunction<Signals, ReactivePolicy, Optional<Verdict>> check;
+  private final BiFunction<Signals, ReactivePolicy, Optional<Recommendation>> check;
 
-  DownCondition(BiFunction<Signals, ReactivePolicy, Optional<Verdict>> check) {
+  DownCondition(BiFunction<Signals, ReactivePolicy, Optional<Recommendation>> check) {
     this.check = check;
   }
 
@@ -118,23 +118,23 @@ enum DownCondition {
   }
 
   /** Returns the answer for the first condition that does not hold; empty if all hold. */
-  static Optional<Verdict> firstUnmet(Signals signals, ReactivePolicy policy) {
+  static Optional<Recommendation> firstUnmet(Signals signals, ReactivePolicy policy) {
     return Arrays.stream(values())
         .map(condition -> condition.check.apply(signals, policy))
         .flatMap(Optional::stream)
         .findFirst();
   }
 
-  private static Verdict unmet(String why) {
-    return Verdict.change(0, ScaleUpScore.NONE, "nothing to do: " + why);
+  private static Recommendation unmet(String why) {
+    return Recommendation.change(0, ScaleUpScore.NONE, "nothing to do: " + why);
   }
 
-  private static Verdict missing(Signal signal) {
+  private static Recommendation missing(Signal signal) {
     return blocked("there is no " + signal.label());
   }
 
-  private static Verdict blocked(String why) {
-    return Verdict.blocked(Block.MISSING_SIGNAL, ScaleUpScore.NONE, why + ": no removal");
+  private static Recommendation blocked(String why) {
+    return Recommendation.blocked(Block.MISSING_SIGNAL, ScaleUpScore.NONE, why + ": no removal");
   }
 
   /** Tells whether the application is known to serve requests. */
@@ -143,11 +143,12 @@ enum DownCondition {
   }
 
   /** Without a bound the condition holds. */
-  private static Optional<Verdict> below(Signals signals, Signal signal, OptionalDouble bound) {
+  private static Optional<Recommendation> below(
+      Signals signals, Signal signal, OptionalDouble bound) {
     return bound.isPresent() ? below(signals, signal, bound.getAsDouble()) : Optional.empty();
   }
 
-  private static Optional<Verdict> below(Signals signals, Signal signal, double bound) {
+  private static Optional<Recommendation> below(Signals signals, Signal signal, double bound) {
     OptionalDouble value = signals.of(signal);
     if (value.isEmpty()) {
       return Optional.of(missing(signal));

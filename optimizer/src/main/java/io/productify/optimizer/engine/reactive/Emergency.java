@@ -15,33 +15,33 @@ final class Emergency {
   private Emergency() {}
 
   /** A cluster that rejects allocations needs nodes, not more allocations. */
-  static Optional<Verdict> clusterFull(Situation situation) {
-    double rejected = situation.signals().of(Signal.REJECTED).orElse(0);
+  static Optional<Recommendation> clusterFull(RuleInput ruleInput) {
+    double rejected = ruleInput.signals().of(Signal.REJECTED).orElse(0);
     if (rejected <= 0) {
       return Optional.empty();
     }
     int replicas = (int) Math.ceil(rejected);
     String text = "the cluster is full: %d allocations rejected".formatted(replicas);
     return Optional.of(
-        Verdict.blocked(Block.CLUSTER_FULL, ScaleUpScore.of(situation), text)
+        Recommendation.blocked(Block.CLUSTER_FULL, ScaleUpScore.of(ruleInput), text)
             .needing(Optional.of(new NodeNeed(NodeNeed.Kind.REJECTED, replicas))));
   }
 
-  static Optional<Verdict> overCeiling(Situation situation) {
+  static Optional<Recommendation> overCeiling(RuleInput ruleInput) {
     Set<Trigger> over = EnumSet.noneOf(Trigger.class);
-    Signals signals = situation.signals();
+    Signals signals = ruleInput.signals();
     if (signals.exceeds(Signal.MAX_CPU, CPU_PERCENT)) {
       over.add(Trigger.MAX_CPU);
     }
-    if (signals.exceeds(situation.policy().maxMemory(), MEMORY_PERCENT)) {
+    if (signals.exceeds(ruleInput.policy().maxMemory(), MEMORY_PERCENT)) {
       over.add(Trigger.MAX_MEMORY);
     }
     if (over.isEmpty()) {
       return Optional.empty();
     }
     // These triggers count here even during their own cooldown.
-    double score = Math.max(ScaleUpScore.of(situation).value(), ScaleUpScore.STRONG);
+    double score = Math.max(ScaleUpScore.of(ruleInput).value(), ScaleUpScore.STRONG);
     return Optional.of(
-        ScaleUp.bounded(situation, new ScaleUpScore(score, over, Set.of()), STEP, "emergency"));
+        ScaleUp.bounded(ruleInput, new ScaleUpScore(score, over, Set.of()), STEP, "emergency"));
   }
 }

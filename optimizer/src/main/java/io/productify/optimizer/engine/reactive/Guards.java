@@ -8,28 +8,28 @@ final class Guards {
   private Guards() {}
 
   /** A policy that contradicts itself changes nothing. */
-  static Optional<Verdict> incoherent(Situation situation) {
-    return situation
+  static Optional<Recommendation> incoherent(RuleInput ruleInput) {
+    return ruleInput
         .policy()
         .incoherence()
         .map(why -> blocked(Block.INCOHERENT_POLICY, "the policy contradicts itself: " + why));
   }
 
-  static Optional<Verdict> disabled(Situation situation) {
-    return situation.policy().enabled()
+  static Optional<Recommendation> disabled(RuleInput ruleInput) {
+    return ruleInput.policy().enabled()
         ? Optional.empty()
         : Optional.of(blocked(Block.DISABLED, "the policy is switched off"));
   }
 
-  static Optional<Verdict> stopped(Situation situation) {
-    return situation.signals().total() == 0
+  static Optional<Recommendation> stopped(RuleInput ruleInput) {
+    return ruleInput.signals().total() == 0
         ? Optional.of(blocked(Block.STOPPED, "stopped: 0 running, 0 desired"))
         : Optional.empty();
   }
 
   /** Replicas that crash on startup are no reason to start more of them. */
-  static Optional<Verdict> crashLoop(Situation situation) {
-    Signals signals = situation.signals();
+  static Optional<Recommendation> crashLoop(RuleInput ruleInput) {
+    Signals signals = ruleInput.signals();
     return signals.running() == 0 && signals.pending() > 0
         ? Optional.of(
             blocked(
@@ -37,7 +37,7 @@ final class Guards {
         : Optional.empty();
   }
 
-  private static Verdict blocked(Block block, String text) {
-    return Verdict.blocked(block, ScaleUpScore.NONE, text);
+  private static Recommendation blocked(Block block, String text) {
+    return Recommendation.blocked(block, ScaleUpScore.NONE, text);
   }
 }

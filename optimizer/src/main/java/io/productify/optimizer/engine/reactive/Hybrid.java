@@ -48,26 +48,26 @@ public final class Hybrid implements Engine {
 
   @Override
   public Plan plan(PlanProblem problem) {
-    Situation situation = Reactive.situation(problem);
-    if (situation.verdict().blockedBy().filter(Block.CRASH_LOOP::equals).isPresent()) {
+    RuleInput ruleInput = Reactive.ruleInput(problem);
+    if (ruleInput.recommendation().blockedBy().filter(Block.CRASH_LOOP::equals).isPresent()) {
       return rules.plan(problem);
     }
     Plan planned = planner.plan(problem);
-    int floor = floor(situation);
+    int floor = floor(ruleInput);
     int[] counts = raised(planned.counts(), floor, problem);
     List<Plan.Note> notes = new ArrayList<>(planned.notes());
-    notes.addAll(Reactive.notes(situation, false));
-    if (floor <= situation.signals().total() && !Arrays.equals(counts, planned.counts())) {
+    notes.addAll(Reactive.notes(ruleInput, false));
+    if (floor <= ruleInput.signals().total() && !Arrays.equals(counts, planned.counts())) {
       notes.add(Plan.Note.grounds("no fewer than %d by the rules".formatted(floor)));
     }
     return Plan.priced(problem, counts, planned.solution(), notes);
   }
 
   /** Returns the lowest count that the rules allow: with all replicas they add, if they add any. */
-  static int floor(Situation situation) {
-    int total = situation.signals().total();
-    int asked = Reconciliation.of(situation).count();
-    return asked > total ? asked : Math.min(asked, ReactiveRules.lowestSafeCount(situation));
+  static int floor(RuleInput ruleInput) {
+    int total = ruleInput.signals().total();
+    int asked = Reconciliation.of(ruleInput).count();
+    return asked > total ? asked : Math.min(asked, ReactiveRules.lowestSafeCount(ruleInput));
   }
 
   /** Raises a plan to a floor, from the first step that can still be changed. */

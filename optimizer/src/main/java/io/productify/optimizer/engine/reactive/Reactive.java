@@ -27,11 +27,11 @@ public final class Reactive implements Engine {
 
   @Override
   public Plan plan(PlanProblem problem) {
-    Situation situation = situation(problem);
+    RuleInput ruleInput = ruleInput(problem);
     return Plan.constant(
         problem,
-        Reconciliation.of(situation).count(),
-        notes(situation, keepsCount(situation, problem.fleet())));
+        Reconciliation.of(ruleInput).count(),
+        notes(ruleInput, keepsCount(ruleInput, problem.fleet())));
   }
 
   /**
@@ -39,21 +39,21 @@ public final class Reactive implements Engine {
    * scaled, even below its lowest count. It is also so if the rules change nothing and no replica
    * is pending; with pending replicas the count is repeated, because the last answer may be lost.
    */
-  private static boolean keepsCount(Situation situation, Fleet fleet) {
-    boolean guarded = situation.verdict().blockedBy().filter(Block::isGuard).isPresent();
-    int total = situation.signals().total();
+  private static boolean keepsCount(RuleInput ruleInput, Fleet fleet) {
+    boolean guarded = ruleInput.recommendation().blockedBy().filter(Block::isGuard).isPresent();
+    int total = ruleInput.signals().total();
     boolean steady =
-        Reconciliation.of(situation).count() == total && situation.signals().pending() == 0;
+        Reconciliation.of(ruleInput).count() == total && ruleInput.signals().pending() == 0;
     return guarded || (steady && fleet.limits().clamp(total) == total);
   }
 
   /**
    * @throws NoPlanException if the signals were not read
    */
-  static Situation situation(PlanProblem problem) {
+  static RuleInput ruleInput(PlanProblem problem) {
     return problem
-        .senses()
-        .situation()
+        .clusterSignals()
+        .ruleInput()
         .orElseThrow(() -> new NoPlanException("the signals were not read"));
   }
 
@@ -62,24 +62,24 @@ public final class Reactive implements Engine {
    *
    * @param keepsCount whether the current count must stay
    */
-  static List<Plan.Note> notes(Situation situation, boolean keepsCount) {
-    Verdict verdict = situation.verdict();
-    Reconciliation outcome = Reconciliation.of(situation);
+  static List<Plan.Note> notes(RuleInput ruleInput, boolean keepsCount) {
+    Recommendation recommendation = ruleInput.recommendation();
+    Reconciliation outcome = Reconciliation.of(ruleInput);
     String blocked =
-        verdict.blockedBy().map(Block::label).map(" (blocked by %s)"::formatted).orElse("");
-    int change = outcome.count() - situation.signals().total();
+        recommendation.blockedBy().map(Block::label).map(" (blocked by %s)"::formatted).orElse("");
+    int change = outcome.count() - ruleInput.signals().total();
     String result = change == 0 ? "no change" : "%+d".formatted(change);
     List<Plan.Note> notes = new ArrayList<>();
-    boolean toTheLowest = change > 0 && verdict.change() <= 0;
+    boolean toTheLowest = change > 0 && recommendation.change() <= 0;
     String text =
         toTheLowest
-            ? "reactive: %s: the lowest count is %d".formatted(result, situation.policy().min())
-            : "reactive: %s%s: %s".formatted(result, blocked, verdict.text());
+            ? "reactive: %s: the lowest count is %d".formatted(result, ruleInput.policy().min())
+            : "reactive: %s%s: %s".formatted(result, blocked, recommendation.text());
     notes.add(keepsCount ? Plan.Note.noChange(text) : Plan.Note.grounds(text));
-    verdict.fired().stream()
+    recommendation.fired().stream()
         .sorted()
         .findFirst()
-        .filter(trigger -> verdict.change() > 0)
+        .filter(trigger -> recommendation.change() > 0)
         .ifPresent(trigger -> notes.add(Plan.Note.grounds(trigger.meaning())));
     outcome.event().map(Plan.Note::manualChange).ifPresent(notes::add);
     return notes;

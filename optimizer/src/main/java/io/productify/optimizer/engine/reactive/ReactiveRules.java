@@ -10,7 +10,7 @@ import java.util.function.Function;
  */
 public final class ReactiveRules {
 
-  private static final List<Function<Situation, Optional<Verdict>>> IN_ORDER =
+  private static final List<Function<RuleInput, Optional<Recommendation>>> IN_ORDER =
       List.of(
           Guards::incoherent,
           Guards::disabled,
@@ -27,9 +27,9 @@ public final class ReactiveRules {
   private ReactiveRules() {}
 
   /** Returns the decision of the rules. */
-  public static Verdict evaluate(Situation situation) {
+  public static Recommendation evaluate(RuleInput ruleInput) {
     return IN_ORDER.stream()
-        .map(rule -> rule.apply(situation))
+        .map(rule -> rule.apply(ruleInput))
         .flatMap(Optional::stream)
         .findFirst()
         .orElseThrow();
@@ -37,7 +37,7 @@ public final class ReactiveRules {
 
   /** Tells whether any trigger asks for replicas, so that the load counts as high. */
   public static boolean upConditionsMet(Signals signals, ReactivePolicy policy) {
-    return ScaleUpScore.of(new Situation(signals, policy, Timers.FRESH)).any();
+    return ScaleUpScore.of(new RuleInput(signals, policy, Timers.FRESH)).any();
   }
 
   /** Tells whether every condition for a scale-down holds, so that the load counts as low. */
@@ -51,12 +51,12 @@ public final class ReactiveRules {
    *
    * @return the current total if no replica may be removed
    */
-  public static int lowestSafeCount(Situation situation) {
-    return ScaleDownFloor.of(situation);
+  public static int lowestSafeCount(RuleInput ruleInput) {
+    return ScaleDownFloor.of(ruleInput);
   }
 
   /** Returns the need of replicas that have waited for a node too long, also during a cooldown. */
-  public static Optional<NodeNeed> stuck(Situation situation) {
-    return ScaleUp.stuck(situation);
+  public static Optional<NodeNeed> stuck(RuleInput ruleInput) {
+    return ScaleUp.stuck(ruleInput);
   }
 }

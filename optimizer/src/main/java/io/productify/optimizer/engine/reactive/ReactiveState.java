@@ -174,11 +174,11 @@ public record ReactiveState(
   }
 
   /** Returns the input of the reactive rules. */
-  public Situation situation(Seen seen, ReactivePolicy policy) {
+  public RuleInput ruleInput(Seen seen, ReactivePolicy policy) {
     Signals signals = signals(seen);
     Timers timers = withoutLostAnswer(seen).timers(policy, seen.now());
     boolean underWay = onItsWay(signals.total(), policy, seen.now());
-    return new Situation(signals, policy, timers, underWay ? Optional.empty() : target);
+    return new RuleInput(signals, policy, timers, underWay ? Optional.empty() : target);
   }
 
   /**

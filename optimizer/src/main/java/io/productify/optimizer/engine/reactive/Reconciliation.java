@@ -14,15 +14,15 @@ import java.util.Optional;
  */
 public record Reconciliation(int count, Optional<String> event) {
 
-  static Reconciliation of(Situation situation) {
-    Verdict verdict = situation.verdict();
-    int total = situation.signals().total();
-    int target = situation.target().orElse(total);
-    boolean scaled = verdict.blockedBy().filter(Block::isGuard).isEmpty();
-    int wanted = total + verdict.change();
-    int count = scaled ? Math.max(wanted, situation.policy().min()) : wanted;
+  static Reconciliation of(RuleInput ruleInput) {
+    Recommendation recommendation = ruleInput.recommendation();
+    int total = ruleInput.signals().total();
+    int target = ruleInput.target().orElse(total);
+    boolean scaled = recommendation.blockedBy().filter(Block::isGuard).isEmpty();
+    int wanted = total + recommendation.change();
+    int count = scaled ? Math.max(wanted, ruleInput.policy().min()) : wanted;
     // With nothing running this is a crash or a stop, not a change by hand.
-    if (situation.signals().running() == 0 || total == target) {
+    if (ruleInput.signals().running() == 0 || total == target) {
       return new Reconciliation(count, Optional.empty());
     }
     if (total > target) {
@@ -31,7 +31,7 @@ public record Reconciliation(int count, Optional<String> event) {
     }
     return scaled && count > total
         ? new Reconciliation(
-            Math.max(count, Math.min(target, situation.policy().max())),
+            Math.max(count, Math.min(target, ruleInput.policy().max())),
             Optional.of("lowered from %d to %d, but needed: restored".formatted(target, total)))
         : new Reconciliation(
             count, Optional.of("lowered by hand from %d to %d: adopted".formatted(target, total)));

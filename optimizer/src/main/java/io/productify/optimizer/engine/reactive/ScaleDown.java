@@ -26,36 +26,36 @@ final class ScaleDown {
   private ScaleDown() {}
 
   /** Always answers: it is the last rule. */
-  static Optional<Verdict> idle(Situation situation) {
-    return DownCondition.firstUnmet(situation.signals(), situation.policy())
-        .or(() -> notSustained(situation))
-        .or(() -> Optional.of(removal(situation)));
+  static Optional<Recommendation> idle(RuleInput ruleInput) {
+    return DownCondition.firstUnmet(ruleInput.signals(), ruleInput.policy())
+        .or(() -> notSustained(ruleInput))
+        .or(() -> Optional.of(removal(ruleInput)));
   }
 
   /**
    * Replicas that wait for a node while the others idle are no reason for more, and go after a
    * while.
    */
-  static Optional<Verdict> waitingInVain(Situation situation) {
-    Signals signals = situation.signals();
-    OptionalDouble patience = situation.policy().optional(PolicyField.PENDING_IDLE_SECONDS);
+  static Optional<Recommendation> waitingInVain(RuleInput ruleInput) {
+    Signals signals = ruleInput.signals();
+    OptionalDouble patience = ruleInput.policy().optional(PolicyField.PENDING_IDLE_SECONDS);
     if (patience.isEmpty()
         || !signals.exceeds(Signal.QUEUED, 0)
-        || !DownCondition.runningOnesIdle(signals, situation.policy())) {
+        || !DownCondition.runningOnesIdle(signals, ruleInput.policy())) {
       return Optional.empty();
     }
     int waiting = (int) Math.min(signals.pending(), signals.of(Signal.QUEUED).orElseThrow());
-    int spare = Math.min(waiting, signals.total() - situation.policy().min());
+    int spare = Math.min(waiting, signals.total() - ruleInput.policy().min());
     String text = "%d replicas wait for a node, and the others are idle".formatted(waiting);
     return Optional.of(
         spare > 0 && signals.exceeds(Signal.QUEUED_SECONDS, patience.getAsDouble())
-            ? Verdict.change(-spare, ScaleUpScore.NONE, text)
-            : Verdict.change(0, ScaleUpScore.NONE, text).needing(ScaleUp.stuck(situation)));
+            ? Recommendation.change(-spare, ScaleUpScore.NONE, text)
+            : Recommendation.change(0, ScaleUpScore.NONE, text).needing(ScaleUp.stuck(ruleInput)));
   }
 
-  private static Optional<Verdict> notSustained(Situation situation) {
-    Duration needed = situation.policy().duration(PolicyField.SCALE_DOWN_DURATION);
-    Duration held = situation.timers().lowFor();
+  private static Optional<Recommendation> notSustained(RuleInput ruleInput) {
+    Duration needed = ruleInput.policy().duration(PolicyField.SCALE_DOWN_DURATION);
+    Duration held = ruleInput.timers().lowFor();
     return held.compareTo(needed) >= 0
         ? Optional.empty()
         : Optional.of(
@@ -64,59 +64,60 @@ final class ScaleDown {
                 "idle for %d s, need %d s".formatted(held.toSeconds(), needed.toSeconds())));
   }
 
-  private static Verdict removal(Situation situation) {
-    int step = step(situation);
-    return othersTooBusy(situation, step)
-        .or(() -> memoryTooFull(situation))
-        .or(() -> responsesTooSlow(situation))
-        .orElseGet(() -> removing(situation, step));
+  private static Recommendation removal(RuleInput ruleInput) {
+    int step = step(ruleInput);
+    return othersTooBusy(ruleInput, step)
+        .or(() -> memoryTooFull(ruleInput))
+        .or(() -> responsesTooSlow(ruleInput))
+        .orElseGet(() -> removing(ruleInput, step));
   }
 
   /**
    * Returns how many replicas to remove: as many as the load does not need if it stays as far below
    * its threshold, at least one and at most {@code scale_down_max_step}.
    */
-  static int step(Situation situation) {
-    ReactivePolicy policy = situation.policy();
-    int running = situation.signals().running();
+  static int step(RuleInput ruleInput) {
+    ReactivePolicy policy = ruleInput.policy();
+    int running = ruleInput.signals().running();
     int spare = running - policy.min();
     if (spare <= 1) {
       return spare;
     }
-    int kept = Math.max(policy.min(), (int) Math.ceil(share(situation) * running - ROUNDING));
+    int kept = Math.max(policy.min(), (int) Math.ceil(share(ruleInput) * running - ROUNDING));
     int wanted = Math.max(1, Math.min(running - kept, spare));
     return Math.min(wanted, policy.whole(PolicyField.SCALE_DOWN_MAX_STEP));
   }
 
   /** Returns the mean CPU or memory use as a share of its threshold, whichever is higher. */
-  private static double share(Situation situation) {
-    ReactivePolicy policy = situation.policy();
+  private static double share(RuleInput ruleInput) {
+    ReactivePolicy policy = ruleInput.policy();
     return Math.max(
-        averageCpu(situation) / policy.threshold(PolicyField.SCALE_DOWN_CPU),
-        averageMemory(situation) / policy.threshold(PolicyField.SCALE_DOWN_MEM));
+        averageCpu(ruleInput) / policy.threshold(PolicyField.SCALE_DOWN_CPU),
+        averageMemory(ruleInput) / policy.threshold(PolicyField.SCALE_DOWN_MEM));
   }
 
-  private static Optional<Verdict> othersTooBusy(Situation situation, int step) {
-    int running = situation.signals().running();
-    double projected = averageCpu(situation) * running / (running - step);
-    double bound = MARGIN * situation.policy().threshold(PolicyField.SCALE_UP_CPU_AVG);
+  private static Optional<Recommendation> othersTooBusy(RuleInput ruleInput, int step) {
+    int running = ruleInput.signals().running();
+    double projected = averageCpu(ruleInput) * running / (running - step);
+    double bound = MARGIN * ruleInput.policy().threshold(PolicyField.SCALE_UP_CPU_AVG);
     return over(Block.SIMULATION_CPU, "projected average cpu", projected, bound);
   }
 
-  static Optional<Verdict> memoryTooFull(Situation situation) {
-    double bound = MARGIN * situation.policy().threshold(PolicyField.SCALE_UP_MEM_AVG);
-    return over(Block.SIMULATION_MEMORY, "average memory", averageMemory(situation), bound);
+  static Optional<Recommendation> memoryTooFull(RuleInput ruleInput) {
+    double bound = MARGIN * ruleInput.policy().threshold(PolicyField.SCALE_UP_MEM_AVG);
+    return over(Block.SIMULATION_MEMORY, "average memory", averageMemory(ruleInput), bound);
   }
 
-  static Optional<Verdict> responsesTooSlow(Situation situation) {
-    OptionalDouble millis = situation.signals().of(Signal.RESPONSE_MS);
-    double bound = MARGIN * situation.policy().threshold(PolicyField.SCALE_UP_RESPONSE_MS);
+  static Optional<Recommendation> responsesTooSlow(RuleInput ruleInput) {
+    OptionalDouble millis = ruleInput.signals().of(Signal.RESPONSE_MS);
+    double bound = MARGIN * ruleInput.policy().threshold(PolicyField.SCALE_UP_RESPONSE_MS);
     return millis.isPresent()
         ? over(Block.SIMULATION_RESPONSE, "response ms", millis.getAsDouble(), bound)
         : Optional.empty();
   }
 
-  private static Optional<Verdict> over(Block block, String signal, double value, double bound) {
+  private static Optional<Recommendation> over(
+      Block block, String signal, double value, double bound) {
     return value >= bound
         ? Optional.of(
             blocked(
@@ -126,25 +127,25 @@ final class ScaleDown {
         : Optional.empty();
   }
 
-  private static Verdict removing(Situation situation, int step) {
+  private static Recommendation removing(RuleInput ruleInput, int step) {
     String text =
         String.format(
             Locale.ROOT,
             "idle: average cpu %.1f, average memory %.1f",
-            averageCpu(situation),
-            averageMemory(situation));
-    return Verdict.change(-step, ScaleUpScore.NONE, text);
+            averageCpu(ruleInput),
+            averageMemory(ruleInput));
+    return Recommendation.change(-step, ScaleUpScore.NONE, text);
   }
 
-  private static double averageCpu(Situation situation) {
-    return situation.signals().of(Signal.AVERAGE_CPU).orElseThrow();
+  private static double averageCpu(RuleInput ruleInput) {
+    return ruleInput.signals().of(Signal.AVERAGE_CPU).orElseThrow();
   }
 
-  private static double averageMemory(Situation situation) {
-    return situation.signals().of(situation.policy().averageMemory()).orElseThrow();
+  private static double averageMemory(RuleInput ruleInput) {
+    return ruleInput.signals().of(ruleInput.policy().averageMemory()).orElseThrow();
   }
 
-  private static Verdict blocked(Block block, String text) {
-    return Verdict.blocked(block, ScaleUpScore.NONE, text);
+  private static Recommendation blocked(Block block, String text) {
+    return Recommendation.blocked(block, ScaleUpScore.NONE, text);
   }
 }

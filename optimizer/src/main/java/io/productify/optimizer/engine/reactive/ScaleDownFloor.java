@@ -10,7 +10,7 @@ import java.util.function.Function;
 final class ScaleDownFloor {
 
   /** If one of these rules answers, no replica is removed. */
-  private static final List<Function<Situation, Optional<Verdict>>> PREVENT_REMOVAL =
+  private static final List<Function<RuleInput, Optional<Recommendation>>> PREVENT_REMOVAL =
       List.of(
           Guards::incoherent,
           Guards::disabled,
@@ -24,19 +24,19 @@ final class ScaleDownFloor {
 
   private ScaleDownFloor() {}
 
-  static int of(Situation situation) {
+  static int of(RuleInput ruleInput) {
     boolean keepsAll =
-        ScaleUpScore.of(situation).any()
+        ScaleUpScore.of(ruleInput).any()
             // This must come before the other rules, which need the signals that it checks.
-            || DownCondition.forbidsRemoval(situation.signals(), situation.policy())
-            || PREVENT_REMOVAL.stream().anyMatch(rule -> rule.apply(situation).isPresent());
-    return keepsAll ? situation.signals().total() : fewest(situation);
+            || DownCondition.forbidsRemoval(ruleInput.signals(), ruleInput.policy())
+            || PREVENT_REMOVAL.stream().anyMatch(rule -> rule.apply(ruleInput).isPresent());
+    return keepsAll ? ruleInput.signals().total() : fewest(ruleInput);
   }
 
   /** Returns the fewest replicas whose mean CPU use stays below the bound for removals. */
-  private static int fewest(Situation situation) {
-    Signals signals = situation.signals();
-    ReactivePolicy policy = situation.policy();
+  private static int fewest(RuleInput ruleInput) {
+    Signals signals = ruleInput.signals();
+    ReactivePolicy policy = ruleInput.policy();
     double load = signals.of(Signal.AVERAGE_CPU).orElseThrow() * signals.running();
     double bound = ScaleDown.MARGIN * policy.threshold(PolicyField.SCALE_UP_CPU_AVG);
     int kept = (int) Math.floor(load / bound) + 1;

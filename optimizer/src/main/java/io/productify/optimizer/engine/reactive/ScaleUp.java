@@ -11,23 +11,23 @@ final class ScaleUp {
 
   private ScaleUp() {}
 
-  static Optional<Verdict> triggered(Situation situation) {
-    ScaleUpScore score = ScaleUpScore.of(situation);
+  static Optional<Recommendation> triggered(RuleInput ruleInput) {
+    ScaleUpScore score = ScaleUpScore.of(ruleInput);
     if (!score.any()) {
       return Optional.empty();
     }
-    Verdict decided =
+    Recommendation decided =
         muted(score)
-            .or(() -> notSustained(situation, score))
-            .orElseGet(() -> bounded(situation, score, score.step(), "load"));
-    return Optional.of(decided.needing(stuck(situation).or(decided::nodeNeed)));
+            .or(() -> notSustained(ruleInput, score))
+            .orElseGet(() -> bounded(ruleInput, score, score.step(), "load"));
+    return Optional.of(decided.needing(stuck(ruleInput).or(decided::nodeNeed)));
   }
 
   /** A trigger in its own cooldown cannot scale up alone. */
-  private static Optional<Verdict> muted(ScaleUpScore score) {
+  private static Optional<Recommendation> muted(ScaleUpScore score) {
     return score.fired().isEmpty()
         ? Optional.of(
-            Verdict.blocked(
+            Recommendation.blocked(
                 Block.TRIGGER_COOLDOWN,
                 score,
                 "in their own cooldown: " + ScaleUpScore.names(score.muted())))
@@ -35,13 +35,13 @@ final class ScaleUp {
   }
 
   /** A short spike does not scale up. Allocations that wait for a node do so at once. */
-  private static Optional<Verdict> notSustained(Situation situation, ScaleUpScore score) {
-    Duration needed = situation.policy().duration(PolicyField.SCALE_UP_DURATION);
-    Duration held = situation.timers().highFor();
+  private static Optional<Recommendation> notSustained(RuleInput ruleInput, ScaleUpScore score) {
+    Duration needed = ruleInput.policy().duration(PolicyField.SCALE_UP_DURATION);
+    Duration held = ruleInput.timers().highFor();
     return score.fired().contains(Trigger.PENDING_STUCK) || held.compareTo(needed) >= 0
         ? Optional.empty()
         : Optional.of(
-            Verdict.blocked(
+            Recommendation.blocked(
                 Block.UP_NOT_SUSTAINED,
                 score,
                 "%s for %d s, need %d s"
@@ -55,9 +55,9 @@ final class ScaleUp {
    * @param wanted replicas to add, at least 1
    * @param cause why, one word for the reason
    */
-  static Verdict bounded(Situation situation, ScaleUpScore score, int wanted, String cause) {
-    int max = situation.policy().max();
-    int room = max - situation.signals().total();
+  static Recommendation bounded(RuleInput ruleInput, ScaleUpScore score, int wanted, String cause) {
+    int max = ruleInput.policy().max();
+    int room = max - ruleInput.signals().total();
     String why =
         String.format(
             Locale.ROOT,
@@ -67,10 +67,10 @@ final class ScaleUp {
             score.value());
     String limit = room < wanted ? ", at the highest count of " + max : "";
     if (room <= 0) {
-      return Verdict.blocked(Block.AT_MAX, score, why + limit).needing(atMax(wanted));
+      return Recommendation.blocked(Block.AT_MAX, score, why + limit).needing(atMax(wanted));
     }
     int step = Math.min(wanted, room);
-    return Verdict.change(step, score, why + limit)
+    return Recommendation.change(step, score, why + limit)
         .needing(step == room ? atMax(Math.max(1, wanted - step)) : Optional.empty());
   }
 
@@ -79,9 +79,9 @@ final class ScaleUp {
   }
 
   /** Returns the need for nodes of allocations that have waited for one too long. */
-  static Optional<NodeNeed> stuck(Situation situation) {
-    Signals signals = situation.signals();
-    return Trigger.PENDING_STUCK.overage(signals, situation.policy()).isPresent()
+  static Optional<NodeNeed> stuck(RuleInput ruleInput) {
+    Signals signals = ruleInput.signals();
+    return Trigger.PENDING_STUCK.overage(signals, ruleInput.policy()).isPresent()
         ? Optional.of(
             new NodeNeed(
                 NodeNeed.Kind.PENDING_STUCK,

@@ -29,13 +29,13 @@ record ScaleUpScore(double value, Set<Trigger> fired, Set<Trigger> muted) {
   /** A sum of weights that should be 0.45 can be slightly less as a double. */
   private static final double ROUNDING = 1e-9;
 
-  static ScaleUpScore of(Situation situation) {
+  static ScaleUpScore of(RuleInput ruleInput) {
     Set<Trigger> fired = EnumSet.noneOf(Trigger.class);
     Set<Trigger> muted = EnumSet.noneOf(Trigger.class);
     double sum = 0;
     for (Trigger trigger : Trigger.values()) {
-      OptionalDouble overage = trigger.overage(situation.signals(), situation.policy());
-      if (overage.isPresent() && isMuted(trigger, situation)) {
+      OptionalDouble overage = trigger.overage(ruleInput.signals(), ruleInput.policy());
+      if (overage.isPresent() && isMuted(trigger, ruleInput)) {
         muted.add(trigger);
       } else if (overage.isPresent()) {
         fired.add(trigger);
@@ -46,8 +46,8 @@ record ScaleUpScore(double value, Set<Trigger> fired, Set<Trigger> muted) {
   }
 
   /** Waiting allocations always count: no other trigger reports them. */
-  private static boolean isMuted(Trigger trigger, Situation situation) {
-    return trigger != Trigger.PENDING_STUCK && situation.timers().muted().contains(trigger);
+  private static boolean isMuted(Trigger trigger, RuleInput ruleInput) {
+    return trigger != Trigger.PENDING_STUCK && ruleInput.timers().muted().contains(trigger);
   }
 
   /** Tells whether any trigger fires, muted or not. */

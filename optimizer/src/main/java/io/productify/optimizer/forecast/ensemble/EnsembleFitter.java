@@ -88,7 +88,7 @@ public final class EnsembleFitter {
     members.addAll(treeMembers(task, profile));
 
     Replay replay = Replay.of(view, members, horizons, Replay.warmUp(settings.order().states()));
-    Blend blend = blend(replay, scale.of(window.recentMean(window.length())));
+    EnsembleWeights blend = blend(replay, scale.of(window.recentMean(window.length())));
     return new FittedEnsemble(
         task.past().history(),
         profile,
@@ -100,7 +100,7 @@ public final class EnsembleFitter {
         members,
         blend,
         replay.meanRateErrors(),
-        Spread.of(replay, blend, deviations(seasonal.or(() -> plain), horizons)),
+        ResidualDistribution.of(replay, blend, deviations(seasonal.or(() -> plain), horizons)),
         reach);
   }
 
@@ -218,8 +218,8 @@ public final class EnsembleFitter {
     return profile.dailyHarmonics() > 0 ? Cycle.DAY : Cycle.WEEK;
   }
 
-  private Blend blend(Replay replay, double level) {
-    Blend weighted = Blend.weighted(replay, level);
+  private EnsembleWeights blend(Replay replay, double level) {
+    EnsembleWeights weighted = EnsembleWeights.weighted(replay, level);
     return switch (settings.combine()) {
       case WEIGHTED -> weighted;
       case BEST -> weighted.best();

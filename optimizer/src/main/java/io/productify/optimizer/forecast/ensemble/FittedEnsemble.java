@@ -43,9 +43,9 @@ public record FittedEnsemble(
     int warmStarts,
     Optional<SarimaxFit> seasonal,
     List<Member> members,
-    Blend blend,
+    EnsembleWeights blend,
     double[][] errors,
-    Spread spread,
+    ResidualDistribution spread,
     int reachSteps) {
 
   private static final int NAMED_MEMBERS = 3;

@@ -67,7 +67,7 @@ final class TimeOfDay {
    */
   double combine(double[] weights, int origin, double[] forecasts, int horizonSteps) {
     if (!mayCorrect(origin, horizonSteps) || weights[usualMember] == 0) {
-      return Blend.combine(weights, forecasts);
+      return EnsembleWeights.combine(weights, forecasts);
     }
     int due = origin + horizonSteps;
     double change = Math.abs(usual[due] - usual[origin]);
@@ -76,18 +76,18 @@ final class TimeOfDay {
     double tolerated =
         TOLERANCE * (Math.max(2 * leastScatter, scatter[origin] + scatter[due]) + unusual);
     if (!(change > tolerated)) {
-      return Blend.combine(weights, forecasts);
+      return EnsembleWeights.combine(weights, forecasts);
     }
     double[] corrected = weights.clone();
     for (int member = 0; member < weights.length; member++) {
       double missed =
           Math.min(change, Math.abs(root(forecasts[member]) - root(forecasts[usualMember])));
       if (missed > tolerated) {
-        corrected[member] *= Math.pow(tolerated / missed, Blend.POWER);
+        corrected[member] *= Math.pow(tolerated / missed, EnsembleWeights.POWER);
         corrected[usualMember] += weights[member] - corrected[member];
       }
     }
-    return Blend.combine(corrected, forecasts);
+    return EnsembleWeights.combine(corrected, forecasts);
   }
 
   /** Tells whether the usual day changes by more than earlier days differ from each other. */

@@ -106,7 +106,7 @@ final class Features {
    * @param windowPoints length of the windows to forecast, which limits the memory of timers and
    *     bursts
    */
-  Features(LoadWindow window, UsualDay usual, LocalCalendar calendar, int windowPoints) {
+  Features(LoadWindow window, DailyBaseline usual, LocalCalendar calendar, int windowPoints) {
     int step = window.grid().stepSeconds();
     int points = window.length() + TreeModel.LONGEST_HORIZON + BROAD_POINTS;
     TimeGrid grid = new TimeGrid(window.grid().startEpochSecond(), step, points);

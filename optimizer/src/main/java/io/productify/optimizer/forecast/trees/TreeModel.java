@@ -64,7 +64,7 @@ public final class TreeModel {
   /** The window at the time of the fit. */
   private final TimeGrid fitted;
 
-  private final UsualDay usual;
+  private final DailyBaseline usual;
   private final List<LinearChange> linear;
   private final Forests forests;
 
@@ -73,7 +73,8 @@ public final class TreeModel {
   /** For each row: its features as codes, the linear forecast, and the usual error of that. */
   private record Inputs(int[][] columns, double[] starts, double[] units) {}
 
-  private TreeModel(TimeGrid fitted, UsualDay usual, List<LinearChange> linear, Forests forests) {
+  private TreeModel(
+      TimeGrid fitted, DailyBaseline usual, List<LinearChange> linear, Forests forests) {
     this.fitted = fitted;
     this.usual = usual;
     this.linear = List.copyOf(linear);
@@ -90,7 +91,7 @@ public final class TreeModel {
       LoadWindow history, LocalCalendar calendar, int windowPoints) {
     TimeGrid grid = history.grid();
     int ahead = (LONGEST_HORIZON + Features.BROAD_POINTS) * grid.stepSeconds();
-    UsualDay usual = UsualDay.of(history, calendar, LIFETIME_SECONDS + ahead);
+    DailyBaseline usual = DailyBaseline.of(history, calendar, LIFETIME_SECONDS + ahead);
     Features features = new Features(history, usual, calendar, windowPoints);
     double[] newer = newerAndHigher(features, grid.length());
     List<LinearChange> linear = new ArrayList<>();

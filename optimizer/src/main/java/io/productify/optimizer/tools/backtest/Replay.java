@@ -10,10 +10,10 @@ import io.productify.optimizer.forecast.fit.FitCache;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.fit.LoadForecaster;
 import io.productify.optimizer.forecast.fit.TreeCache;
-import io.productify.optimizer.planning.Forecasting;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.planning.TrackingForecaster;
+import io.productify.optimizer.serving.ServingStates;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -35,7 +35,7 @@ public final class Replay {
   private final Setup setup;
   private final LongSupplier nanoTime;
   private final ForecastScore score;
-  private final Forecasting forecasting;
+  private final TrackingForecaster forecasting;
   private final List<Agent> agents;
   private final List<Agent> rules;
   private OptionalInt cacheSeconds = OptionalInt.empty();
@@ -112,16 +112,16 @@ public final class Replay {
             : Contender.reactiveRules().stream().map(rule -> new Agent(rule, this)).toList();
   }
 
-  private Forecasting forecasting() {
+  private TrackingForecaster forecasting() {
     FitListener ignored = new FitListener() {};
     SimulatedPrometheus source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity());
     TreeCache trees = new TreeCache(source, TreeCache.DEFAULT_POINTS, Runnable::run, 1);
     FitCache fits =
         new FitCache(
             new EnsembleFitter(ForecastSettings.DEFAULT, trees::treesFor), 1, ignored, nanoTime);
-    return new Forecasting(
+    return new TrackingForecaster(
         new SharedForecasts(new LoadForecaster(fits, ignored), score),
-        new ServingBook(1, DRIFT_REFIT_THRESHOLD, fits::expire),
+        new ServingStates(1, DRIFT_REFIT_THRESHOLD, fits::expire),
         true);
   }
 

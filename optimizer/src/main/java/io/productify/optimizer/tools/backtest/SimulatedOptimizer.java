@@ -3,29 +3,29 @@ package io.productify.optimizer.tools.backtest;
 import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.ReplicaProfile.CostModel;
-import io.productify.optimizer.engine.policy.PolicyBook;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.headroom.HeadroomBook;
+import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.NodeSource;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
-import io.productify.optimizer.planning.ClusterSenses;
+import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.Delivery;
-import io.productify.optimizer.planning.Evaluation.PlanningSettings;
-import io.productify.optimizer.planning.Forecasting;
-import io.productify.optimizer.planning.Observation;
+import io.productify.optimizer.planning.MetricsCollector;
 import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.planning.PlanningPipeline;
 import io.productify.optimizer.planning.ReactiveMemory;
-import io.productify.optimizer.planning.Sizing;
+import io.productify.optimizer.planning.SignalCollector;
+import io.productify.optimizer.planning.Sizer;
+import io.productify.optimizer.planning.TrackingForecaster;
 import io.productify.optimizer.safety.SafetyShell;
 import java.time.Instant;
 import java.util.Map;
@@ -55,12 +55,15 @@ final class SimulatedOptimizer {
    * @param nanoTime measures how long planning takes
    */
   SimulatedOptimizer(
-      PlayedTrace played, Replay.Setup setup, Forecasting forecasting, LongSupplier nanoTime) {
+      PlayedTrace played,
+      Replay.Setup setup,
+      TrackingForecaster forecasting,
+      LongSupplier nanoTime) {
     this.source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity());
     ReactiveMemory memory = new ReactiveMemory(1);
-    Observation observation =
+    MetricsCollector observation =
         observation(
-            new Observation.Sources(
+            new MetricsCollector.Sources(
                 source,
                 new HistoryMemory(source, HistorySettings.defaults(), 1),
                 app -> LocalCalendar.UTC,
@@ -72,9 +75,9 @@ final class SimulatedOptimizer {
                 new PlanningSettings(setup.engines(), setup.parameters(), played.stepSeconds()),
                 observation,
                 forecasting,
-                new Sizing(demandInReplicas(played), oneUnitEach(), new HeadroomBook(1)),
+                new Sizer(demandInReplicas(played), oneUnitEach(), new HeadroomEstimator(1)),
                 new SafetyShell(setup.engines().named("exact")),
-                new Delivery(Mode.SERVE, memory),
+                new Committer(Mode.SERVE, memory),
                 Runnable::run),
             new PlanningDispatcher.Bounds(1, NO_LIMIT_MILLIS),
             new PlanningDispatcher.Clocks(this::stamp, nanoTime),
@@ -92,17 +95,21 @@ final class SimulatedOptimizer {
   }
 
   /** Ignores warnings about policies: they were reported when the options were read. */
-  private ClusterSenses senses(ReactiveMemory memory) {
-    return new ClusterSenses(
-        new ClusterSenses.Sources(source, NO_NODES), () -> PolicyBook.EMPTY, memory, text -> {});
+  private SignalCollector senses(ReactiveMemory memory) {
+    return new SignalCollector(
+        new SignalCollector.Sources(source, NO_NODES),
+        () -> PolicyCatalog.EMPTY,
+        memory,
+        text -> {});
   }
 
-  private static Observation observation(Observation.Sources sources, int stalenessSeconds) {
-    return new Observation(
+  private static MetricsCollector observation(
+      MetricsCollector.Sources sources, int stalenessSeconds) {
+    return new MetricsCollector(
         sources,
         new ReadingRules(RATE, stalenessSeconds),
         new LastKnown(new Allocation(1, 0), 1),
-        new Observation.Defaults(RATE, 1));
+        new MetricsCollector.Defaults(RATE, 1));
   }
 
   private DecisionStamp stamp() {

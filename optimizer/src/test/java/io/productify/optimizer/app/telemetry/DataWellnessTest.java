@@ -10,7 +10,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.MadeDecisions;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class DataWellnessTest {
 
-  private final ServingBook book = new ServingBook(100, 0.5, target -> {});
+  private final ServingStates book = new ServingStates(100, 0.5, target -> {});
 
   private void failed(String app, RuntimeException cause) {
     PlanRequest request =

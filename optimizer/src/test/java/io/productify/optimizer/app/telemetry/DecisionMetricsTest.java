@@ -12,22 +12,22 @@ import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.binding.Limit;
-import io.productify.optimizer.headroom.Promise;
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Evaluation.Stage;
 import io.productify.optimizer.planning.MadeDecisions;
 import io.productify.optimizer.planning.Parameter;
 import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.planning.PlanningContext.Stage;
 import io.productify.optimizer.planning.Shadows.ShadowPlan;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
-import io.productify.optimizer.serving.ServingBook;
+import io.productify.optimizer.serving.ServingStates;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Instant;
@@ -59,7 +59,7 @@ class DecisionMetricsTest {
           new EngineRegistry(
               List.of(new Hold(), new Proportional()),
               new EngineRegistry.Roles("hold", Optional.empty(), Set.of("proportional"))),
-          new ServingBook(2, 0.5, target -> {}));
+          new ServingStates(2, 0.5, target -> {}));
 
   private static PlanRequest request(String app) {
     return request("web", app);
@@ -303,7 +303,7 @@ class DecisionMetricsTest {
             request.options()));
   }
 
-  private double promise(String name) {
+  private double slo(String name) {
     return meters.get("pfy_" + name + "_ratio").tags("app", "shop", "group", "web").gauge().value();
   }
 
@@ -313,34 +313,34 @@ class DecisionMetricsTest {
 
   @Test
   void showsThePromiseWhatWasServedAndWhatIsLeftOfTheErrorBudget() {
-    Promise promise = new Promise(99.5, 7, 99.75, 0.5, false, 8000, 20);
-    metrics.decided(MadeDecisions.promising(request("shop"), promise));
-    assertThat(promise("service_level")).isEqualTo(0.995);
-    assertThat(promise("served")).isEqualTo(0.9975);
-    assertThat(promise("error_budget_remaining")).isEqualTo(0.5);
+    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20);
+    metrics.decided(MadeDecisions.promising(request("shop"), slo));
+    assertThat(slo("service_level")).isEqualTo(0.995);
+    assertThat(slo("served")).isEqualTo(0.9975);
+    assertThat(slo("error_budget_remaining")).isEqualTo(0.5);
     assertThat(requests("load")).isEqualTo(8000);
     assertThat(requests("unserved")).isEqualTo(20);
   }
 
   @Test
   void anAnswerWithoutTheLoadLeavesThePromiseAsItWas() {
-    Promise promise = new Promise(99.5, 7, 99.75, 0.5, false, 8000, 20);
-    metrics.decided(MadeDecisions.promising(request("shop"), promise));
+    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20);
+    metrics.decided(MadeDecisions.promising(request("shop"), slo));
     metrics.decided(answer(request("shop"), 3));
-    assertThat(promise("error_budget_remaining")).isEqualTo(0.5);
+    assertThat(slo("error_budget_remaining")).isEqualTo(0.5);
     assertThat(requests("load")).isEqualTo(8000);
   }
 
   @Test
   void whenThePromiseEndsItsGaugesAreUnknownAndItsCountersStay() {
     metrics.decided(priced());
-    assertThat(promise("error_budget_remaining")).isNaN();
+    assertThat(slo("error_budget_remaining")).isNaN();
     assertThat(requests("load")).as("there from the start").isZero();
-    Promise promise = new Promise(99.5, 7, 99.75, 0.5, false, 8000, 20);
-    metrics.decided(MadeDecisions.promising(request("shop"), promise));
+    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20);
+    metrics.decided(MadeDecisions.promising(request("shop"), slo));
     metrics.decided(priced());
-    assertThat(promise("service_level")).isNaN();
-    assertThat(promise("error_budget_remaining")).isNaN();
+    assertThat(slo("service_level")).isNaN();
+    assertThat(slo("error_budget_remaining")).isNaN();
     assertThat(requests("load")).isEqualTo(8000);
     assertThat(requests("unserved")).isEqualTo(20);
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.Fact;
 import io.productify.optimizer.decisions.LogUnavailableException;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.io.IOException;
@@ -65,15 +65,15 @@ class LogWriterTest {
     for (int n = 0; n < 3000; n++) {
       writer.add(Writers.made(n));
     }
-    writer.remember(new Fact.ResponseTime("shop", 0.5));
+    writer.remember(new StateRecord.ResponseTime("shop", 0.5));
     writer.close();
     assertThat(Writers.written(place())).isEqualTo(3000);
     assertThat(lost(writer)).isZero();
-    assertThat(restored(place())).containsExactly(new Fact.ResponseTime("shop", 0.5));
+    assertThat(restored(place())).containsExactly(new StateRecord.ResponseTime("shop", 0.5));
   }
 
-  private static List<Fact> restored(Database place) {
-    List<Fact> known = new CopyOnWriteArrayList<>();
+  private static List<StateRecord> restored(Database place) {
+    List<StateRecord> known = new CopyOnWriteArrayList<>();
     try (LogWriter next = Writers.writer(place, 10)) {
       next.start(known::add);
       assertThat(next.awaitRestored(Duration.ofSeconds(20))).isTrue();
@@ -86,14 +86,14 @@ class LogWriterTest {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     try (LogWriter writer = Writers.writer(place(), 10)) {
       start(writer);
-      writer.remember(new Fact.AskedCount(shop, 3));
-      writer.remember(new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64)));
-      writer.remember(new Fact.AskedCount(shop, 4));
+      writer.remember(new StateRecord.AskedCount(shop, 3));
+      writer.remember(new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64)));
+      writer.remember(new StateRecord.AskedCount(shop, 4));
     }
     assertThat(restored(place()))
         .containsExactlyInAnyOrder(
-            new Fact.AskedCount(shop, 4),
-            new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64)));
+            new StateRecord.AskedCount(shop, 4),
+            new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64)));
   }
 
   @Test

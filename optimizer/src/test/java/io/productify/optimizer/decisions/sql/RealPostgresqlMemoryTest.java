@@ -3,7 +3,7 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.Fact;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -40,7 +40,7 @@ class RealPostgresqlMemoryTest {
   /** The parts of one optimizer that use the store. */
   private static final class Instance implements AutoCloseable {
     private final LogWriter writer = Writers.writer(postgresql.database(), 10);
-    private final List<Fact> told = new CopyOnWriteArrayList<>();
+    private final List<StateRecord> told = new CopyOnWriteArrayList<>();
     private final StoredMemory memory = new StoredMemory(writer, told::add, Runnable::run);
 
     Instance() {
@@ -64,8 +64,8 @@ class RealPostgresqlMemoryTest {
     return stage.toCompletableFuture().get(10, TimeUnit.SECONDS);
   }
 
-  private static Fact.Acted acted(ScalingTarget target) {
-    return new Fact.Acted(
+  private static StateRecord.Acted acted(ScalingTarget target) {
+    return new StateRecord.Acted(
         target, new ReactiveState.Acted(3, 4, Decisions.NOON), Set.of(Trigger.MAX_CPU));
   }
 

@@ -3,7 +3,7 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.Fact;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
@@ -55,17 +55,18 @@ class SchemaTest {
   @Test
   void isBroughtUpToDateAndKeepsWhatItHas() throws Exception {
     madeByTheFirstVersion();
-    Fact.Acted acted =
-        new Fact.Acted(SHOP, new ReactiveState.Acted(4, 7, Decisions.NOON), Set.of());
+    StateRecord.Acted acted =
+        new StateRecord.Acted(SHOP, new ReactiveState.Acted(4, 7, Decisions.NOON), Set.of());
     Database settings = new Database(place(), Optional.empty());
     try (Store store = new Store(settings)) {
-      assertThat(StoreContract.facts(store, 10)).containsExactly(new Fact.AskedCount(SHOP, 4));
+      assertThat(StoreContract.facts(store, 10))
+          .containsExactly(new StateRecord.AskedCount(SHOP, 4));
       store.write(List.of(), StoreContract.known(2, acted));
       assertThat(StoreContract.facts(store, 10))
-          .containsExactlyInAnyOrder(acted, new Fact.AskedCount(SHOP, 4));
+          .containsExactlyInAnyOrder(acted, new StateRecord.AskedCount(SHOP, 4));
     }
     DecisionSummary old = new SqlDecisionLog(settings).decision("old").orElseThrow();
     assertThat(old.load()).isPresent();
-    assertThat(old.promise()).as("older than any promise").isEmpty();
+    assertThat(old.slo()).as("older than any promise").isEmpty();
   }
 }

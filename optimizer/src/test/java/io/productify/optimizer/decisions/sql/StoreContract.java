@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.productify.optimizer.decisions.DecisionQuery;
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.Fact;
 import io.productify.optimizer.decisions.LogUnavailableException;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.DecisionTable.Row;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import io.productify.optimizer.engine.reactive.ReactiveState;
@@ -81,11 +81,11 @@ abstract class StoreContract {
     ScalingTarget staging = ScalingTarget.of("web", identity, "server");
     ScalingTarget plain = ScalingTarget.of("web", "shop", "server");
     write(Decisions.of(1, plain, 5), Decisions.of(2, staging, 2));
-    Fact[] facts = {
-      new Fact.ReplicaSize("web", plain.sizeOwner(), "server", new Allocation(500, 64)),
-      new Fact.ReplicaSize("web", staging.sizeOwner(), "server", new Allocation(4000, 64)),
-      new Fact.HeadroomState(plain, "1"),
-      new Fact.HeadroomState(staging, "2")
+    StateRecord[] facts = {
+      new StateRecord.ReplicaSize("web", plain.sizeOwner(), "server", new Allocation(500, 64)),
+      new StateRecord.ReplicaSize("web", staging.sizeOwner(), "server", new Allocation(4000, 64)),
+      new StateRecord.HeadroomState(plain, "1"),
+      new StateRecord.HeadroomState(staging, "2")
     };
 
     try (Store store = new Store(database())) {
@@ -249,11 +249,11 @@ abstract class StoreContract {
     assertThat(log().find(ALL).decisions()).containsExactly(Decisions.planned(1, 6));
   }
 
-  static List<Known> known(long atMillis, Fact... facts) {
+  static List<Known> known(long atMillis, StateRecord... facts) {
     return Stream.of(facts).map(fact -> new Known(fact, atMillis)).toList();
   }
 
-  static List<Fact> facts(Store store, int limit) {
+  static List<StateRecord> facts(Store store, int limit) {
     return store.facts(limit).stream().map(Known::fact).toList();
   }
 
@@ -262,20 +262,21 @@ abstract class StoreContract {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     try (Store one = new Store(database());
         Store other = new Store(database())) {
-      other.write(List.of(), known(NOW + 1, new Fact.AskedCount(shop, 8)));
-      one.write(List.of(), known(NOW, new Fact.AskedCount(shop, 4)));
-      assertThat(facts(one, 10)).containsExactly(new Fact.AskedCount(shop, 8));
+      other.write(List.of(), known(NOW + 1, new StateRecord.AskedCount(shop, 8)));
+      one.write(List.of(), known(NOW, new StateRecord.AskedCount(shop, 4)));
+      assertThat(facts(one, 10)).containsExactly(new StateRecord.AskedCount(shop, 8));
     }
   }
 
   @Test
   void anInstanceIsToldWhatOthersWroteOfAnApplicationAndNothingElse() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
-    Fact.Acted acted =
-        new Fact.Acted(shop, new ReactiveState.Acted(4, 7, Decisions.NOON), Set.of());
-    Fact.ReplicaSize size = new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64));
-    Fact.ResponseTime responseTime = new Fact.ResponseTime("shop", 0.25);
-    Fact.HeadroomState headroom = new Fact.HeadroomState(shop, "1 99 0.5");
+    StateRecord.Acted acted =
+        new StateRecord.Acted(shop, new ReactiveState.Acted(4, 7, Decisions.NOON), Set.of());
+    StateRecord.ReplicaSize size =
+        new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64));
+    StateRecord.ResponseTime responseTime = new StateRecord.ResponseTime("shop", 0.25);
+    StateRecord.HeadroomState headroom = new StateRecord.HeadroomState(shop, "1 99 0.5");
     try (Store one = new Store(database());
         Store other = new Store(database())) {
       one.write(
@@ -286,13 +287,13 @@ abstract class StoreContract {
               size,
               responseTime,
               headroom,
-              new Fact.AskedCount(ScalingTarget.of("web", "blog", "server"), 9)));
-      other.write(List.of(), known(NOW, new Fact.AskedCount(shop, 7)));
+              new StateRecord.AskedCount(ScalingTarget.of("web", "blog", "server"), 9)));
+      other.write(List.of(), known(NOW, new StateRecord.AskedCount(shop, 7)));
 
       assertThat(other.factsOfOthers(shop))
           .containsExactlyInAnyOrderElementsOf(known(NOW, acted, size, responseTime, headroom));
       assertThat(one.another().factsOfOthers(shop))
-          .containsExactlyElementsOf(known(NOW, new Fact.AskedCount(shop, 7)));
+          .containsExactlyElementsOf(known(NOW, new StateRecord.AskedCount(shop, 7)));
     }
   }
 
@@ -304,23 +305,23 @@ abstract class StoreContract {
           List.of(),
           known(
               NOW,
-              new Fact.ReplicaSize("web", "", "server", new Allocation(1, 2)),
-              new Fact.ResponseTime("shop", 0.25),
-              new Fact.AskedCount(shop, 4)));
+              new StateRecord.ReplicaSize("web", "", "server", new Allocation(1, 2)),
+              new StateRecord.ResponseTime("shop", 0.25),
+              new StateRecord.AskedCount(shop, 4)));
       store.write(
           List.of(),
-          known(NOW, new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64))));
+          known(NOW, new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64))));
       store.write(
           List.of(),
-          known(NOW + 1, new Fact.ReplicaSize("new", "", "server", new Allocation(7, 8))));
+          known(NOW + 1, new StateRecord.ReplicaSize("new", "", "server", new Allocation(7, 8))));
       assertThat(facts(store, 10))
           .containsExactlyInAnyOrder(
-              new Fact.ReplicaSize("web", "", "server", new Allocation(500, 64)),
-              new Fact.ReplicaSize("new", "", "server", new Allocation(7, 8)),
-              new Fact.ResponseTime("shop", 0.25),
-              new Fact.AskedCount(shop, 4));
+              new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64)),
+              new StateRecord.ReplicaSize("new", "", "server", new Allocation(7, 8)),
+              new StateRecord.ResponseTime("shop", 0.25),
+              new StateRecord.AskedCount(shop, 4));
       assertThat(facts(store, 1))
-          .contains(new Fact.ReplicaSize("new", "", "server", new Allocation(7, 8)))
+          .contains(new StateRecord.ReplicaSize("new", "", "server", new Allocation(7, 8)))
           .hasSize(3);
     }
   }
@@ -328,19 +329,20 @@ abstract class StoreContract {
   @Test
   void theLastChangeOfACountComesBackAsItWentIn() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
-    Fact.Acted first =
-        new Fact.Acted(
+    StateRecord.Acted first =
+        new StateRecord.Acted(
             shop, new ReactiveState.Acted(9, 7, Decisions.NOON.minusMillis(7)), Set.of());
-    Fact.Acted last =
-        new Fact.Acted(
+    StateRecord.Acted last =
+        new StateRecord.Acted(
             shop,
             new ReactiveState.Acted(4, 7, Decisions.NOON),
             Set.of(Trigger.MAX_CPU, Trigger.THROTTLE));
     try (Store store = new Store(database())) {
-      store.write(List.of(), known(NOW, first, new Fact.AskedCount(shop, 7)));
-      assertThat(facts(store, 10)).contains(first, new Fact.AskedCount(shop, 7));
+      store.write(List.of(), known(NOW, first, new StateRecord.AskedCount(shop, 7)));
+      assertThat(facts(store, 10)).contains(first, new StateRecord.AskedCount(shop, 7));
       store.write(List.of(), known(NOW + 1, last));
-      assertThat(facts(store, 10)).containsExactlyInAnyOrder(last, new Fact.AskedCount(shop, 7));
+      assertThat(facts(store, 10))
+          .containsExactlyInAnyOrder(last, new StateRecord.AskedCount(shop, 7));
     }
   }
 
@@ -348,9 +350,10 @@ abstract class StoreContract {
   void theNewestHeadroomOfAnApplicationComesBackAsItWentIn() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     try (Store store = new Store(database())) {
-      store.write(List.of(), known(NOW, new Fact.HeadroomState(shop, "1 99 0.5")));
-      store.write(List.of(), known(NOW + 1, new Fact.HeadroomState(shop, "1 99 0.25")));
-      assertThat(facts(store, 10)).containsExactly(new Fact.HeadroomState(shop, "1 99 0.25"));
+      store.write(List.of(), known(NOW, new StateRecord.HeadroomState(shop, "1 99 0.5")));
+      store.write(List.of(), known(NOW + 1, new StateRecord.HeadroomState(shop, "1 99 0.25")));
+      assertThat(facts(store, 10))
+          .containsExactly(new StateRecord.HeadroomState(shop, "1 99 0.25"));
     }
   }
 
@@ -404,7 +407,7 @@ abstract class StoreContract {
   @Test
   void aLatencyLimitReachesOtherInstances() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
-    Fact limit = new Fact.LatencyLimit(0.2, shop, 40.5);
+    StateRecord limit = new StateRecord.LatencyLimit(0.2, shop, 40.5);
     try (Store one = new Store(database());
         Store other = new Store(database())) {
       one.write(List.of(), known(NOW, limit));

@@ -3,7 +3,7 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.Fact;
+import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -19,12 +19,12 @@ class WaitingFactsTest {
   private final WaitingFacts facts = new WaitingFacts(2);
 
   private static Known asked(int count, long atMillis) {
-    return new Known(new Fact.AskedCount(SHOP, count), atMillis);
+    return new Known(new StateRecord.AskedCount(SHOP, count), atMillis);
   }
 
   private static Known acted(int to) {
     return new Known(
-        new Fact.Acted(SHOP, new ReactiveState.Acted(4, to, Decisions.NOON), Set.of()), 1);
+        new StateRecord.Acted(SHOP, new ReactiveState.Acted(4, to, Decisions.NOON), Set.of()), 1);
   }
 
   private List<Known> due(boolean all) {
@@ -33,7 +33,7 @@ class WaitingFactsTest {
 
   @Test
   void changesOfCountsAreDueAtOnceAndTheRestWhenItIsTime() {
-    Known responseTime = new Known(new Fact.ResponseTime("shop", 0.5), 1);
+    Known responseTime = new Known(new StateRecord.ResponseTime("shop", 0.5), 1);
     facts.put(responseTime);
     facts.put(asked(3, 1));
     facts.put(asked(4, 2));
@@ -43,7 +43,7 @@ class WaitingFactsTest {
 
   @Test
   void whoWaitsForAChangeIsToldWhenItOrALaterOneIsWritten() {
-    Object key = Fact.Acted.keyOf(SHOP);
+    Object key = StateRecord.Acted.keyOf(SHOP);
     assertThat(facts.written(key)).as("nothing waits").isDone();
     facts.put(acted(5));
     CompletableFuture<Void> first = facts.written(key);
@@ -69,12 +69,13 @@ class WaitingFactsTest {
 
   @Test
   void aFactWithoutRoomIsDroppedAndAKnownOneIsReplaced() {
-    facts.put(new Known(new Fact.ResponseTime("a", 1), 1));
-    facts.put(new Known(new Fact.ResponseTime("b", 1), 1));
-    facts.put(new Known(new Fact.ResponseTime("c", 1), 1));
-    facts.put(new Known(new Fact.ResponseTime("b", 2), 1));
+    facts.put(new Known(new StateRecord.ResponseTime("a", 1), 1));
+    facts.put(new Known(new StateRecord.ResponseTime("b", 1), 1));
+    facts.put(new Known(new StateRecord.ResponseTime("c", 1), 1));
+    facts.put(new Known(new StateRecord.ResponseTime("b", 2), 1));
     assertThat(due(true))
         .extracting(Known::fact)
-        .containsExactly(new Fact.ResponseTime("a", 1), new Fact.ResponseTime("b", 2));
+        .containsExactly(
+            new StateRecord.ResponseTime("a", 1), new StateRecord.ResponseTime("b", 2));
   }
 }

@@ -7,7 +7,7 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Plan;
-import io.productify.optimizer.engine.PlanProblem.Senses;
+import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
 import io.productify.optimizer.engine.PlanProblems;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -20,7 +20,8 @@ class NodeShareEngineTest {
   private static Plan plan(NodeRule rule, int nodes) {
     return ENGINE.plan(
         PlanProblems.random(1)
-            .sensing(new Senses(Optional.empty(), Optional.of(new NodeView(rule, nodes)))));
+            .withSignals(
+                new ClusterSignals(Optional.empty(), Optional.of(new NodeView(rule, nodes)))));
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.productify.optimizer.engine.reactive;
 
-import static io.productify.optimizer.engine.reactive.Situations.calm;
-import static io.productify.optimizer.engine.reactive.Situations.policy;
-import static io.productify.optimizer.engine.reactive.Situations.replicas;
-import static io.productify.optimizer.engine.reactive.Situations.verdict;
+import static io.productify.optimizer.engine.reactive.RuleInputs.calm;
+import static io.productify.optimizer.engine.reactive.RuleInputs.policy;
+import static io.productify.optimizer.engine.reactive.RuleInputs.recommendation;
+import static io.productify.optimizer.engine.reactive.RuleInputs.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.policy.PolicyField;
@@ -14,38 +14,41 @@ class GuardsTest {
 
   private static final Signals BURNING = calm().with(Signal.MAX_CPU, 99).with(Signal.REJECTED, 2);
 
-  private static void assertGuarded(Verdict verdict, Block block) {
-    assertThat(verdict.change()).isZero();
-    assertThat(verdict.nodeNeed()).isEmpty();
-    assertThat(verdict.blockedBy()).contains(block);
+  private static void assertGuarded(Recommendation recommendation, Block block) {
+    assertThat(recommendation.change()).isZero();
+    assertThat(recommendation.nodeNeed()).isEmpty();
+    assertThat(recommendation.blockedBy()).contains(block);
   }
 
   @Test
   void aDisabledPolicyScalesNothingEvenInAnEmergency() {
-    assertGuarded(verdict(BURNING, policy().with(PolicyField.ENABLED, false)), Block.DISABLED);
-    assertThat(verdict(BURNING).blockedBy()).contains(Block.CLUSTER_FULL);
+    assertGuarded(
+        recommendation(BURNING, policy().with(PolicyField.ENABLED, false)), Block.DISABLED);
+    assertThat(recommendation(BURNING).blockedBy()).contains(Block.CLUSTER_FULL);
   }
 
   @Test
   void noneRunningAndNoneDesiredIsStopped() {
-    assertGuarded(verdict(replicas(BURNING, 0, 0)), Block.STOPPED);
+    assertGuarded(recommendation(replicas(BURNING, 0, 0)), Block.STOPPED);
   }
 
   @Test
   void noneRunningOfSomeDesiredIsACrashLoop() {
-    assertGuarded(verdict(replicas(BURNING, 0, 1)), Block.CRASH_LOOP);
-    assertGuarded(verdict(replicas(BURNING, 0, 9)), Block.CRASH_LOOP);
+    assertGuarded(recommendation(replicas(BURNING, 0, 1)), Block.CRASH_LOOP);
+    assertGuarded(recommendation(replicas(BURNING, 0, 9)), Block.CRASH_LOOP);
   }
 
   @Test
   void oneRunningOfSomeDesiredIsNoCrashLoop() {
-    assertThat(verdict(replicas(calm().with(Signal.MAX_CPU, 99), 1, 3)).change()).isEqualTo(3);
+    assertThat(recommendation(replicas(calm().with(Signal.MAX_CPU, 99), 1, 3)).change())
+        .isEqualTo(3);
   }
 
   @Test
   void anIncoherentPolicyChangesNothing() {
-    Verdict verdict = verdict(BURNING, policy().with(PolicyField.MIN_REPLICAS, 0));
-    assertGuarded(verdict, Block.INCOHERENT_POLICY);
-    assertThat(verdict.text()).endsWith("min_replicas must be at least 1, was 0");
+    Recommendation recommendation =
+        recommendation(BURNING, policy().with(PolicyField.MIN_REPLICAS, 0));
+    assertGuarded(recommendation, Block.INCOHERENT_POLICY);
+    assertThat(recommendation.text()).endsWith("min_replicas must be at least 1, was 0");
   }
 }

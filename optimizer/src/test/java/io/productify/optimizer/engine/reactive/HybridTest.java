@@ -12,7 +12,7 @@ import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.PlanProblem.Senses;
+import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
 import io.productify.optimizer.engine.PlanProblems;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.QueueService;
@@ -34,7 +34,7 @@ class HybridTest {
   private static final Engine PLANNER = new Proportional();
   private static final Engine HYBRID = new Hybrid(PLANNER);
 
-  private record Case(PlanProblem problem, int[] planned, int[] hybrid, Situation situation) {}
+  private record Case(PlanProblem problem, int[] planned, int[] hybrid, RuleInput ruleInput) {}
 
   private static void forEachCase(Consumer<Case> check) {
     for (long seed = 0; seed < PROBLEMS; seed++) {
@@ -42,11 +42,12 @@ class HybridTest {
       if (crashes(alone.fleet())) {
         continue;
       }
-      Situation situation = situation(alone, new Random(seed));
-      PlanProblem problem = alone.sensing(new Senses(Optional.of(situation), Optional.empty()));
+      RuleInput ruleInput = ruleInput(alone, new Random(seed));
+      PlanProblem problem =
+          alone.withSignals(new ClusterSignals(Optional.of(ruleInput), Optional.empty()));
       check.accept(
           new Case(
-              problem, PLANNER.plan(problem).counts(), HYBRID.plan(problem).counts(), situation));
+              problem, PLANNER.plan(problem).counts(), HYBRID.plan(problem).counts(), ruleInput));
     }
   }
 
@@ -58,8 +59,10 @@ class HybridTest {
   void aCrashLoopKeepsTheCount() {
     Fleet down = new Fleet(0, 3, new Limits(1, 20), new Ramp(20, 20));
     PlanProblem problem = PlanProblems.withFleet(PlanProblems.serving(3, 900, 900, 900, 900), down);
-    Situation situation = situation(problem, new Random(1));
-    Plan plan = HYBRID.plan(problem.sensing(new Senses(Optional.of(situation), Optional.empty())));
+    RuleInput ruleInput = ruleInput(problem, new Random(1));
+    Plan plan =
+        HYBRID.plan(
+            problem.withSignals(new ClusterSignals(Optional.of(ruleInput), Optional.empty())));
     assertThat(plan.counts()).containsOnly(3);
     assertThat(plan.notes()).extracting(Plan.Note::kind).contains(Plan.Note.Kind.NO_CHANGE);
   }
@@ -68,9 +71,9 @@ class HybridTest {
   void theNotesNameTheFloorThatRaisedThePlan() {
     forEachCase(
         one -> {
-          int floor = Hybrid.floor(one.situation());
+          int floor = Hybrid.floor(one.ruleInput());
           boolean held =
-              floor <= one.situation().signals().total()
+              floor <= one.ruleInput().signals().total()
                   && !java.util.Arrays.equals(one.hybrid(), one.planned());
           assertThat(
                   HYBRID.plan(one.problem()).notes().stream()
@@ -81,7 +84,7 @@ class HybridTest {
         });
   }
 
-  private static Situation situation(PlanProblem problem, Random random) {
+  private static RuleInput ruleInput(PlanProblem problem, Random random) {
     double level = random.nextBoolean() ? 25 : 120;
     Map<Signal, Double> measured = new EnumMap<>(Signal.class);
     for (Signal signal : Signal.values()) {
@@ -99,7 +102,7 @@ class HybridTest {
     Timers timers =
         new Timers(
             Duration.ofHours(1), Duration.ofHours(1), Optional.empty(), Optional.empty(), Set.of());
-    return new Situation(new Signals(fleet.running(), fleet.pending(), measured), policy, timers);
+    return new RuleInput(new Signals(fleet.running(), fleet.pending(), measured), policy, timers);
   }
 
   @Test
@@ -117,7 +120,7 @@ class HybridTest {
     int[] raised = {0};
     forEachCase(
         one -> {
-          int asked = one.problem().fleet().limits().clamp(Hybrid.floor(one.situation()));
+          int asked = one.problem().fleet().limits().clamp(Hybrid.floor(one.ruleInput()));
           for (int t = one.problem().firstStep(); t < one.planned().length; t++) {
             assertThat(one.hybrid()[t]).isEqualTo(Math.max(one.planned()[t], asked));
             raised[0] += one.hybrid()[t] > one.planned()[t] ? 1 : 0;
@@ -131,12 +134,12 @@ class HybridTest {
     int[] gone = {0};
     forEachCase(
         one -> {
-          int total = one.situation().signals().total();
+          int total = one.ruleInput().signals().total();
           for (int t = one.problem().firstStep(); t < one.planned().length; t++) {
             if (one.hybrid()[t] < total && total <= one.problem().fleet().limits().ceiling()) {
               assertThat(one.planned()[t]).isLessThan(total);
-              assertThat(Reconciliation.of(one.situation()).count()).isLessThanOrEqualTo(total);
-              assertThat(ReactiveRules.lowestSafeCount(one.situation()))
+              assertThat(Reconciliation.of(one.ruleInput()).count()).isLessThanOrEqualTo(total);
+              assertThat(ReactiveRules.lowestSafeCount(one.ruleInput()))
                   .isLessThanOrEqualTo(one.hybrid()[t]);
               gone[0]++;
             }
@@ -150,10 +153,10 @@ class HybridTest {
     int[] added = {0};
     forEachCase(
         one -> {
-          int total = one.situation().signals().total();
-          int asked = Reconciliation.of(one.situation()).count();
+          int total = one.ruleInput().signals().total();
+          int asked = Reconciliation.of(one.ruleInput()).count();
           if (asked > total) {
-            assertThat(Hybrid.floor(one.situation())).isEqualTo(asked);
+            assertThat(Hybrid.floor(one.ruleInput())).isEqualTo(asked);
             added[0]++;
           }
         });

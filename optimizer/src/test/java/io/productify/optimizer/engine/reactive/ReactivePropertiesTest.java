@@ -22,14 +22,14 @@ class ReactivePropertiesTest {
 
   private static final int SITUATIONS = RandomCases.of(50_000);
 
-  private static void forEachSituation(Consumer<Situation> check) {
+  private static void forEachSituation(Consumer<RuleInput> check) {
     for (long seed = 0; seed < SITUATIONS; seed++) {
       check.accept(random(new Random(seed)));
     }
   }
 
   /** Every other situation has a low load, so that scale-downs are frequent. */
-  private static Situation random(Random random) {
+  private static RuleInput random(Random random) {
     double level = random.nextBoolean() ? 0.3 : 1.2;
     Map<Signal, Double> measured = new EnumMap<>(Signal.class);
     for (Signal signal : Signal.values()) {
@@ -48,7 +48,7 @@ class ReactivePropertiesTest {
         ReactivePolicy.standard(min, min + random.nextInt(8))
             .with(PolicyField.SCALE_DOWN_MAX_STEP, 1 + random.nextInt(6))
             .with(PolicyField.SCALE_DOWN_CPU, 1 + 68 * random.nextDouble());
-    return new Situation(
+    return new RuleInput(
         new Signals(running, random.nextInt(3) == 0 ? 1 : 0, measured), policy, timers(random));
   }
 
@@ -69,36 +69,38 @@ class ReactivePropertiesTest {
 
   @Test
   void aCountNeverLeavesItsLimits() {
-    List<Verdict> seen = new ArrayList<>();
+    List<Recommendation> seen = new ArrayList<>();
     forEachSituation(
-        situation -> {
-          Verdict verdict = ReactiveRules.evaluate(situation);
-          int before = situation.signals().total();
-          int after = before + verdict.change();
+        ruleInput -> {
+          Recommendation recommendation = ReactiveRules.evaluate(ruleInput);
+          int before = ruleInput.signals().total();
+          int after = before + recommendation.change();
           assertThat(after)
               .isBetween(
-                  Math.min(before, situation.policy().min()),
-                  Math.max(before, situation.policy().max()));
-          seen.add(verdict);
+                  Math.min(before, ruleInput.policy().min()),
+                  Math.max(before, ruleInput.policy().max()));
+          seen.add(recommendation);
         });
-    assertThat(seen).extracting(verdict -> Integer.signum(verdict.change())).contains(-1, 0, 1);
+    assertThat(seen)
+        .extracting(recommendation -> Integer.signum(recommendation.change()))
+        .contains(-1, 0, 1);
   }
 
   @Test
   void theRemainingReplicasAreNeverTooBusy() {
     int[] fewer = {0};
     forEachSituation(
-        situation -> {
-          int total = situation.signals().total();
-          int fewest = ReactiveRules.lowestSafeCount(situation);
+        ruleInput -> {
+          int total = ruleInput.signals().total();
+          int fewest = ReactiveRules.lowestSafeCount(ruleInput);
           assertThat(fewest).isLessThanOrEqualTo(total);
           if (fewest < total) {
             fewer[0]++;
-            double cpu = situation.signals().of(Signal.AVERAGE_CPU).orElseThrow();
-            assertThat(cpu * situation.signals().running() / fewest).isLessThan(59.5);
-            assertThat(fewest).isGreaterThanOrEqualTo(situation.policy().min());
+            double cpu = ruleInput.signals().of(Signal.AVERAGE_CPU).orElseThrow();
+            assertThat(cpu * ruleInput.signals().running() / fewest).isLessThan(59.5);
+            assertThat(fewest).isGreaterThanOrEqualTo(ruleInput.policy().min());
           }
-          int idle = ReactiveRules.evaluate(situation).change();
+          int idle = ReactiveRules.evaluate(ruleInput).change();
           if (idle < 0) {
             assertThat(fewest)
                 .as("what the rules remove they can bear")
@@ -111,9 +113,9 @@ class ReactivePropertiesTest {
   @Test
   void aCrashLoopIsNeverScaled() {
     forEachSituation(
-        situation -> {
-          if (situation.signals().running() == 0) {
-            assertThat(ReactiveRules.evaluate(situation).change()).isZero();
+        ruleInput -> {
+          if (ruleInput.signals().running() == 0) {
+            assertThat(ReactiveRules.evaluate(ruleInput).change()).isZero();
           }
         });
   }
@@ -128,9 +130,9 @@ class ReactivePropertiesTest {
             Signal.AVERAGE_LIMIT_MEMORY,
             Signal.FAILED);
     forEachSituation(
-        situation -> {
-          if (!situation.signals().measured().keySet().containsAll(needed)) {
-            assertThat(ReactiveRules.evaluate(situation).change()).isNotNegative();
+        ruleInput -> {
+          if (!ruleInput.signals().measured().keySet().containsAll(needed)) {
+            assertThat(ReactiveRules.evaluate(ruleInput).change()).isNotNegative();
           }
         });
   }
@@ -138,11 +140,11 @@ class ReactivePropertiesTest {
   @Test
   void noReplicaIsRemovedAfterASignalWasLost() {
     forEachSituation(
-        situation -> {
-          for (Signal lost : situation.signals().measured().keySet()) {
-            Signals poorer = Situations.losing(situation.signals(), lost);
-            if (situation.policy().uses(lost)) {
-              Situation after = new Situation(poorer, situation.policy(), situation.timers());
+        ruleInput -> {
+          for (Signal lost : ruleInput.signals().measured().keySet()) {
+            Signals poorer = RuleInputs.losing(ruleInput.signals(), lost);
+            if (ruleInput.policy().uses(lost)) {
+              RuleInput after = new RuleInput(poorer, ruleInput.policy(), ruleInput.timers());
               assertThat(ReactiveRules.evaluate(after).change()).isNotNegative();
             }
           }
@@ -153,20 +155,20 @@ class ReactivePropertiesTest {
   void theLastTargetKeepsTheLimitsAndLowersNothing() {
     Random random = new Random(1);
     forEachSituation(
-        situation -> {
-          Verdict verdict = ReactiveRules.evaluate(situation);
-          int total = situation.signals().total();
-          ReactivePolicy policy = situation.policy();
-          Situation remembered =
-              new Situation(
-                  situation.signals(), policy, situation.timers(), Optional.of(random.nextInt(15)));
+        ruleInput -> {
+          Recommendation recommendation = ReactiveRules.evaluate(ruleInput);
+          int total = ruleInput.signals().total();
+          ReactivePolicy policy = ruleInput.policy();
+          RuleInput remembered =
+              new RuleInput(
+                  ruleInput.signals(), policy, ruleInput.timers(), Optional.of(random.nextInt(15)));
           int count = Reconciliation.of(remembered).count();
           assertThat(count)
               .isBetween(
                   Math.min(total, policy.min()),
                   Math.max(total, Math.max(policy.min(), policy.max())));
-          assertThat(count).isGreaterThanOrEqualTo(total + verdict.change());
-          if (situation.signals().running() == 0) {
+          assertThat(count).isGreaterThanOrEqualTo(total + recommendation.change());
+          if (ruleInput.signals().running() == 0) {
             assertThat(count).isEqualTo(total);
           }
         });
@@ -175,8 +177,8 @@ class ReactivePropertiesTest {
   @Test
   void theSameSituationHasTheSameVerdict() {
     forEachSituation(
-        situation ->
-            assertThat(ReactiveRules.evaluate(situation))
-                .isEqualTo(ReactiveRules.evaluate(situation)));
+        ruleInput ->
+            assertThat(ReactiveRules.evaluate(ruleInput))
+                .isEqualTo(ReactiveRules.evaluate(ruleInput)));
   }
 }

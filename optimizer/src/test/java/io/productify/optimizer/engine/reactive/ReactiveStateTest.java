@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ReactiveStateTest {
 
   private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
-  private static final ReactivePolicy POLICY = Situations.policy();
+  private static final ReactivePolicy POLICY = RuleInputs.policy();
 
   private static ReactiveState.Seen seen(Signals signals, int second) {
     Map<Signal, Sample> samples = new EnumMap<>(Signal.class);
@@ -37,7 +37,7 @@ class ReactiveStateTest {
 
   @Test
   void aSampleWithoutANewerTimeKeepsItsLastValue() {
-    Signals busy = Situations.calm().with(Signal.AVERAGE_CPU, 80);
+    Signals busy = RuleInputs.calm().with(Signal.AVERAGE_CPU, 80);
     ReactiveState state = ReactiveState.NEW.after(seen(busy, 0), POLICY);
     Map<Signal, Sample> same = new EnumMap<>(Signal.class);
     same.putAll(seen(busy, 0).samples().newest());
@@ -53,17 +53,17 @@ class ReactiveStateTest {
 
   @Test
   void aSignalThatIsGoneIsMissing() {
-    ReactiveState state = ReactiveState.NEW.after(seen(Situations.calm(), 0), POLICY);
-    Signals without = Situations.without(Situations.calm(), Signal.AVERAGE_CPU);
+    ReactiveState state = ReactiveState.NEW.after(seen(RuleInputs.calm(), 0), POLICY);
+    Signals without = RuleInputs.without(RuleInputs.calm(), Signal.AVERAGE_CPU);
     assertThat(state.signals(seen(without, 10)).of(Signal.AVERAGE_CPU)).isEmpty();
   }
 
   @Test
   void aMissingSignalCountsAsLostForAnHour() {
-    Signals without = Situations.without(Situations.calm(), Signal.THROTTLE);
+    Signals without = RuleInputs.without(RuleInputs.calm(), Signal.THROTTLE);
     ReactiveState state =
         ReactiveState.NEW
-            .after(seen(Situations.calm(), 0), POLICY)
+            .after(seen(RuleInputs.calm(), 0), POLICY)
             .after(seen(without, 60), POLICY);
     assertThat(state.signals(seen(without, 3600)).lost()).containsExactly(Signal.THROTTLE);
     assertThat(state.signals(seen(without, 3601)).lost()).isEmpty();
@@ -72,12 +72,12 @@ class ReactiveStateTest {
 
   @Test
   void aBreakResetsTheTimeOfHighLoad() {
-    Signals busy = Situations.calm().with(Signal.AVERAGE_CPU, 80);
+    Signals busy = RuleInputs.calm().with(Signal.AVERAGE_CPU, 80);
     ReactiveState state =
         ReactiveState.NEW.after(seen(busy, 0), POLICY).after(seen(busy, 20), POLICY);
     assertThat(timersAt(state, 20).highFor()).isEqualTo(Duration.ofSeconds(20));
     assertThat(timersAt(state, 20).lowFor()).isZero();
-    ReactiveState broken = state.after(seen(Situations.calm(), 25), POLICY);
+    ReactiveState broken = state.after(seen(RuleInputs.calm(), 25), POLICY);
     assertThat(timersAt(broken, 25).highFor()).isZero();
     assertThat(timersAt(broken.after(seen(busy, 30), POLICY), 40).highFor())
         .isEqualTo(Duration.ofSeconds(10));
@@ -87,10 +87,10 @@ class ReactiveStateTest {
   void aBreakResetsTheTimeOfLowLoad() {
     ReactiveState state =
         ReactiveState.NEW
-            .after(seen(Situations.idle(5), 0), POLICY)
-            .after(seen(Situations.idle(5), 299), POLICY);
+            .after(seen(RuleInputs.idle(5), 0), POLICY)
+            .after(seen(RuleInputs.idle(5), 299), POLICY);
     assertThat(timersAt(state, 299).lowFor()).isEqualTo(Duration.ofSeconds(299));
-    Signals without = Situations.without(Situations.idle(5), Signal.MAX_CPU);
+    Signals without = RuleInputs.without(RuleInputs.idle(5), Signal.MAX_CPU);
     assertThat(timersAt(state.after(seen(without, 300), POLICY), 300).lowFor()).isZero();
   }
 
@@ -98,12 +98,12 @@ class ReactiveStateTest {
   void aLongPauseResetsTheTimeOfLowLoad() {
     ReactiveState state = ReactiveState.NEW;
     for (int second : new int[] {0, 10, 20, 80}) {
-      state = state.after(seen(Situations.idle(5), second), POLICY);
+      state = state.after(seen(RuleInputs.idle(5), second), POLICY);
     }
     assertThat(timersAt(state, 80).lowFor()).as("a pause of a minute").hasSeconds(80);
-    state = state.after(seen(Situations.idle(5), 700), POLICY);
+    state = state.after(seen(RuleInputs.idle(5), 700), POLICY);
     assertThat(timersAt(state, 700).lowFor()).isZero();
-    assertThat(timersAt(state.after(seen(Situations.idle(5), 710), POLICY), 710).lowFor())
+    assertThat(timersAt(state.after(seen(RuleInputs.idle(5), 710), POLICY), 710).lowFor())
         .hasSeconds(10);
   }
 
@@ -112,17 +112,17 @@ class ReactiveStateTest {
     ReactiveState state = ReactiveState.NEW;
     // Two checks at nearly the same time, every five minutes.
     for (int second : new int[] {0, 1, 300, 301, 600, 601, 900}) {
-      state = state.after(seen(Situations.idle(5), second), POLICY);
+      state = state.after(seen(RuleInputs.idle(5), second), POLICY);
     }
     assertThat(timersAt(state, 900).lowFor()).isGreaterThanOrEqualTo(Duration.ofMinutes(10));
   }
 
   @Test
   void theWaitForANodeBeginsWithTheFirstRequestThatSeesIt() {
-    Signals queued = Situations.calm().with(Signal.QUEUED, 1);
+    Signals queued = RuleInputs.calm().with(Signal.QUEUED, 1);
     ReactiveState state = ReactiveState.NEW.after(seen(queued, 0), POLICY);
     assertThat(state.signals(seen(queued, 61)).of(Signal.QUEUED_SECONDS)).hasValue(61);
-    ReactiveState placed = state.after(seen(Situations.calm(), 62), POLICY);
+    ReactiveState placed = state.after(seen(RuleInputs.calm(), 62), POLICY);
     assertThat(placed.signals(seen(queued, 70)).of(Signal.QUEUED_SECONDS)).hasValue(0);
   }
 
@@ -168,12 +168,12 @@ class ReactiveStateTest {
 
   @Test
   void aPartlyKnownSignalCanScaleUpButNotDown() {
-    ReactiveState idle = ReactiveState.NEW.after(seen(Situations.idle(5), 0), POLICY);
-    ReactiveState.Seen part = inPart(Situations.idle(5), Signal.RESPONSE_MS, 10);
+    ReactiveState idle = ReactiveState.NEW.after(seen(RuleInputs.idle(5), 0), POLICY);
+    ReactiveState.Seen part = inPart(RuleInputs.idle(5), Signal.RESPONSE_MS, 10);
     assertThat(timersAt(idle.after(part, POLICY), 20).lowFor())
         .as("idle by half is not idle")
         .isZero();
-    Signals busy = Situations.calm().with(Signal.AVERAGE_CPU, 99);
+    Signals busy = RuleInputs.calm().with(Signal.AVERAGE_CPU, 99);
     assertThat(
             timersAt(ReactiveState.NEW.after(inPart(busy, Signal.AVERAGE_CPU, 0), POLICY), 20)
                 .highFor())
@@ -182,11 +182,11 @@ class ReactiveStateTest {
 
   @Test
   void aPartlyKnownSampleIsNotRemembered() {
-    Signals idle = Situations.calm().with(Signal.AVERAGE_CPU, 1);
+    Signals idle = RuleInputs.calm().with(Signal.AVERAGE_CPU, 1);
     ReactiveState state = ReactiveState.NEW.after(inPart(idle, Signal.AVERAGE_CPU, 0), POLICY);
     assertThat(
             state
-                .signals(seen(Situations.calm().with(Signal.AVERAGE_CPU, 60), 0))
+                .signals(seen(RuleInputs.calm().with(Signal.AVERAGE_CPU, 60), 0))
                 .of(Signal.AVERAGE_CPU))
         .hasValue(60);
   }

@@ -1,7 +1,7 @@
 package io.productify.optimizer.engine.reactive;
 
-import static io.productify.optimizer.engine.reactive.Situations.calm;
-import static io.productify.optimizer.engine.reactive.Situations.replicas;
+import static io.productify.optimizer.engine.reactive.RuleInputs.calm;
+import static io.productify.optimizer.engine.reactive.RuleInputs.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.metrics.Signal;
@@ -12,7 +12,7 @@ class ReconciliationTest {
 
   private static Reconciliation outcome(int remembered, Signals signals) {
     return Reconciliation.of(
-        new Situation(signals, Situations.policy(), Situations.LONG_HELD, Optional.of(remembered)));
+        new RuleInput(signals, RuleInputs.policy(), RuleInputs.LONG_HELD, Optional.of(remembered)));
   }
 
   @Test
@@ -40,7 +40,7 @@ class ReconciliationTest {
   void theTargetIsRestoredBelowTheLowestCount() {
     assertThat(outcome(4, calm(1)).count()).isEqualTo(4);
     // The lowest count of 2 also applies without a remembered target.
-    assertThat(Reconciliation.of(Situations.of(calm(1))).count()).isEqualTo(2);
+    assertThat(Reconciliation.of(RuleInputs.of(calm(1))).count()).isEqualTo(2);
   }
 
   @Test

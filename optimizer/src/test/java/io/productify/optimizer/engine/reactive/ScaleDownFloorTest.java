@@ -1,10 +1,10 @@
 package io.productify.optimizer.engine.reactive;
 
-import static io.productify.optimizer.engine.reactive.Situations.afterDown;
-import static io.productify.optimizer.engine.reactive.Situations.afterUp;
-import static io.productify.optimizer.engine.reactive.Situations.calm;
-import static io.productify.optimizer.engine.reactive.Situations.policy;
-import static io.productify.optimizer.engine.reactive.Situations.without;
+import static io.productify.optimizer.engine.reactive.RuleInputs.afterDown;
+import static io.productify.optimizer.engine.reactive.RuleInputs.afterUp;
+import static io.productify.optimizer.engine.reactive.RuleInputs.calm;
+import static io.productify.optimizer.engine.reactive.RuleInputs.policy;
+import static io.productify.optimizer.engine.reactive.RuleInputs.without;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.policy.PolicyField;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ScaleDownFloorTest {
 
   private static int fewest(Signals signals) {
-    return ReactiveRules.lowestSafeCount(Situations.of(signals));
+    return ReactiveRules.lowestSafeCount(RuleInputs.of(signals));
   }
 
   private static Signals at(double cpu) {
@@ -48,7 +48,7 @@ class ScaleDownFloorTest {
 
   @Test
   void theLoadNeedNotHaveBeenLowForLong() {
-    Situation busy = new Situation(at(35), policy(), Situations.held(0, 0));
+    RuleInput busy = new RuleInput(at(35), policy(), RuleInputs.held(0, 0));
     assertThat(ReactiveRules.evaluate(busy).change()).as("the rules by themselves").isZero();
     assertThat(ReactiveRules.lowestSafeCount(busy)).isEqualTo(3);
   }
@@ -66,7 +66,7 @@ class ScaleDownFloorTest {
       })
   void noReplicaIsRemovedIfASignalIsMissing(Signal missing) {
     assertThat(fewest(without(at(20), missing))).isEqualTo(5);
-    assertThat(fewest(Situations.losing(at(20), missing))).isEqualTo(5);
+    assertThat(fewest(RuleInputs.losing(at(20), missing))).isEqualTo(5);
   }
 
   @ParameterizedTest(name = "{0} of {1}: {2}")
@@ -98,23 +98,23 @@ class ScaleDownFloorTest {
   }
 
   private static int fewest(Timers timers) {
-    return ReactiveRules.lowestSafeCount(new Situation(at(20), policy(), timers));
+    return ReactiveRules.lowestSafeCount(new RuleInput(at(20), policy(), timers));
   }
 
   @Test
   void pendingReplicasKeepTheCount() {
-    assertThat(fewest(Situations.replicas(at(20), 5, 1))).isEqualTo(6);
+    assertThat(fewest(RuleInputs.replicas(at(20), 5, 1))).isEqualTo(6);
   }
 
   @Test
   void aCrashLoopOrADisabledPolicyKeepsTheCount() {
-    assertThat(fewest(Situations.replicas(at(20), 0, 3))).as("crash loop").isEqualTo(3);
+    assertThat(fewest(RuleInputs.replicas(at(20), 0, 3))).as("crash loop").isEqualTo(3);
     ReactivePolicy off = policy().with(PolicyField.ENABLED, false);
-    assertThat(ReactiveRules.lowestSafeCount(Situations.of(at(20), off))).isEqualTo(5);
+    assertThat(ReactiveRules.lowestSafeCount(RuleInputs.of(at(20), off))).isEqualTo(5);
   }
 
   @Test
   void aCountBelowTheLowestIsNotRaised() {
-    assertThat(fewest(Situations.replicas(at(20), 1, 0))).isEqualTo(1);
+    assertThat(fewest(RuleInputs.replicas(at(20), 1, 0))).isEqualTo(1);
   }
 }

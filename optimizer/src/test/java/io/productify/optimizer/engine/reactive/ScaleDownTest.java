@@ -1,12 +1,12 @@
 package io.productify.optimizer.engine.reactive;
 
-import static io.productify.optimizer.engine.reactive.Situations.calm;
-import static io.productify.optimizer.engine.reactive.Situations.held;
-import static io.productify.optimizer.engine.reactive.Situations.idle;
-import static io.productify.optimizer.engine.reactive.Situations.policy;
-import static io.productify.optimizer.engine.reactive.Situations.replicas;
-import static io.productify.optimizer.engine.reactive.Situations.verdict;
-import static io.productify.optimizer.engine.reactive.Situations.without;
+import static io.productify.optimizer.engine.reactive.RuleInputs.calm;
+import static io.productify.optimizer.engine.reactive.RuleInputs.held;
+import static io.productify.optimizer.engine.reactive.RuleInputs.idle;
+import static io.productify.optimizer.engine.reactive.RuleInputs.policy;
+import static io.productify.optimizer.engine.reactive.RuleInputs.recommendation;
+import static io.productify.optimizer.engine.reactive.RuleInputs.replicas;
+import static io.productify.optimizer.engine.reactive.RuleInputs.without;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.policy.PolicyField;
@@ -35,8 +35,8 @@ class ScaleDownTest {
   @ParameterizedTest
   @MethodSource("edges")
   void everyConditionMustHoldAtOnce(Signal signal, double low, double high) {
-    assertThat(verdict(idle(5).with(signal, low)).change()).isNegative();
-    assertThat(verdict(idle(5).with(signal, high)).change()).isZero();
+    assertThat(recommendation(idle(5).with(signal, low)).change()).isNegative();
+    assertThat(recommendation(idle(5).with(signal, high)).change()).isZero();
   }
 
   @ParameterizedTest
@@ -51,10 +51,10 @@ class ScaleDownTest {
         "RESPONSE_MS"
       })
   void noReplicaIsRemovedIfANeededSignalIsMissing(Signal needed) {
-    Verdict verdict = verdict(without(idle(5), needed));
-    assertThat(verdict.change()).isZero();
-    assertThat(verdict.blockedBy()).contains(Block.MISSING_SIGNAL);
-    assertThat(verdict.text()).contains(needed.label());
+    Recommendation recommendation = recommendation(without(idle(5), needed));
+    assertThat(recommendation.change()).isZero();
+    assertThat(recommendation.blockedBy()).contains(Block.MISSING_SIGNAL);
+    assertThat(recommendation.text()).contains(needed.label());
   }
 
   @ParameterizedTest
@@ -62,25 +62,26 @@ class ScaleDownTest {
       value = Signal.class,
       names = {"THROTTLE", "MAX_LIMIT_MEMORY", "REQUEST_RATE", "QUEUED", "REJECTED"})
   void noReplicaIsRemovedAfterASignalWasLost(Signal lost) {
-    assertThat(verdict(Situations.losing(idle(5), lost)).blockedBy())
+    assertThat(recommendation(RuleInputs.losing(idle(5), lost)).blockedBy())
         .contains(Block.MISSING_SIGNAL);
-    assertThat(verdict(without(idle(5), lost)).change()).isNegative();
+    assertThat(recommendation(without(idle(5), lost)).change()).isNegative();
   }
 
   @Test
   void theLossOfAnUnusedSignalIsIgnored() {
-    assertThat(verdict(Situations.losing(idle(5), Signal.MAX_NODE_MEMORY)).change()).isNegative();
-    assertThat(verdict(Situations.losing(idle(5), Signal.ERROR_RATE)).change()).isNegative();
+    assertThat(recommendation(RuleInputs.losing(idle(5), Signal.MAX_NODE_MEMORY)).change())
+        .isNegative();
+    assertThat(recommendation(RuleInputs.losing(idle(5), Signal.ERROR_RATE)).change()).isNegative();
   }
 
   @Test
   void everyReplicaMustBeMeasured() {
-    assertThat(verdict(idle(5).with(Signal.MEASURED, 5)).change()).isNegative();
-    assertThat(verdict(idle(5).with(Signal.MEASURED, 6)).change()).isNegative();
-    Verdict verdict = verdict(idle(5).with(Signal.MEASURED, 4));
-    assertThat(verdict.change()).isZero();
-    assertThat(verdict.blockedBy()).contains(Block.MISSING_SIGNAL);
-    assertThat(verdict.text()).isEqualTo("only 4 of 5 replicas are measured: no removal");
+    assertThat(recommendation(idle(5).with(Signal.MEASURED, 5)).change()).isNegative();
+    assertThat(recommendation(idle(5).with(Signal.MEASURED, 6)).change()).isNegative();
+    Recommendation recommendation = recommendation(idle(5).with(Signal.MEASURED, 4));
+    assertThat(recommendation.change()).isZero();
+    assertThat(recommendation.blockedBy()).contains(Block.MISSING_SIGNAL);
+    assertThat(recommendation.text()).isEqualTo("only 4 of 5 replicas are measured: no removal");
   }
 
   @Test
@@ -89,34 +90,34 @@ class ScaleDownTest {
         policy()
             .with(PolicyField.SCALE_UP_CONNECTIONS, 500.0)
             .with(PolicyField.SCALE_DOWN_CONNECTIONS, 100.0);
-    assertThat(verdict(idle(5).with(Signal.CONNECTIONS, 99), policy).change()).isNegative();
-    assertThat(verdict(idle(5).with(Signal.CONNECTIONS, 100), policy).change()).isZero();
-    assertThat(verdict(idle(5), policy).blockedBy()).contains(Block.MISSING_SIGNAL);
+    assertThat(recommendation(idle(5).with(Signal.CONNECTIONS, 99), policy).change()).isNegative();
+    assertThat(recommendation(idle(5).with(Signal.CONNECTIONS, 100), policy).change()).isZero();
+    assertThat(recommendation(idle(5), policy).blockedBy()).contains(Block.MISSING_SIGNAL);
   }
 
   @Test
   void withoutTrafficNoResponseTimeIsNeeded() {
     Signals worker = without(without(idle(5), Signal.RESPONSE_MS), Signal.REQUEST_RATE);
-    assertThat(verdict(worker).change()).isNegative();
-    assertThat(verdict(worker.with(Signal.REQUEST_RATE, 0)).change()).isNegative();
+    assertThat(recommendation(worker).change()).isNegative();
+    assertThat(recommendation(worker.with(Signal.REQUEST_RATE, 0)).change()).isNegative();
   }
 
   @Test
   void theLowestCountIsKept() {
-    assertThat(verdict(idle(2)).change()).isZero();
-    assertThat(verdict(idle(3)).change()).isEqualTo(-1);
+    assertThat(recommendation(idle(2)).change()).isZero();
+    assertThat(recommendation(idle(3)).change()).isEqualTo(-1);
   }
 
   @Test
   void noReplicaIsRemovedWhileOthersStart() {
-    assertThat(verdict(replicas(idle(5), 5, 1)).change()).isZero();
+    assertThat(recommendation(replicas(idle(5), 5, 1)).change()).isZero();
   }
 
   @Test
   void theLoadMustBeLowFor300Seconds() {
-    Verdict early = ReactiveRules.evaluate(new Situation(idle(5), policy(), held(0, 299)));
+    Recommendation early = ReactiveRules.evaluate(new RuleInput(idle(5), policy(), held(0, 299)));
     assertThat(early.blockedBy()).contains(Block.DOWN_NOT_SUSTAINED);
-    assertThat(ReactiveRules.evaluate(new Situation(idle(5), policy(), held(0, 300))).change())
+    assertThat(ReactiveRules.evaluate(new RuleInput(idle(5), policy(), held(0, 300))).change())
         .isNegative();
   }
 
@@ -124,16 +125,16 @@ class ScaleDownTest {
   void theStepRemovesTheReplicasThatTheLoadDoesNotNeed() {
     ReactivePolicy free = policy().with(PolicyField.SCALE_DOWN_MAX_STEP, 100);
     // 10 of 30 percent is a third: ceil(9 / 3) = 3 stay of 9. Memory: 20 of 50 is 0.4: 4 stay.
-    assertThat(ScaleDown.step(Situations.of(idle(9), free))).isEqualTo(5);
+    assertThat(ScaleDown.step(RuleInputs.of(idle(9), free))).isEqualTo(5);
     // 29 of 30 percent: ceil(29 / 30 * 9) = 9 are needed, but one is removed.
-    assertThat(ScaleDown.step(Situations.of(idle(9).with(Signal.AVERAGE_CPU, 29), free)))
+    assertThat(ScaleDown.step(RuleInputs.of(idle(9).with(Signal.AVERAGE_CPU, 29), free)))
         .isEqualTo(1);
   }
 
   @Test
   void theStepIsAtMostTwoByDefault() {
-    assertThat(verdict(idle(9)).change()).isEqualTo(-2);
-    assertThat(verdict(idle(9), policy().with(PolicyField.SCALE_DOWN_MAX_STEP, 4)).change())
+    assertThat(recommendation(idle(9)).change()).isEqualTo(-2);
+    assertThat(recommendation(idle(9), policy().with(PolicyField.SCALE_DOWN_MAX_STEP, 4)).change())
         .isEqualTo(-4);
   }
 
@@ -142,8 +143,9 @@ class ScaleDownTest {
     ReactivePolicy narrow =
         policy().with(PolicyField.SCALE_DOWN_CPU, 60.0).with(PolicyField.MIN_REPLICAS, 1);
     // 39.6 * 3 / 2 = 59.4 is under 0.85 * 70 = 59.5; 39.7 * 3 / 2 = 59.55 is not.
-    assertThat(verdict(idle(3).with(Signal.AVERAGE_CPU, 39.6), narrow).change()).isEqualTo(-1);
-    Verdict refused = verdict(idle(3).with(Signal.AVERAGE_CPU, 39.7), narrow);
+    assertThat(recommendation(idle(3).with(Signal.AVERAGE_CPU, 39.6), narrow).change())
+        .isEqualTo(-1);
+    Recommendation refused = recommendation(idle(3).with(Signal.AVERAGE_CPU, 39.7), narrow);
     assertThat(refused.change()).isZero();
     assertThat(refused.blockedBy()).contains(Block.SIMULATION_CPU);
   }
@@ -153,9 +155,9 @@ class ScaleDownTest {
     ReactivePolicy heavy = policy().with(PolicyField.SCALE_DOWN_MEM, 70.0);
     // Spread over 4 of 5 replicas 63 percent would be 78.75: over the threshold. It is not spread.
     // 0.85 * 75 = 63.75
-    assertThat(verdict(idle(5).with(Signal.AVERAGE_LIMIT_MEMORY, 63.7), heavy).change())
+    assertThat(recommendation(idle(5).with(Signal.AVERAGE_LIMIT_MEMORY, 63.7), heavy).change())
         .isEqualTo(-1);
-    assertThat(verdict(idle(5).with(Signal.AVERAGE_LIMIT_MEMORY, 63.8), heavy).blockedBy())
+    assertThat(recommendation(idle(5).with(Signal.AVERAGE_LIMIT_MEMORY, 63.8), heavy).blockedBy())
         .contains(Block.SIMULATION_MEMORY);
   }
 
@@ -163,16 +165,16 @@ class ScaleDownTest {
   void responseTimesMustBeBelowTheMargin() {
     ReactivePolicy slow = policy().with(PolicyField.SCALE_DOWN_RESPONSE_MS, 490.0);
     // 0.85 * 500 = 425
-    assertThat(verdict(idle(5).with(Signal.RESPONSE_MS, 424), slow).change()).isNegative();
-    assertThat(verdict(idle(5).with(Signal.RESPONSE_MS, 426), slow).blockedBy())
+    assertThat(recommendation(idle(5).with(Signal.RESPONSE_MS, 424), slow).change()).isNegative();
+    assertThat(recommendation(idle(5).with(Signal.RESPONSE_MS, 426), slow).blockedBy())
         .contains(Block.SIMULATION_RESPONSE);
   }
 
   @Test
   void aNormalLoadChangesNothing() {
-    Verdict verdict = verdict(calm());
-    assertThat(verdict.change()).isZero();
-    assertThat(verdict.blockedBy()).isEmpty();
-    assertThat(verdict.score()).isZero();
+    Recommendation recommendation = recommendation(calm());
+    assertThat(recommendation.change()).isZero();
+    assertThat(recommendation.blockedBy()).isEmpty();
+    assertThat(recommendation.score()).isZero();
   }
 }

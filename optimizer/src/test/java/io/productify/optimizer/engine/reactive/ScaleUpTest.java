@@ -1,11 +1,11 @@
 package io.productify.optimizer.engine.reactive;
 
-import static io.productify.optimizer.engine.reactive.Situations.calm;
-import static io.productify.optimizer.engine.reactive.Situations.held;
-import static io.productify.optimizer.engine.reactive.Situations.idle;
-import static io.productify.optimizer.engine.reactive.Situations.policy;
-import static io.productify.optimizer.engine.reactive.Situations.replicas;
-import static io.productify.optimizer.engine.reactive.Situations.verdict;
+import static io.productify.optimizer.engine.reactive.RuleInputs.calm;
+import static io.productify.optimizer.engine.reactive.RuleInputs.held;
+import static io.productify.optimizer.engine.reactive.RuleInputs.idle;
+import static io.productify.optimizer.engine.reactive.RuleInputs.policy;
+import static io.productify.optimizer.engine.reactive.RuleInputs.recommendation;
+import static io.productify.optimizer.engine.reactive.RuleInputs.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -20,19 +20,19 @@ class ScaleUpTest {
   private static final ReactivePolicy AT_50 =
       policy().with(PolicyField.SCALE_UP_CPU_AVG, 50.0).with(PolicyField.SCALE_UP_CPU_MAX, 99.0);
 
-  private static Verdict cpu(double percent) {
-    return verdict(calm().with(Signal.AVERAGE_CPU, percent), AT_50);
+  private static Recommendation cpu(double percent) {
+    return recommendation(calm().with(Signal.AVERAGE_CPU, percent), AT_50);
   }
 
-  private static Verdict during(Signals signals, Timers timers) {
-    return ReactiveRules.evaluate(new Situation(signals, policy(), timers));
+  private static Recommendation during(Signals signals, Timers timers) {
+    return ReactiveRules.evaluate(new RuleInput(signals, policy(), timers));
   }
 
   @Test
   void barelyOverOneThresholdAddsOne() {
-    Verdict verdict = cpu(50.1);
-    assertThat(verdict.score()).isEqualTo(0.3006, within(1e-9));
-    assertThat(verdict.change()).isEqualTo(1);
+    Recommendation recommendation = cpu(50.1);
+    assertThat(recommendation.score()).isEqualTo(0.3006, within(1e-9));
+    assertThat(recommendation.change()).isEqualTo(1);
   }
 
   @Test
@@ -47,8 +47,8 @@ class ScaleUpTest {
     // 0.30 of the processor's whole room, and 0.15 of half the throttle's: 0.75 together.
     ReactivePolicy policy = AT_50.with(PolicyField.SCALE_UP_THROTTLE, 50.0);
     Signals busy = calm().with(Signal.AVERAGE_CPU, 100);
-    assertThat(verdict(busy.with(Signal.THROTTLE, 74.9), policy).change()).isEqualTo(2);
-    Verdict three = verdict(busy.with(Signal.THROTTLE, 75), policy);
+    assertThat(recommendation(busy.with(Signal.THROTTLE, 74.9), policy).change()).isEqualTo(2);
+    Recommendation three = recommendation(busy.with(Signal.THROTTLE, 75), policy);
     assertThat(three.score()).isEqualTo(0.75, within(1e-9));
     assertThat(three.change()).isEqualTo(3);
   }
@@ -58,9 +58,9 @@ class ScaleUpTest {
     // 0.30 + 2 * 0.25 * 0.30
     ReactivePolicy policy = AT_50.with(PolicyField.SCALE_UP_THROTTLE, 50.0);
     Signals both = calm().with(Signal.AVERAGE_CPU, 62.5).with(Signal.THROTTLE, 62.5);
-    assertThat(verdict(both, policy).score()).isEqualTo(0.45, within(1e-9));
-    assertThat(verdict(both, policy).change()).isEqualTo(2);
-    assertThat(verdict(both.with(Signal.THROTTLE, 62), policy).change()).isEqualTo(1);
+    assertThat(recommendation(both, policy).score()).isEqualTo(0.45, within(1e-9));
+    assertThat(recommendation(both, policy).change()).isEqualTo(2);
+    assertThat(recommendation(both.with(Signal.THROTTLE, 62), policy).change()).isEqualTo(1);
   }
 
   @Test
@@ -70,33 +70,33 @@ class ScaleUpTest {
             .with(Signal.AVERAGE_CPU, 90)
             .with(Signal.AVERAGE_LIMIT_MEMORY, 90)
             .with(Signal.THROTTLE, 70);
-    assertThat(verdict(bound).change()).isEqualTo(3);
+    assertThat(recommendation(bound).change()).isEqualTo(3);
     ReactivePolicy policy = policy().with(PolicyField.SCALE_UP_CONNECTIONS, 200.0);
-    assertThat(verdict(calm().with(Signal.CONNECTIONS, 210), policy).change()).isEqualTo(1);
+    assertThat(recommendation(calm().with(Signal.CONNECTIONS, 210), policy).change()).isEqualTo(1);
   }
 
   @Test
   void aThrottledReplicaAtHalfItsCpuAddsOne() {
     Signals pinned = calm().with(Signal.AVERAGE_CPU, 50).with(Signal.MAX_CPU, 50);
-    assertThat(verdict(pinned).change()).isZero();
-    assertThat(verdict(pinned.with(Signal.THROTTLE, 40)).change()).isPositive();
+    assertThat(recommendation(pinned).change()).isZero();
+    assertThat(recommendation(pinned.with(Signal.THROTTLE, 40)).change()).isPositive();
   }
 
   @Test
   void theScoreIsAtMostOne() {
-    assertThat(verdict(calm().with(Signal.THROTTLE, 100).with(Signal.RESPONSE_MS, 5000)))
-        .satisfies(verdict -> assertThat(verdict.score()).isEqualTo(1));
+    assertThat(recommendation(calm().with(Signal.THROTTLE, 100).with(Signal.RESPONSE_MS, 5000)))
+        .satisfies(recommendation -> assertThat(recommendation.score()).isEqualTo(1));
   }
 
   @Test
   void aThrottledReplicaWithLowCpuAddsOne() {
-    assertThat(verdict(idle(5).with(Signal.THROTTLE, 40)).change()).isEqualTo(1);
+    assertThat(recommendation(idle(5).with(Signal.THROTTLE, 40)).change()).isEqualTo(1);
   }
 
   @Test
   void theLoadMustBeHighFor30Seconds() {
     Signals busy = calm().with(Signal.AVERAGE_CPU, 80);
-    Verdict early = during(busy, held(29, 0));
+    Recommendation early = during(busy, held(29, 0));
     assertThat(early.change()).isZero();
     assertThat(early.blockedBy()).contains(Block.UP_NOT_SUSTAINED);
     assertThat(early.score()).isEqualTo(0.40, within(1e-9));
@@ -106,21 +106,21 @@ class ScaleUpTest {
   @Test
   void allocationsThatWaitForANodeIgnoreTheDuration() {
     Signals stuck = calm().with(Signal.QUEUED, 1).with(Signal.QUEUED_SECONDS, 61);
-    Verdict verdict = during(stuck, held(0, 0));
+    Recommendation recommendation = during(stuck, held(0, 0));
     // 0.30 + 0.30
-    assertThat(verdict.score()).isEqualTo(0.60, within(1e-9));
-    assertThat(verdict.change()).isEqualTo(2);
-    assertThat(verdict.nodeNeed()).contains(new NodeNeed(NodeNeed.Kind.PENDING_STUCK, 1));
+    assertThat(recommendation.score()).isEqualTo(0.60, within(1e-9));
+    assertThat(recommendation.change()).isEqualTo(2);
+    assertThat(recommendation.nodeNeed()).contains(new NodeNeed(NodeNeed.Kind.PENDING_STUCK, 1));
   }
 
   @Test
   void aTriggerInItsOwnCooldownDoesNotCount() {
     Timers muted = held(60, 0, Trigger.AVERAGE_CPU);
     Signals busy = calm().with(Signal.AVERAGE_CPU, 80);
-    Verdict alone = during(busy, muted);
+    Recommendation alone = during(busy, muted);
     assertThat(alone.change()).isZero();
     assertThat(alone.blockedBy()).contains(Block.TRIGGER_COOLDOWN);
-    Verdict both = during(busy.with(Signal.RESPONSE_MS, 600), muted);
+    Recommendation both = during(busy.with(Signal.RESPONSE_MS, 600), muted);
     assertThat(both.fired()).containsExactly(Trigger.RESPONSE_TIME);
     // 0.30 + 100 / 500 * 0.20
     assertThat(both.score()).isEqualTo(0.34, within(1e-9));
@@ -143,13 +143,13 @@ class ScaleUpTest {
   @Test
   void atTheHighestCountOnlyHostsCanHelp() {
     Signals busy = calm().with(Signal.AVERAGE_CPU, 80);
-    Verdict below = verdict(replicas(busy, 8, 0));
+    Recommendation below = recommendation(replicas(busy, 8, 0));
     assertThat(below.change()).isEqualTo(1);
     assertThat(below.nodeNeed()).isEmpty();
-    Verdict reaching = verdict(replicas(busy, 9, 0));
+    Recommendation reaching = recommendation(replicas(busy, 9, 0));
     assertThat(reaching.change()).isEqualTo(1);
     assertThat(reaching.nodeNeed()).contains(new NodeNeed(NodeNeed.Kind.AT_MAX, 1));
-    Verdict there = verdict(replicas(busy, 10, 0));
+    Recommendation there = recommendation(replicas(busy, 10, 0));
     assertThat(there.change()).isZero();
     assertThat(there.blockedBy()).contains(Block.AT_MAX);
     assertThat(there.nodeNeed()).contains(new NodeNeed(NodeNeed.Kind.AT_MAX, 1));
@@ -158,6 +158,6 @@ class ScaleUpTest {
   @Test
   void whatIsOnItsWayCountsTowardsTheHighest() {
     Signals busy = calm().with(Signal.AVERAGE_CPU, 80);
-    assertThat(verdict(replicas(busy, 7, 3)).blockedBy()).contains(Block.AT_MAX);
+    assertThat(recommendation(replicas(busy, 7, 3)).blockedBy()).contains(Block.AT_MAX);
   }
 }

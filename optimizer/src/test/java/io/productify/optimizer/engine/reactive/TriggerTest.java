@@ -1,8 +1,8 @@
 package io.productify.optimizer.engine.reactive;
 
-import static io.productify.optimizer.engine.reactive.Situations.calm;
-import static io.productify.optimizer.engine.reactive.Situations.policy;
-import static io.productify.optimizer.engine.reactive.Situations.without;
+import static io.productify.optimizer.engine.reactive.RuleInputs.calm;
+import static io.productify.optimizer.engine.reactive.RuleInputs.policy;
+import static io.productify.optimizer.engine.reactive.RuleInputs.without;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -67,10 +67,11 @@ class TriggerTest {
       double value,
       double overage,
       double weight) {
-    Verdict verdict = ReactiveRules.evaluate(Situations.of(calm().with(signal, value), ALL));
-    assertThat(verdict.change()).isPositive();
-    assertThat(verdict.fired()).containsExactly(trigger);
-    assertThat(verdict.score()).isEqualTo(0.30 + overage * weight, within(1e-12));
+    Recommendation recommendation =
+        ReactiveRules.evaluate(RuleInputs.of(calm().with(signal, value), ALL));
+    assertThat(recommendation.change()).isPositive();
+    assertThat(recommendation.fired()).containsExactly(trigger);
+    assertThat(recommendation.score()).isEqualTo(0.30 + overage * weight, within(1e-12));
   }
 
   @Test
@@ -82,10 +83,10 @@ class TriggerTest {
 
   @Test
   void manyConnectionsAloneAddOneReplica() {
-    Verdict verdict =
-        ReactiveRules.evaluate(Situations.of(calm().with(Signal.CONNECTIONS, 2000), ALL));
-    assertThat(verdict.score()).isEqualTo(0.30 + 0.10, within(1e-12));
-    assertThat(verdict.change()).isEqualTo(1);
+    Recommendation recommendation =
+        ReactiveRules.evaluate(RuleInputs.of(calm().with(Signal.CONNECTIONS, 2000), ALL));
+    assertThat(recommendation.score()).isEqualTo(0.30 + 0.10, within(1e-12));
+    assertThat(recommendation.change()).isEqualTo(1);
   }
 
   /** The autoscaler that this engine replaced documents a sum of about 1.80. */

@@ -43,6 +43,7 @@ class WaitingInVainTest {
     ReactivePolicy policy =
         ReactivePolicy.standard(min, 6).with(PolicyField.PENDING_IDLE_SECONDS, 100.0);
 
-    assertThat(new Situation(signals, policy, Timers.FRESH).verdict().change()).isEqualTo(change);
+    assertThat(new RuleInput(signals, policy, Timers.FRESH).recommendation().change())
+        .isEqualTo(change);
   }
 }

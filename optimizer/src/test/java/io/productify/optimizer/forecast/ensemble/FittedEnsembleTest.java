@@ -22,11 +22,12 @@ class FittedEnsembleTest {
 
   private static FittedEnsemble of(double[] first, double[] second) {
     return of(
-        new Blend(HORIZONS, new double[][] {first, second}),
-        new Spread(HORIZONS, new double[2][24], new double[2][16], new double[] {3, 5}));
+        new EnsembleWeights(HORIZONS, new double[][] {first, second}),
+        new ResidualDistribution(
+            HORIZONS, new double[2][24], new double[2][16], new double[] {3, 5}));
   }
 
-  private static FittedEnsemble of(Blend blend, Spread spread) {
+  private static FittedEnsemble of(EnsembleWeights blend, ResidualDistribution spread) {
     return new FittedEnsemble(
         LoadHistory.NONE,
         SeasonalProfile.NONE,
@@ -123,7 +124,9 @@ class FittedEnsembleTest {
   /** Persistence, whose errors are all the same. */
   private static double[] upper(double error, double... rates) {
     double[][] scenarios = {new double[24], new double[24]};
-    double[][] upper = {new double[Spread.LEVELS.length], new double[Spread.LEVELS.length]};
+    double[][] upper = {
+      new double[ResidualDistribution.LEVELS.length], new double[ResidualDistribution.LEVELS.length]
+    };
     for (int horizon = 0; horizon < HORIZONS.length; horizon++) {
       Arrays.fill(scenarios[horizon], error);
       Arrays.fill(upper[horizon], error);
@@ -131,8 +134,8 @@ class FittedEnsembleTest {
     double[] persistence = {1, 0, 0, 0};
     Forecast forecast =
         of(
-                new Blend(HORIZONS, new double[][] {persistence, persistence}),
-                new Spread(HORIZONS, scenarios, upper, new double[2]))
+                new EnsembleWeights(HORIZONS, new double[][] {persistence, persistence}),
+                new ResidualDistribution(HORIZONS, scenarios, upper, new double[2]))
             .forecast(task(window(rates), 3));
     assertThat(forecast.mean()).isEqualTo(forecast.upper());
     return forecast.upper();

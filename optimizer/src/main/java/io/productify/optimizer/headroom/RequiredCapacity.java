@@ -1,0 +1,121 @@
+package io.productify.optimizer.headroom;
+
+import io.productify.optimizer.forecast.CalendarCursor;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The load that replicas must be able to serve in each step of one answer, with its grounds. It
+ * begins as a rule asks, and each method applies one exception.
+ */
+final class RequiredCapacity {
+
+  /** While the rules still learn, the load is at most this share of the capacity. */
+  private static final double LEARNING_UTILIZATION = 0.6;
+
+  /** The time over which a load must have no trend; fewer points tell no trend from noise. */
+  private static final int STEADY_SECONDS = 1800;
+
+  private static final int MIN_STEADY_POINTS = 20;
+  private static final double MAX_TOLERANCE = 0.1;
+
+  private final HeadroomTask task;
+  private final double[] needed;
+  private final String[] grounds;
+  private final double[] spikes;
+
+  RequiredCapacity(HeadroomTask task, ReferenceLoads references, HeadroomRule rule) {
+    this.task = task;
+    this.needed = new double[references.steps()];
+    this.grounds = new String[references.steps()];
+    this.spikes = references.spikes();
+    for (int step = 0; step < needed.length; step++) {
+      needed[step] = Math.max(Double.MIN_NORMAL, references.need(rule, step));
+      grounds[step] = references.grounds(rule, step);
+    }
+  }
+
+  /** Adds a generous headroom, because too little load is known to trust a rule. */
+  void whileLearning() {
+    double guess = StabilizationWindow.ofLoad(task.window()) / LEARNING_UTILIZATION;
+    for (int step = 0; step < needed.length; step++) {
+      raise(step, guess, "the newest load and two thirds more");
+    }
+  }
+
+  /**
+   * Keeps a replica that is spare only by noise: while the load has no trend, a need within two
+   * usual changes of the load, and at most a tenth, of the next higher count stays at that count.
+   */
+  void whileSteady() {
+    int stepSeconds = task.window().grid().stepSeconds();
+    int points = Math.min(task.window().length(), STEADY_SECONDS / stepSeconds);
+    if (points < MIN_STEADY_POINTS) {
+      return;
+    }
+    int length = task.window().length();
+    LoadWindow recent =
+        new LoadWindow(
+            task.window().grid().part(length - points, length),
+            Arrays.copyOfRange(task.window().requestsPerSecond(), length - points, length));
+    double level = recent.recentMean(points);
+    double tolerance = Math.min(MAX_TOLERANCE, 2 * recent.meanChange() / level);
+    double fewer = (task.running() - 1) * task.perReplica();
+    boolean steady = recent.recentMean(points / 4) >= (1 - tolerance / 3) * level;
+    for (int step = 0; steady && step < needed.length; step++) {
+      if (needed[step] <= fewer) {
+        double tolerated = (1 + tolerance) * needed[step];
+        raise(
+            step,
+            tolerated > fewer ? Math.min(tolerated, fewer + task.perReplica()) : 0,
+            "a steady load and its noise");
+      }
+    }
+  }
+
+  /** Covers the events of the calendar, which only the forecast knows. */
+  void forEvents() {
+    TimeGrid grid = task.window().grid();
+    CalendarCursor calendar = task.past().calendar().cursor();
+    double now = calendar.multiplier(grid.endEpochSecond());
+    for (int step = 0; step < needed.length; step++) {
+      if (calendar.multiplier(grid.epochSecondAt(grid.length() + step)) > now) {
+        raise(step, task.medians()[step], "an event of the calendar");
+      }
+    }
+  }
+
+  /**
+   * Allows no replica after a quarter of an hour without requests, in the steps for which none are
+   * expected.
+   *
+   * @param peak highest load of the last two weeks, requests per second
+   */
+  void noneWhileIdle(double peak) {
+    double[] rates = task.window().requestsPerSecond();
+    int seconds = task.window().grid().stepSeconds();
+    boolean idle =
+        rates.length >= Idleness.SECONDS / seconds
+            && Arrays.stream(Idleness.recentRates(rates, seconds)).allMatch(rate -> rate == 0);
+    for (int step = 0; idle && step < needed.length; step++) {
+      boolean expected = spikes[step] > 0 || Idleness.isExpected(task.medians()[step], peak);
+      if (!expected && needed[step] <= task.perReplica()) {
+        needed[step] = 0;
+        grounds[step] = "no request for 15 minutes";
+      }
+    }
+  }
+
+  private void raise(int step, double requestsPerSecond, String why) {
+    if (requestsPerSecond > needed[step]) {
+      needed[step] = requestsPerSecond;
+      grounds[step] = why;
+    }
+  }
+
+  Headroom headroom(SloStatus slo, String budgetRemark, double[] unservedByDay) {
+    return new Headroom(needed, slo, List.of(grounds), budgetRemark, unservedByDay);
+  }
+}

@@ -1,0 +1,250 @@
+package io.productify.optimizer.serving;
+
+import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.metrics.BoundedMap;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.planning.Committer.DecisionListener;
+import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.planning.DecisionSummary;
+import io.productify.optimizer.planning.ErrorCode;
+import io.productify.optimizer.planning.ForecastRecord;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of every application that is served: the accuracy of its forecasts, its kind of load,
+ * and the newest decisions. Kept in memory; when it is full, the least recently served application
+ * is dropped. Thread-safe.
+ */
+public final class ServingStates implements ForecastRecord, DecisionListener {
+
+  private static final Duration SAME_EVALUATION = Duration.ofSeconds(3);
+
+  private final Map<Key, Application> applications;
+  private final double refitThreshold;
+  private final Consumer<ScalingTarget> dropFit;
+
+  private record Key(String group, String app) {}
+
+  /** One application. Thread-safe. */
+  private static final class Application {
+    private final ForecastAccuracy judge = new ForecastAccuracy();
+    private final Map<String, ShadowPlan> shadows = new TreeMap<>();
+    private ScalingTarget target;
+    private Regime regime = Regime.UNKNOWN;
+    private @Nullable LoadHistory history;
+    private double dailyShare;
+    private @Nullable DecisionSummary answer;
+    private @Nullable DecisionSummary load;
+    private @Nullable DecisionSummary failure;
+    private @Nullable ApplicationView view;
+    private @Nullable Instant askedAt;
+    private Duration pause = Duration.ZERO;
+
+    Application(ScalingTarget target) {
+      this.target = target;
+    }
+
+    /** Judges earlier forecasts by new samples, unless there may be more load than they show. */
+    synchronized ForecastHealth observe(CollectedLoad.Load observed) {
+      if (observed.quality().measuresLoad()) {
+        if (history != observed.past().history()) {
+          // The share is computed only once for each history, because that takes long.
+          history = observed.past().history();
+          dailyShare = Regime.dailyShare(history, observed.past().calendar());
+        }
+        regime = Regime.of(observed.requestsPerSecond(), observed.gapRatio(), dailyShare);
+        judge.observe(new LoadWindow(observed.grid(), observed.samples()));
+      }
+      return new ForecastHealth(regime.label(), judge.driftScore());
+    }
+
+    synchronized double bandQuantile(double wanted) {
+      return judge.bandQuantile(wanted);
+    }
+
+    synchronized void remember(TimeGrid grid, Forecast forecast) {
+      judge.remember(grid, forecast);
+    }
+
+    /** Keeps an answer, unless a newer one came first. */
+    synchronized void decided(Decision decision, DecisionSummary newest) {
+      if (answer == null || !newest.stamp().now().isBefore(answer.stamp().now())) {
+        target = newest.target();
+        answer = newest;
+        asked(newest.stamp().now());
+        view =
+            view == null
+                ? ApplicationView.of(decision, new Timeline(decision.stepSeconds()))
+                : view.then(decision);
+        load = newest.load().isPresent() ? newest : load;
+      }
+    }
+
+    synchronized void failed(DecisionSummary newest) {
+      failure = newest;
+      asked(newest.stamp().now());
+    }
+
+    /** A second attempt, or a second check of the policy, belongs to the request before it. */
+    private void asked(Instant now) {
+      Duration since = askedAt == null ? Duration.ZERO : Duration.between(askedAt, now);
+      pause = since.compareTo(SAME_EVALUATION) > 0 ? since : pause;
+      askedAt = now;
+    }
+
+    synchronized void shadowed(ShadowPlan shadow) {
+      shadows.put(shadow.engine(), shadow);
+    }
+
+    synchronized ServingState state() {
+      return new ServingState(
+          target,
+          regime,
+          judge.quality(),
+          Optional.ofNullable(answer),
+          Optional.ofNullable(load),
+          Optional.ofNullable(failure),
+          List.copyOf(shadows.values()),
+          Optional.ofNullable(view),
+          pause);
+    }
+  }
+
+  /**
+   * Starts without applications.
+   *
+   * @param capacity largest number of applications, at least 1
+   * @param refitThreshold drift score from which models are dropped, above 0, at most 1, which is
+   *     never reached
+   * @param dropFit drops the models of an application
+   */
+  public ServingStates(int capacity, double refitThreshold, Consumer<ScalingTarget> dropFit) {
+    if (capacity < 1) {
+      throw new IllegalArgumentException(
+          "optimizer.serving-capacity must be at least 1, was " + capacity);
+    }
+    if (!(refitThreshold > 0 && refitThreshold <= 1)) {
+      throw new IllegalArgumentException(
+          "optimizer.drift-refit-threshold must be above 0 and at most 1, was " + refitThreshold);
+    }
+    this.refitThreshold = refitThreshold;
+    this.dropFit = dropFit;
+    this.applications = BoundedMap.leastRecentlyUsed(capacity);
+  }
+
+  private Application application(ScalingTarget target) {
+    synchronized (applications) {
+      return applications.computeIfAbsent(
+          new Key(target.group(), target.app()), absent -> new Application(target));
+    }
+  }
+
+  private Optional<Application> known(String group, String app) {
+    synchronized (applications) {
+      return Optional.ofNullable(applications.get(new Key(group, app)));
+    }
+  }
+
+  @Override
+  public ForecastHealth observe(ScalingTarget target, CollectedLoad.Load load) {
+    Application application = application(target);
+    ForecastHealth health;
+    synchronized (application) {
+      health = application.observe(load);
+      if (health.driftScore().orElse(0) < refitThreshold) {
+        return health;
+      }
+      application.judge.dropModels();
+    }
+    dropFit.accept(target);
+    return health;
+  }
+
+  @Override
+  public double bandQuantile(ScalingTarget target, double wanted) {
+    return application(target).bandQuantile(wanted);
+  }
+
+  @Override
+  public void remember(ScalingTarget target, CollectedLoad.Load load, Forecast forecast) {
+    application(target).remember(load.grid(), forecast);
+  }
+
+  @Override
+  public void decided(Decision decision) {
+    application(decision.request().target()).decided(decision, DecisionSummary.of(decision));
+  }
+
+  @Override
+  public void failed(DecisionSummary failure) {
+    application(failure.target()).failed(failure);
+  }
+
+  /** A shadow plan does not bring back an application that was dropped. */
+  @Override
+  public void shadowed(ShadowPlan shadow) {
+    known(shadow.target().group(), shadow.target().app())
+        .ifPresent(application -> application.shadowed(shadow));
+  }
+
+  /** Returns the state of an application; empty if it is not served. */
+  public Optional<ServingState> state(String group, String app) {
+    return known(group, app).map(Application::state);
+  }
+
+  /** Returns the state of the application with a key, else of the only one with such a name. */
+  public Optional<ServingState> find(String group, String keyOrName) {
+    return state(group, keyOrName)
+        .or(
+            () -> {
+              List<ServingState> named =
+                  states().stream()
+                      .filter(state -> state.target().group().equals(group))
+                      .filter(state -> state.target().name().equals(keyOrName))
+                      .toList();
+              return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+            });
+  }
+
+  /** Returns the state of every application, by group and name. */
+  public List<ServingState> states() {
+    List<Application> all;
+    synchronized (applications) {
+      all = List.copyOf(applications.values());
+    }
+    return all.stream()
+        .map(Application::state)
+        .sorted(
+            Comparator.comparing((ServingState state) -> state.target().group())
+                .thenComparing(state -> state.target().app()))
+        .toList();
+  }
+
+  /** Returns the applications whose newest request failed without metrics, by group and name. */
+  public List<ScalingTarget> withoutMetrics() {
+    return states().stream()
+        .filter(
+            state ->
+                state
+                    .openFailure()
+                    .flatMap(DecisionSummary::error)
+                    .filter(ErrorCode.METRICS_UNAVAILABLE::equals)
+                    .isPresent())
+        .map(ServingState::target)
+        .toList();
+  }
+}

@@ -1,0 +1,145 @@
+package io.productify.optimizer.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.engine.EngineRegistry;
+import io.productify.optimizer.engine.Hold;
+import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.forecast.HistoryMemory;
+import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.metrics.DataQuality;
+import io.productify.optimizer.metrics.HistorySource;
+import io.productify.optimizer.metrics.LastKnown;
+import io.productify.optimizer.metrics.MetricsSource;
+import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.ReadingRules;
+import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** Window and history are read side by side, and only the window is required. */
+class MetricsCollectorTest {
+
+  private final CompletableFuture<MetricsReading> windowRead = new CompletableFuture<>();
+  private final CompletableFuture<MetricsWindow> historyRead = new CompletableFuture<>();
+
+  private CompletableFuture<CollectedLoad> observe() {
+    return observe(query -> windowRead, (target, grid) -> historyRead);
+  }
+
+  private static CompletableFuture<CollectedLoad> observe(
+      MetricsSource windows, HistorySource source) {
+    HistoryMemory histories = new HistoryMemory(source, HistorySettings.defaults(), 1);
+    CompletionStage<CollectedLoad> observed =
+        new MetricsCollector(
+                new MetricsCollector.Sources(windows, histories, app -> LocalCalendar.UTC),
+                new ReadingRules("pfy_total_requests", 300),
+                new LastKnown(LastKnown.DEFAULT_FALLBACK, 10),
+                new MetricsCollector.Defaults("pfy_total_requests", 0.1))
+            .load(threeRun());
+    return observed.toCompletableFuture();
+  }
+
+  private static PlanningContext threeRun() {
+    PlanningSettings settings =
+        new PlanningSettings(
+            new EngineRegistry(List.of(new Hold()), EngineRegistry.Roles.only("hold")),
+            Map.of(),
+            Pipelines.STEP_SECONDS);
+    return Pipelines.context(settings, Pipelines.request(3, new Limits(1, 20)), Pipelines.NOW);
+  }
+
+  private static MetricsWindow history(double requestsPerSecond) {
+    TimeGrid grid = TimeGrid.endingAt(Pipelines.NOW, 300, 4032);
+    double[] rates = new double[4032];
+    Arrays.fill(rates, requestsPerSecond);
+    return new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates));
+  }
+
+  @Test
+  void theLoadHasItsTimesAndItsHistory() {
+    CompletableFuture<CollectedLoad> observed = observe();
+    windowRead.complete(Pipelines.reading(Pipelines.window(100, Double.NaN, 250)));
+    assertThat(observed).as("the first request waits for the history").isNotDone();
+    historyRead.complete(history(40));
+    CollectedLoad.Load load = observed.join().load();
+    assertThat(load.grid()).isEqualTo(TimeGrid.endingAt(Pipelines.NOW, 15, 240));
+    assertThat(load.stepSeconds()).isEqualTo(15);
+    assertThat(load.gapRatio()).isEqualTo(1 / 240.0, within(1e-12));
+    assertThat(load.samples()[238]).isNaN();
+    assertThat(load.requestsPerSecond()[238]).isEqualTo(100);
+    assertThat(load.latest()).isEqualTo(250);
+    assertThat(load.past().history().grid()).isEqualTo(TimeGrid.endingAt(Pipelines.NOW, 300, 4032));
+    assertThat(load.past().history().requestsPerSecond()).containsOnly(40);
+  }
+
+  @Test
+  void bothReadsAreUnderWayTogether() {
+    CompletableFuture<CollectedLoad> observed = observe();
+    historyRead.complete(history(40));
+    assertThat(observed).isNotDone();
+    windowRead.complete(Pipelines.reading(Pipelines.window(100)));
+    assertThat(observed).isCompleted();
+  }
+
+  @Test
+  void aWindowThatCannotBeReadDoesNotWaitForTheHistory() {
+    CompletableFuture<CollectedLoad> observed = observe();
+    windowRead.completeExceptionally(
+        new MetricsUnavailableException("down", List.of("pfy_total_requests")));
+    assertThat(observed)
+        .isCompletedExceptionally()
+        .failsWithin(Duration.ZERO)
+        .withThrowableThat()
+        .withCauseInstanceOf(MetricsUnavailableException.class);
+  }
+
+  @Test
+  void aWindowThatLacksWhatIsRequiredDoesNotWaitEither() {
+    CompletableFuture<CollectedLoad> observed = observe();
+    windowRead.complete(
+        Pipelines.reading(new MetricsWindow(TimeGrid.endingAt(Pipelines.NOW, 15, 240), Map.of())));
+    assertThat(observed).isCompletedExceptionally();
+  }
+
+  @Test
+  void aHistoryThatCannotBeReadIsNone() {
+    CompletableFuture<CollectedLoad> observed = observe();
+    windowRead.complete(Pipelines.reading(Pipelines.window(100)));
+    historyRead.completeExceptionally(
+        new MetricsUnavailableException("slow", List.of("pfy_total_requests")));
+    assertThat(observed.join().load().past().history()).isSameAs(LoadHistory.NONE);
+  }
+
+  @Test
+  void nothingIsLearnedFromALoadInDoubt() {
+    LastKnown lastKnown = new LastKnown(LastKnown.DEFAULT_FALLBACK, 10);
+    MetricsCollector observation =
+        new MetricsCollector(
+            new MetricsCollector.Sources(
+                query -> windowRead, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC),
+            new ReadingRules("pfy_total_requests", 300),
+            lastKnown,
+            new MetricsCollector.Defaults("pfy_total_requests", 0.1));
+    windowRead.complete(
+        Pipelines.reading(
+            Pipelines.window(100)
+                .with(DataQuality.of(DataQuality.Defect.PARTIAL, "half is missing"))));
+    CollectedLoad observed = observation.load(threeRun()).toCompletableFuture().join();
+    assertThat(observed.load().quality().doubt()).hasValue("half is missing");
+    assertThat(lastKnown.responseTimeSeconds("shop")).isEmpty();
+  }
+}

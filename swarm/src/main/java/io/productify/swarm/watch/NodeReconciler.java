@@ -1,0 +1,137 @@
+package io.productify.swarm.watch;
+
+import io.productify.swarm.Failure;
+import io.productify.swarm.Log;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Docker;
+import io.productify.swarm.docker.Node;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.drain.Move;
+import io.productify.swarm.drain.Mover;
+import io.productify.swarm.labels.Labels;
+import io.productify.swarm.pools.Machines;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+
+/**
+ * The work on nodes after each cycle. Each kind runs beside the cycles, and only once at a time.
+ */
+public final class NodeReconciler {
+
+  private final Machines machines;
+  private final Duration moveLimit;
+  private final int deadCycles;
+  private final Docker docker;
+  private final Log log;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Set<String> running = ConcurrentHashMap.newKeySet();
+  private final Map<String, Integer> cyclesDown = new HashMap<>();
+  private Set<String> balancedOver = Set.of();
+
+  /**
+   * Prepares the work.
+   *
+   * @param moveLimit time for moved replicas to start
+   * @param deadCycles cycles in a row after which an ephemeral node that is down is removed
+   */
+  public NodeReconciler(Machines machines, Duration moveLimit, int deadCycles) {
+    this.machines = machines;
+    this.moveLimit = moveLimit;
+    this.deadCycles = deadCycles;
+    this.docker = machines.docker();
+    this.log = machines.log();
+  }
+
+  /** Starts the work that a cycle has found. */
+  public void after(Cluster cluster, List<Row> rows) {
+    rows.stream()
+        .flatMap(row -> row.machinesFor().stream())
+        .distinct()
+        .forEach(
+            pool ->
+                start(
+                    "order for pool " + pool, () -> machines.order(pool, cluster, Instant.now())));
+    start(
+        "nodes",
+        () -> {
+          machines.welcome(cluster);
+          removeDead(cluster);
+        });
+    start(
+        "moves",
+        () -> {
+          Mover.recover(docker, cluster, moveLimit, log);
+          rebalance(cluster);
+        });
+  }
+
+  private void start(String name, Runnable work) {
+    if (running.add(name)) {
+      threads.execute(
+          () -> {
+            try {
+              work.run();
+            } catch (RuntimeException e) {
+              log.warn(name, Failure.explain(e));
+            } finally {
+              running.remove(name);
+            }
+          });
+    }
+  }
+
+  private void removeDead(Cluster cluster) {
+    List<Node> dead =
+        cluster.nodes().stream()
+            .filter(
+                node ->
+                    node.state().equals("down")
+                        && !node.isManager()
+                        && node.anyLabel("lifecycle").equals("ephemeral"))
+            .toList();
+    cyclesDown.keySet().retainAll(dead.stream().map(Node::id).toList());
+    for (Node node : dead) {
+      if (cyclesDown.merge(node.id(), 1, Integer::sum) >= deadCycles) {
+        docker.remove(node);
+        log.info(
+            node.name()
+                + ": removed, because it is ephemeral and was down for "
+                + deadCycles
+                + " cycles");
+      }
+    }
+  }
+
+  /**
+   * Rebalances the services that ask for it, once for each node that begins to take tasks or enters
+   * a pool.
+   */
+  private void rebalance(Cluster cluster) {
+    Set<String> nodes =
+        cluster.nodes().stream()
+            .filter(Node::takesTasks)
+            .map(node -> node.id() + node.label("pool"))
+            .collect(Collectors.toSet());
+    boolean joined = !balancedOver.isEmpty() && !balancedOver.containsAll(nodes);
+    balancedOver = nodes;
+    for (Service service : cluster.services()) {
+      if (joined && new Labels(service).has("rebalance")) {
+        try {
+          Cluster current = docker.cluster();
+          Move.rebalance(current.requireService(service.id()), current, Instant.now())
+              .ifPresent(move -> new Mover(docker, move, moveLimit, log).run());
+        } catch (Failure e) {
+          log.info(service.name() + ": not rebalanced: " + Failure.explain(e));
+        }
+      }
+    }
+  }
+}
