@@ -60,7 +60,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 	echo "checked in $$(($$(date +%s) - start)) s"
 
 test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release, Docker Swarm, Nomad and two minutes of faults
-	@.ci/test
+	@.ci/test $(TEST_ARGS)
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java
 	@$(MVN) -Pbundle package -pl strategy-plugin -DskipTests

@@ -51,7 +51,7 @@
     <!-- Error Prone and NullAway take more than half of the time of compiling: make check leaves them out. Two
          checks are off: numerical kernels work on double[], and the records that carry them are never compared;
          immutability of enums would need annotations of the checker's. -->
-    <checker.argument>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</checker.argument>
+    <checker.argument>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.params.Parameter -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:OnlyNullMarked=true</checker.argument>
 
     <!-- JVMs that run test classes at the same time; -Dtest.forks=1 runs one class after the other. -->
     <test.forks>3</test.forks>

@@ -9,7 +9,6 @@ import io.productify.optimizer.forecast.trees.TreeModel;
 import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.metrics.DataQuality;
-import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.lang.ref.Reference;
 import java.time.Instant;
@@ -39,9 +38,9 @@ public final class HeadroomBench {
 
   public static void main(String[] arguments) {
     // Loads and compiles the classes.
-    medianMillis(new HeadroomEstimator(1), NOW);
+    medianMillis(estimators(), NOW);
     long before = heapBytes();
-    HeadroomEstimator book = new HeadroomEstimator(APPLICATIONS);
+    List<HeadroomEstimator> book = estimators();
     print("first choice over 14 days: %.1f ms", medianMillis(book, NOW));
     double later = 0;
     for (int minute = 1; minute <= 60; minute++) {
@@ -64,10 +63,14 @@ public final class HeadroomBench {
     long start = System.nanoTime();
     List<TreeModel> models = new ArrayList<>(Stream.generate(fit).limit(FITS).toList());
     print(name + ", a fit of the trees: %.0f ms", (System.nanoTime() - start) / 1e6 / FITS);
-    long with = heapBytes();
-    models.clear();
-    print(name + ", trees and usual day: %.1f kB", (with - heapBytes()) / 1000.0 / FITS);
-    Reference.reachabilityFence(history);
+    try {
+      long with = heapBytes();
+      models.clear();
+      print(name + ", trees and usual day: %.1f kB", (with - heapBytes()) / 1000.0 / FITS);
+    } finally {
+      Reference.reachabilityFence(models);
+      Reference.reachabilityFence(history);
+    }
   }
 
   /** Returns a load of which the trees can learn much, so that they are large. */
@@ -77,7 +80,11 @@ public final class HeadroomBench {
         .toArray();
   }
 
-  private static double medianMillis(HeadroomEstimator book, Instant now) {
+  private static List<HeadroomEstimator> estimators() {
+    return Stream.generate(HeadroomEstimator::new).limit(APPLICATIONS).toList();
+  }
+
+  private static double medianMillis(List<HeadroomEstimator> book, Instant now) {
     TimeGrid window = TimeGrid.endingAt(now, 15, 960);
     TimeGrid history = TimeGrid.endingAt(now, 300, 4032);
     ForecastTask.Past past =
@@ -101,7 +108,7 @@ public final class HeadroomBench {
     double[] millis = new double[APPLICATIONS];
     for (int app = 0; app < APPLICATIONS; app++) {
       long start = System.nanoTime();
-      book.headroom(ScalingTarget.of("web", "app" + app, ""), task, OptionalDouble.empty(), false);
+      book.get(app).estimate(task, OptionalDouble.empty());
       millis[app] = (System.nanoTime() - start) / 1e6;
     }
     Arrays.sort(millis);

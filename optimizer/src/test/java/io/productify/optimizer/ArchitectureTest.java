@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.planning.Committer;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateChanges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +27,6 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The rules of the structure that CONTRIBUTING states, executable. */
@@ -98,7 +102,29 @@ class ArchitectureTest {
           .areAssignableTo(Clock.class);
 
   @ArchTest
-  static final ArchRule NO_CYCLES = slices().matching(ROOT + "(*)..").should().beFreeOfCycles();
+  static final ArchRule NO_CYCLES = slices().matching(ROOT + "(**)").should().beFreeOfCycles();
+
+  /** The stages and their results can be read one after the other. */
+  @ArchTest
+  static final ArchRule NO_CYCLES_BETWEEN_THE_FILES_OF_A_REQUEST =
+      slices()
+          .assignedFrom(
+              new SliceAssignment() {
+                @Override
+                public SliceIdentifier getIdentifierOf(JavaClass type) {
+                  return type.getPackageName()
+                          .matches(".*\\.optimizer\\.(planning|state|limits|overload)")
+                      ? SliceIdentifier.of(type.getName().split("\\$", 2)[0])
+                      : SliceIdentifier.ignore();
+                }
+
+                @Override
+                public String getDescription() {
+                  return "files";
+                }
+              })
+          .should()
+          .beFreeOfCycles();
 
   @ArchTest
   static final ArchRule ONLY_MILP_IMPORTS_OR_TOOLS =
@@ -107,70 +133,57 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat(resideInAPackage("com.google.ortools.."));
 
+  /** Each package may use only those before it. */
+  private static final List<String> LAYERS =
+      List.of(
+          "metrics",
+          "forecast",
+          "headroom",
+          "demand",
+          "engine",
+          "baseline",
+          "safety",
+          "request",
+          "limits",
+          "overload",
+          "state",
+          "planning",
+          "nodes",
+          "serving",
+          "decisions",
+          "api",
+          "app",
+          "tools");
+
+  private static String[] packages(List<String> layers) {
+    return layers.stream().map(name -> ROOT + name + "..").toArray(String[]::new);
+  }
+
   @ArchTest
-  static final ArchRule DIRECTION =
-      layeredArchitecture()
-          .consideringOnlyDependenciesInLayers()
-          .layer("metrics")
-          .definedBy(ROOT + "metrics..")
-          .layer("forecast")
-          .definedBy(ROOT + "forecast..")
-          .layer("headroom")
-          .definedBy(ROOT + "headroom..")
-          .layer("demand")
-          .definedBy(ROOT + "demand..")
-          .layer("engine")
-          .definedBy(ROOT + "engine..")
-          .layer("safety")
-          .definedBy(ROOT + "safety..")
-          .layer("planning")
-          .definedBy(ROOT + "planning..")
-          .layer("baseline")
-          .definedBy(ROOT + "baseline..")
-          .layer("serving")
-          .definedBy(ROOT + "serving..")
-          .optionalLayer("decisions")
-          .definedBy(ROOT + "decisions..")
-          .layer("api")
-          .definedBy(ROOT + "api..")
-          .layer("app")
-          .definedBy(ROOT + "app..")
-          .layer("tools")
-          .definedBy(ROOT + "tools..")
-          .whereLayer("tools")
-          .mayNotBeAccessedByAnyLayer()
-          .whereLayer("app")
-          .mayOnlyBeAccessedByLayers("tools")
-          .whereLayer("api")
-          .mayOnlyBeAccessedByLayers("app", "tools")
-          .whereLayer("baseline")
-          .mayOnlyBeAccessedByLayers("serving", "api", "tools")
-          .whereLayer("serving")
-          .mayOnlyBeAccessedByLayers("api", "app", "tools")
-          .whereLayer("decisions")
-          .mayOnlyBeAccessedByLayers("api", "app", "tools")
-          .whereLayer("planning")
-          .mayOnlyBeAccessedByLayers("serving", "decisions", "api", "app", "tools")
-          .whereLayer("safety")
-          .mayOnlyBeAccessedByLayers("planning", "serving", "decisions", "api", "app", "tools")
-          .whereLayer("engine")
-          .mayOnlyBeAccessedByLayers(
-              "baseline", "safety", "planning", "serving", "decisions", "api", "app", "tools")
-          .whereLayer("headroom")
-          .mayOnlyBeAccessedByLayers(
-              "engine", "safety", "planning", "serving", "decisions", "api", "app", "tools")
-          .whereLayer("forecast")
-          .mayOnlyBeAccessedByLayers(
-              "headroom",
-              "demand",
-              "engine",
-              "safety",
-              "planning",
-              "serving",
-              "decisions",
-              "api",
-              "app",
-              "tools");
+  static void packagesDependInOneDirection(JavaClasses classes) {
+    for (int i = 1; i < LAYERS.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(packages(LAYERS.subList(0, i)))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(ROOT + LAYERS.get(i) + "..")
+          .check(classes);
+    }
+  }
+
+  @ArchTest
+  static final ArchRule ONLY_THE_COMMITTER_COMMITS =
+      noClasses()
+          .that()
+          .doNotHaveFullyQualifiedName(Committer.class.getName())
+          .should()
+          .callMethod(
+              ApplicationRegistry.class,
+              "commit",
+              ScalingTarget.class,
+              StateChanges.class,
+              Instant.class);
 
   @ArchTest
   static final ArchRule NO_DRAWERS =
@@ -190,26 +203,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule EVERYTHING_IS_IN_A_KNOWN_PLACE =
-      classes()
-          .that(resideOutsideOfPackages(BASE))
-          .should()
-          .resideInAnyPackage(
-              Stream.of(
-                      "metrics",
-                      "baseline",
-                      "forecast",
-                      "headroom",
-                      "demand",
-                      "engine",
-                      "safety",
-                      "planning",
-                      "serving",
-                      "decisions",
-                      "api",
-                      "app",
-                      "tools")
-                  .map(name -> ROOT + name + "..")
-                  .toArray(String[]::new));
+      classes().that(resideOutsideOfPackages(BASE)).should().resideInAnyPackage(packages(LAYERS));
 
   @Test
   void theStoryFitsOnOneScreen() throws IOException {

@@ -24,7 +24,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule PACKAGES_HAVE_NO_CYCLES =
-      slices().matching("io.productify.strategy.(*)..").should().beFreeOfCycles();
+      slices().matching("io.productify.strategy.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule THE_PROTOCOL_KNOWS_NOTHING_OF_SCALING =

@@ -17,7 +17,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule NO_CYCLES =
-      slices().matching("io.productify.swarm.(*)..").should().beFreeOfCycles();
+      slices().matching("io.productify.swarm.(**)").should().beFreeOfCycles();
 
   @ArchTest
   static final ArchRule ONLY_SCALER_AND_MOVER_CHANGE_A_COUNT =

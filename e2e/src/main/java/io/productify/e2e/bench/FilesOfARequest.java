@@ -2,6 +2,7 @@ package io.productify.e2e.bench;
 
 import io.productify.e2e.goplugin.Evaluation;
 import io.productify.e2e.goplugin.PluginProcess;
+import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
@@ -11,6 +12,7 @@ import io.productify.e2e.process.Launch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,18 +27,12 @@ import org.jacoco.core.tools.ExecDumpClient;
 
 /**
  * Lists the source files that one {@code POST /optimize} and one {@code Run} of the plugin execute,
- * as JaCoCo sees them. A forecast, an engine, a metrics source and a listener count as one file
- * each.
+ * as JaCoCo sees them. The request has a service level.
  */
 record FilesOfARequest(Parts parts, Path agent) {
 
   private static final String OPTIMIZER = "io/productify/optimizer/";
   private static final String PLUGIN = "io/productify/strategy/";
-
-  /** Packages that a reader of the way enters by one file. */
-  private static final Set<String> ONE_FILE_EACH =
-      Set.of(
-          "forecast", "engine", "metrics", "serving", "decisions", "app", "telemetry", "optimizer");
 
   public static void main(String[] arguments) throws Exception {
     new FilesOfARequest(Parts.fromSystemProperties(), jacoco()).print();
@@ -56,11 +52,14 @@ record FilesOfARequest(Parts parts, Path agent) {
       int port = FreePorts.next();
       Map<String, String> settings = new TreeMap<>(Bench.FIFTEEN_SECOND_STEPS);
       settings.put("OPTIMIZER_JAVA_OPTS", option(port));
+      // The agent instruments each class while the first request loads it.
+      settings.put("OPTIMIZER_REQUEST_TIMEOUT_MS", "60000");
       OptimizerService optimizer = OptimizerService.start(scene, Bench.TOKEN, settings);
       HttpClient http = HttpClient.newHttpClient();
-      Bench.send(http, Bench.request(optimizer, "diurnal", "milp"));
+      HttpRequest request = Bench.request(optimizer, new GroupId("diurnal", "web"), "milp", 99.9);
+      Bench.send(http, request);
       executed(port);
-      Bench.send(http, Bench.request(optimizer, "diurnal", "milp"));
+      Bench.send(http, request);
       print("POST /optimize", "optimizer", OPTIMIZER, executed(port));
       run(scene, optimizer);
     }
@@ -140,10 +139,7 @@ record FilesOfARequest(Parts parts, Path agent) {
         packages.computeIfAbsent(room, key -> new TreeSet<>()).add(within);
       }
     }
-    int files =
-        packages.entrySet().stream()
-            .mapToInt(room -> ONE_FILE_EACH.contains(room.getKey()) ? 1 : room.getValue().size())
-            .sum();
+    int files = packages.values().stream().mapToInt(Set::size).sum();
     System.out.printf("%n%s: %d files%n", title, files);
     packages.forEach(
         (room, names) -> System.out.printf("  %-10s %s%n", room, String.join(" ", names)));

@@ -2,7 +2,7 @@ package io.productify.e2e.demo;
 
 import io.productify.e2e.goplugin.Evaluation;
 import io.productify.optimizer.baseline.Comparison;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What the client saw of one request.
+ * One request as the client saw it.
  *
  * @param due when the request was to be sent; a client that is late does not hide the wait
  * @param status of the answer; 0 if none came

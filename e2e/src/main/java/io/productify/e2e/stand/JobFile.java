@@ -84,7 +84,7 @@ public record JobFile(String namespace, String name, int count, Replica replica,
       """;
 
   /**
-   * How a replica behaves.
+   * The behaviour of a replica.
    *
    * @param queue requests that may wait for a worker
    * @param warmUp time from its start until it listens

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a job served and cost in some time.
+ * The served requests and the cost of a job in some time.
  *
  * @param sent requests
  * @param good those of them that got 2xx within a second

@@ -29,6 +29,13 @@ class WorkflowTest {
   }
 
   @Test
+  void theNightlyRunHasAllRandomCasesAndTheSoakTest() throws IOException {
+    String workflow = Files.readString(parts.home().resolve(".github/workflows/nightly.yml"));
+    assertThat(workflow).contains("cron:", "run: .ci/run -Dtests.thorough\n", "run: make soak");
+    lint(0, workflow);
+  }
+
+  @Test
   void theWorkflowPassesAndAMisspelledKeyDoesNot() throws IOException {
     String workflow = Files.readString(parts.home().resolve(".github/workflows/ci.yml"));
     assertThat(workflow).contains("run: .ci/run\n");

@@ -9,7 +9,7 @@ import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.serving.ApplicationView;
 import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Timeline;

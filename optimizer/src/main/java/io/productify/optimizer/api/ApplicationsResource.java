@@ -97,7 +97,7 @@ public final class ApplicationsResource {
       throw ApiException.validationFailed(violations);
     }
     Instant now = clock.instant();
-    List<ServingState> all = book.states().stream().filter(ServingState::wasAsked).toList();
+    List<ServingState> all = book.states();
     TreeMap<String, ServingState> matching = new TreeMap<>();
     all.stream()
         .filter(named(Objects.requireNonNullElse(given.getFirst("q"), "")))
@@ -183,7 +183,6 @@ public final class ApplicationsResource {
           @PathParam("app")
           String app) {
     return book.find(group.equals("-") ? "" : group, app)
-        .filter(ServingState::wasAsked)
         .map(state -> ApplicationBody.of(state, clock.instant()))
         .orElseThrow(NotFoundException::new);
   }

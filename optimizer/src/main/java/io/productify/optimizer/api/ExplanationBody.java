@@ -11,11 +11,11 @@ import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.QueueService;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanningParameters;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.planning.ExpectedLoad;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import java.time.Instant;
@@ -171,7 +171,7 @@ public record ExplanationBody(
     return tail(values, values.length - steps);
   }
 
-  private static String observedUntil(CollectedLoad.Load load) {
+  private static String observedUntil(MeasuredLoad load) {
     return Instant.ofEpochSecond(load.grid().endEpochSecond()).toString();
   }
 

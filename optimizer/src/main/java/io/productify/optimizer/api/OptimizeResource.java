@@ -2,11 +2,11 @@ package io.productify.optimizer.api;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.nodes.NodeDemand;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.NodeDemand;
 import io.productify.optimizer.planning.OverloadedException;
-import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.PlanningDispatcher;
+import io.productify.optimizer.request.PlanRequest;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.Consumes;

@@ -2,7 +2,7 @@ package io.productify.optimizer.api;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.productify.optimizer.serving.ForecastQuality;
+import io.productify.optimizer.forecast.accuracy.ForecastQuality;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;

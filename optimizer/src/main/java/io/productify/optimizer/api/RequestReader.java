@@ -19,7 +19,7 @@ import com.fasterxml.jackson.databind.type.LogicalType;
 import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.PlanRequest;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;

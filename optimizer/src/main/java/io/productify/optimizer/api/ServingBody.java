@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
 import io.productify.optimizer.serving.ServingState;
 import java.time.Instant;
 import java.util.Arrays;

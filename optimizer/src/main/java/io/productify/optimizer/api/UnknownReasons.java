@@ -1,8 +1,8 @@
 package io.productify.optimizer.api;
 
+import io.productify.optimizer.forecast.accuracy.ForecastQuality;
+import io.productify.optimizer.forecast.accuracy.Regime;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.serving.ForecastQuality;
-import io.productify.optimizer.serving.Regime;
 import io.productify.optimizer.serving.ServingState;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.LocalCalendar.Event;
 import java.time.DateTimeException;

@@ -3,24 +3,20 @@ package io.productify.optimizer.app;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.decisions.DecisionLog;
 import io.productify.optimizer.decisions.DecisionRecorder;
-import io.productify.optimizer.decisions.LogQueue;
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.Database;
 import io.productify.optimizer.decisions.sql.LogWriter;
 import io.productify.optimizer.decisions.sql.SqlDecisionLog;
-import io.productify.optimizer.decisions.sql.StoredMemory;
+import io.productify.optimizer.decisions.sql.SqlStateStore;
 import io.productify.optimizer.decisions.sql.WriterStatus;
-import io.productify.optimizer.headroom.HeadroomEstimator;
-import io.productify.optimizer.metrics.Allocation;
-import io.productify.optimizer.metrics.LastKnown;
-import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Committer.DecisionListener;
-import io.productify.optimizer.planning.Committer.SharedMemory;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
+import io.productify.optimizer.planning.DecisionListener;
 import io.productify.optimizer.planning.PlanningDispatcher;
-import io.productify.optimizer.planning.ReactiveMemory;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -73,32 +69,8 @@ class DecisionWiring {
     };
   }
 
-  /**
-   * The parts of the decision log. Both are empty if the log is off.
-   *
-   * @param writer writes to the database in the background
-   * @param recorder passes the decisions to the writer
-   */
-  record Store(Optional<LogWriter> writer, Optional<DecisionRecorder> recorder) {
-
-    /** Returns the port through which changes of a count are saved. */
-    ReactiveMemory.Keeper changes() {
-      return writer
-          .<ReactiveMemory.Keeper>map(
-              log ->
-                  (target, change, fired) ->
-                      log.remember(new StateRecord.Acted(target, change, fired)))
-          .orElse(ReactiveMemory.Keeper.NONE);
-    }
-
-    /** Returns the port through which the headroom of the applications is saved. */
-    HeadroomEstimator.Keeper headrooms() {
-      return writer
-          .<HeadroomEstimator.Keeper>map(
-              log -> (target, state) -> log.remember(new StateRecord.HeadroomState(target, state)))
-          .orElse(HeadroomEstimator.Keeper.NONE);
-    }
-  }
+  /** The writer of the decision log; empty if the log is off. */
+  record Store(Optional<LogWriter> writer) {}
 
   @Produces
   @Singleton
@@ -112,10 +84,8 @@ class DecisionWiring {
     LogWriter.Settings settings =
         new LogWriter.Settings(
             keys.queue(), Duration.ofDays(keys.retentionDays()), config.servingCapacity(), FLUSH);
-    Optional<LogWriter> writer =
-        database.map(place -> new LogWriter(place, settings, clock, System::nanoTime));
     return new Store(
-        writer, writer.map(queue -> new DecisionRecorder(queue, config.servingCapacity())));
+        database.map(place -> new LogWriter(place, settings, clock, System::nanoTime)));
   }
 
   void close(@Disposes Store store) {
@@ -139,47 +109,21 @@ class DecisionWiring {
 
   @Produces
   @Singleton
-  DecisionListener recorder(Store store) {
+  DecisionListener recorder(Store store, ApplicationRegistry states) {
     return store
-        .recorder()
-        .<DecisionListener>map(recorder -> recorder)
+        .writer()
+        .<DecisionListener>map(log -> new DecisionRecorder(log, states))
         .orElseGet(() -> DecisionListener.all(List.of()));
   }
 
   @Produces
   @Singleton
-  LastKnown lastKnown(Store store) {
-    return new LastKnown(
-        new Allocation(config.fallbackCpuAlloc(), config.fallbackMemAlloc()),
-        config.servingCapacity(),
-        store.writer().map(DecisionWiring::keeper).orElse(LastKnown.Keeper.NONE));
+  ApplicationRegistry states(StateStore store) {
+    return new ApplicationRegistry(config.servingCapacity(), store);
   }
 
-  private static LastKnown.Keeper keeper(LogQueue log) {
-    return new LastKnown.Keeper() {
-      @Override
-      public void allocation(ScalingTarget target, Allocation allocation) {
-        log.remember(
-            new StateRecord.ReplicaSize(
-                target.group(), target.sizeOwner(), target.task(), allocation));
-      }
-
-      @Override
-      public void responseTime(String app, double seconds) {
-        log.remember(new StateRecord.ResponseTime(app, seconds));
-      }
-
-      @Override
-      public void latencyLimit(double seconds, ScalingTarget target, double rate) {
-        log.remember(new StateRecord.LatencyLimit(seconds, target, rate));
-      }
-    };
-  }
-
-  @Produces
-  @Singleton
-  HeadroomEstimator headrooms(Store store) {
-    return new HeadroomEstimator(config.servingCapacity(), store.headrooms());
+  void save(@Observes ShutdownEvent stopping, ApplicationRegistry states) {
+    states.saveAll();
   }
 
   /**
@@ -192,14 +136,14 @@ class DecisionWiring {
       @Observes @Priority(FIRST) StartupEvent started,
       PlanningDispatcher everything,
       Store store,
-      Restored restored,
+      ApplicationRegistry states,
       MeterRegistry meters) {
     store
         .writer()
         .ifPresent(
             writer -> {
               show(writer, meters);
-              writer.start(restored::take);
+              writer.start(states::restore);
             });
   }
 
@@ -224,49 +168,16 @@ class DecisionWiring {
 
   @Produces
   @Singleton
-  Restored restored(
-      LastKnown lastKnown, Store store, ReactiveMemory changes, HeadroomEstimator headrooms) {
-    return new Restored(lastKnown, store.recorder(), changes, headrooms);
-  }
-
-  @Produces
-  @Singleton
-  SharedMemory shared(Store store, Restored restored, Wiring.Threads threads) {
+  StateStore stateStore(Store store, Wiring.Threads threads) {
     return store
         .writer()
-        .<SharedMemory>map(writer -> new StoredMemory(writer, restored::take, threads.late()))
-        .orElse(SharedMemory.NONE);
+        .<StateStore>map(writer -> new SqlStateStore(writer, threads.late()))
+        .orElse(StateStore.NONE);
   }
 
-  void close(@Disposes SharedMemory memory) throws Exception {
-    if (memory instanceof AutoCloseable closeable) {
+  void close(@Disposes StateStore store) throws Exception {
+    if (store instanceof AutoCloseable closeable) {
       closeable.close();
-    }
-  }
-
-  /** Takes over the state that was saved before a restart, or by other instances. */
-  record Restored(
-      LastKnown lastKnown,
-      Optional<DecisionRecorder> recorder,
-      ReactiveMemory changes,
-      HeadroomEstimator headrooms) {
-
-    void take(StateRecord fact) {
-      if (fact instanceof StateRecord.ReplicaSize size) {
-        lastKnown.restoreAllocation(size.group(), size.owner(), size.task(), size.allocation());
-      } else if (fact instanceof StateRecord.ResponseTime response) {
-        lastKnown.restoreResponseTime(response.app(), response.seconds());
-      } else if (fact instanceof StateRecord.AskedCount count) {
-        recorder.ifPresent(decisions -> decisions.restore(count));
-        changes.restore(count.target(), count.count());
-      } else if (fact instanceof StateRecord.Acted acted) {
-        changes.restore(acted.target(), acted.change(), acted.triggers());
-      } else if (fact instanceof StateRecord.HeadroomState headroom) {
-        headrooms.restore(headroom.target(), headroom.state());
-      } else if (fact instanceof StateRecord.LatencyLimit limit) {
-        lastKnown.restoreLatencyLimit(
-            limit.latencySeconds(), limit.target(), limit.requestsPerSecond());
-      }
     }
   }
 

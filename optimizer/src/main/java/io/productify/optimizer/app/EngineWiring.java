@@ -1,23 +1,24 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.engine.Canary;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
+import io.productify.optimizer.engine.Hybrid;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.Reactive;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.milp.MilpEngine;
-import io.productify.optimizer.engine.node.NodeShareEngine;
-import io.productify.optimizer.engine.reactive.Hybrid;
-import io.productify.optimizer.engine.reactive.Reactive;
+import io.productify.optimizer.nodes.NodeShareEngine;
 import io.productify.optimizer.planning.Committer;
-import io.productify.optimizer.planning.Committer.DecisionListener;
-import io.productify.optimizer.planning.Committer.SharedMemory;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.planning.DecisionListener;
 import io.productify.optimizer.planning.Shadows;
 import io.productify.optimizer.planning.SignalCollector;
 import io.productify.optimizer.safety.SafetyShell;
+import io.productify.optimizer.state.ApplicationRegistry;
 import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -131,14 +132,15 @@ public class EngineWiring {
 
   @Produces
   @Singleton
-  ShadowThreads shadowThreads(EngineRegistry registry, SignalCollector clusterSignals) {
+  ShadowThreads shadowThreads(
+      EngineRegistry registry, SignalCollector signals, ApplicationRegistry states) {
     // Shadows have engines of their own, so that a solver that hangs does not block a request.
     MilpEngine milp = newMilp();
     List<Engine> shadows =
         engines(milp, milp).stream()
             .filter(engine -> registry.roles().shadows().contains(engine.name()))
             .toList();
-    return new ShadowThreads(shadows, () -> clusterSignals.apart(config.servingCapacity()));
+    return new ShadowThreads(shadows, engine -> signals.forShadow(engine, states));
   }
 
   void close(@Disposes ShadowThreads threads) {
@@ -147,12 +149,13 @@ public class EngineWiring {
 
   @Produces
   @Singleton
-  Committer delivery(ShadowThreads threads, SharedMemory memory, @All List<DecisionListener> all) {
+  Committer committer(
+      ShadowThreads threads, ApplicationRegistry states, @All List<DecisionListener> all) {
     List<DecisionListener> listeners = new ArrayList<>(all);
     if (!threads.lanes().isEmpty()) {
       listeners.add(new Shadows(threads.lanes(), DecisionListener.all(all), System::nanoTime));
     }
-    return new Committer(mode(config), DecisionListener.all(listeners), memory);
+    return new Committer(mode(config), DecisionListener.all(listeners), states);
   }
 
   static Mode mode(OptimizerConfig config) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.ensemble.EnsembleFitter;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings;

@@ -2,11 +2,11 @@ package io.productify.optimizer.app;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.app.telemetry.DecisionMetrics;
 import io.productify.optimizer.app.telemetry.PrometheusReadiness;
-import io.productify.optimizer.engine.node.PoolRules;
-import io.productify.optimizer.engine.node.ScaleInCheck;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
+import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.metrics.NodeSource;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
@@ -14,9 +14,11 @@ import io.productify.optimizer.metrics.http.Connection;
 import io.productify.optimizer.metrics.nomad.NomadAccess;
 import io.productify.optimizer.metrics.nomad.NomadNodes;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
-import io.productify.optimizer.planning.NodeDemand;
-import io.productify.optimizer.planning.NodeScaleIn;
-import io.productify.optimizer.planning.ReactiveMemory;
+import io.productify.optimizer.nodes.NodeDemand;
+import io.productify.optimizer.nodes.NodeScaleIn;
+import io.productify.optimizer.nodes.NodeShare;
+import io.productify.optimizer.nodes.PoolRules;
+import io.productify.optimizer.nodes.ScaleInCheck;
 import io.productify.optimizer.planning.SignalCollector;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -93,17 +95,9 @@ class GuardWiring {
 
   @Produces
   @Singleton
-  ReactiveMemory reactiveMemory(DecisionWiring.Store store) {
-    return new ReactiveMemory(config.servingCapacity(), store.changes());
-  }
+  SignalCollector signalCollector(
+      PrometheusSignals prometheus, NomadNodes nomad, DecisionMetrics metrics) {
 
-  @Produces
-  @Singleton
-  SignalCollector withSignals(
-      PrometheusSignals prometheus,
-      NomadNodes nomad,
-      ReactiveMemory memory,
-      DecisionMetrics metrics) {
     // Recorded load has no signals.
     SignalSource signals =
         config.onlyTestData()
@@ -120,7 +114,7 @@ class GuardWiring {
     Supplier<PolicyCatalog> policies =
         config.policyFile().map(PolicyFile::at).orElse(() -> PolicyCatalog.EMPTY);
     return new SignalCollector(
-        new SignalCollector.Sources(signals, nodes), policies, memory, metrics::warn);
+        signals, new NodeShare(nodes, metrics::warn), new PolicyResolver(policies, metrics::warn));
   }
 
   @Produces

@@ -1,5 +1,6 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.metrics.prometheus.Endpoint;

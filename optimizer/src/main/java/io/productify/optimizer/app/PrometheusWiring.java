@@ -1,5 +1,6 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.http.Connection;

@@ -1,7 +1,6 @@
 package io.productify.optimizer.app;
 
 import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import io.productify.optimizer.planning.Shadows;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +8,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * One thread of low priority for each shadow engine, with a short queue. A full queue rejects
@@ -26,13 +25,13 @@ final class ShadowThreads implements AutoCloseable {
   /**
    * Starts a thread for each engine.
    *
-   * @param clusterSignals supplies a separate reader of signals and nodes for each engine
+   * @param signals makes the reader of signals and nodes for an engine, by its name
    */
-  ShadowThreads(List<Engine> engines, Supplier<Sensing> clusterSignals) {
+  ShadowThreads(List<Engine> engines, Function<String, Shadows.SignalReader> signals) {
     for (Engine engine : engines) {
       ThreadPoolExecutor executor = executor(engine.name());
       executors.add(executor);
-      lanes.add(new Shadows.Lane(engine, executor, clusterSignals.get()));
+      lanes.add(new Shadows.Lane(engine, executor, signals.apply(engine.name())));
     }
   }
 

@@ -3,6 +3,7 @@ package io.productify.optimizer.app;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.api.RequestGuard;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.app.telemetry.PrometheusReadiness;
 import io.productify.optimizer.demand.ReplicaProfile.CostModel;
 import io.productify.optimizer.engine.EngineRegistry;
@@ -10,10 +11,9 @@ import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.forecast.fit.FitCache;
-import io.productify.optimizer.headroom.HeadroomEstimator;
+import io.productify.optimizer.limits.LimitsResolver;
+import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.HistorySource;
-import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Objectives;
@@ -25,15 +25,17 @@ import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
 import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.planning.MetricsCollector;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import io.productify.optimizer.planning.PlanGuard;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.planning.PlanningPipeline;
+import io.productify.optimizer.planning.SignalCollector;
 import io.productify.optimizer.planning.Sizer;
 import io.productify.optimizer.planning.TrackingForecaster;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.safety.SafetyShell;
 import io.productify.optimizer.serving.ServingStates;
+import io.productify.optimizer.state.ApplicationRegistry;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -160,11 +162,10 @@ class Wiring {
   @Singleton
   PlanningPipeline pipeline(
       EngineRegistry engines,
-      MetricsCollector observation,
-      TrackingForecaster forecasting,
-      HeadroomEstimator headrooms,
+      MetricsCollector collector,
+      Forecaster forecaster,
       SafetyShell shell,
-      Committer delivery,
+      Committer committer,
       Threads threads) {
     PlanningSettings settings =
         new PlanningSettings(
@@ -173,9 +174,16 @@ class Wiring {
         new CostModel(
             new CostModel.Coefficients(config.costCpuCapacity(), config.costMemCapacity()),
             new CostModel.Coefficients(config.costCpuMhzHour(), config.costMemGbHour()));
-    Sizer sizing = new Sizer(PrometheusWiring.demandModel(config), costs, headrooms);
     return new PlanningPipeline(
-        settings, observation, forecasting, sizing, shell, delivery, threads.compute());
+        settings,
+        collector,
+        new LimitsResolver(
+            collector.sources().calendars(), collector.sources().signals().policies()),
+        new TrackingForecaster(forecaster, config.driftRefitThreshold(), config.surgeGuard()),
+        new Sizer(PrometheusWiring.demandModel(config), costs),
+        new PlanGuard(shell),
+        committer,
+        threads.compute());
   }
 
   /**
@@ -226,36 +234,29 @@ class Wiring {
 
   @Produces
   @Singleton
-  Objectives.Source objectives(PrometheusSignals signals, LastKnown lastKnown) {
+  Objectives.Source objectives(PrometheusSignals signals) {
     return config.onlyTestData()
         ? Objectives.Source.NONE
         : new PrometheusObjectives(
-            signals, PrometheusWiring.signals(config), lastKnown, config.servingCapacity());
+            signals, PrometheusWiring.signals(config), config.servingCapacity());
   }
 
   @Produces
   @Singleton
-  MetricsCollector.Sources sources(
+  MetricsCollector collector(
       MetricsSource source,
       Calendars calendars,
-      Sensing clusterSignals,
+      SignalCollector signals,
       Objectives.Source objectives) {
-    return new MetricsCollector.Sources(
-        source, histories(source), calendars::forApp, clusterSignals, objectives);
-  }
-
-  @Produces
-  @Singleton
-  MetricsCollector observation(MetricsCollector.Sources sources, LastKnown lastKnown) {
-    String requestRate = PrometheusWiring.series(config).requestCounter();
     return new MetricsCollector(
-        sources,
-        new ReadingRules(requestRate, config.stalenessSeconds()),
-        lastKnown,
+        new MetricsCollector.Sources(
+            source, histories(source), calendars::forApp, signals, objectives),
+        new ReadingRules(
+            PrometheusWiring.series(config).requestCounter(), config.stalenessSeconds()),
         new MetricsCollector.Defaults(
-            requestRate,
             config.defaultResponseTimeSeconds(),
-            PrometheusWiring.demandModel(config).weightOf(Series.REQUEST_RATE)));
+            PrometheusWiring.demandModel(config).weightOf(Series.REQUEST_RATE),
+            new Allocation(config.fallbackCpuAlloc(), config.fallbackMemAlloc())));
   }
 
   private HistoryMemory histories(MetricsSource source) {
@@ -283,13 +284,7 @@ class Wiring {
 
   @Produces
   @Singleton
-  ServingStates servingBook(FitCache fits) {
-    return new ServingStates(config.servingCapacity(), config.driftRefitThreshold(), fits::expire);
-  }
-
-  @Produces
-  @Singleton
-  TrackingForecaster forecasting(Forecaster forecaster, ServingStates book) {
-    return new TrackingForecaster(forecaster, book, config.surgeGuard());
+  ServingStates servingStates(ApplicationRegistry states) {
+    return new ServingStates(config.servingCapacity(), states);
   }
 }

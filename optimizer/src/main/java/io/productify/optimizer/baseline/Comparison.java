@@ -1,6 +1,6 @@
 package io.productify.optimizer.baseline;
 
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.decisions;
 
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
 
 /** Port: takes rows for the decision log without waiting for the database. Thread-safe. */
 public interface LogQueue {
@@ -11,7 +11,4 @@ public interface LogQueue {
 
   /** Takes the plan of a shadow engine, whose decision may not be written yet. */
   void add(ShadowPlan answer);
-
-  /** Takes a fact, which replaces an older one with the same key. */
-  void remember(StateRecord fact);
 }

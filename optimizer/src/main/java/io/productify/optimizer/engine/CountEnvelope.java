@@ -1,5 +1,6 @@
 package io.productify.optimizer.engine;
 
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 
 /**

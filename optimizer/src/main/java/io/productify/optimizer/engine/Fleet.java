@@ -1,5 +1,7 @@
 package io.productify.optimizer.engine;
 
+import io.productify.optimizer.engine.policy.Limits;
+
 /**
  * The current replicas, and how much their number may change.
  *

@@ -1,5 +1,6 @@
 package io.productify.optimizer.engine;
 
+import io.productify.optimizer.engine.Engine.Need;
 import java.util.List;
 import java.util.Set;
 

@@ -2,7 +2,6 @@ package io.productify.optimizer.engine;
 
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
-import io.productify.optimizer.engine.node.NodeView;
 import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.SloStatus;
@@ -159,14 +158,17 @@ public record PlanProblem(
    * Signals and nodes, for the engines that need them.
    *
    * @param ruleInput signals and scaling policy; empty if not read
-   * @param nodes number of nodes and the rule for them; empty if not read
+   * @param nodes the count that follows from the nodes; empty if not read
    */
-  public record ClusterSignals(Optional<RuleInput> ruleInput, Optional<NodeView> nodes) {
+  public record ClusterSignals(Optional<RuleInput> ruleInput, Optional<NodeTarget> nodes) {
 
     /** Neither signals nor nodes were read. */
     public static final ClusterSignals NONE =
         new ClusterSignals(Optional.empty(), Optional.empty());
   }
+
+  /** The count that follows from the nodes, and one sentence for an operator that says why. */
+  public record NodeTarget(int replicas, String grounds) {}
 
   /** A problem without signals and nodes. */
   public PlanProblem(Fleet fleet, Workload workload, ReplicaProfile replica, PlanTerms terms) {

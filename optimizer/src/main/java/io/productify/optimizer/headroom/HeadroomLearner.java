@@ -54,7 +54,7 @@ final class HeadroomLearner {
   private Optional<float[]> lastReferences = Optional.empty();
 
   private int stepSeconds;
-  private volatile long newestEpochSecond;
+  private long newestEpochSecond;
   private long knownSinceEpochSecond = Long.MAX_VALUE;
 
   private boolean historyPlayed;
@@ -76,7 +76,7 @@ final class HeadroomLearner {
 
   /**
    * Tells whether the known load lies more than a day in the future, because the clock or the
-   * length of a day was changed. Needs no lock.
+   * length of a day was changed.
    */
   boolean isAheadOf(HeadroomTask task) {
     return newestEpochSecond - task.window().grid().endEpochSecond() > DAY_SECONDS;
@@ -86,7 +86,7 @@ final class HeadroomLearner {
    * Returns the state once an hour, to be saved. The first one waits for the next hour, because a
    * slow store may still return what was known before a restart.
    */
-  Optional<String> due() {
+  Optional<String> dueCheckpoint() {
     long hour = Math.floorDiv(newestEpochSecond, HOUR_SECONDS);
     if (savedHour == Long.MIN_VALUE) {
       savedHour = hour;
@@ -96,10 +96,10 @@ final class HeadroomLearner {
     }
     savedHour = hour;
     stored = true;
-    return Optional.of(state().text());
+    return Optional.of(checkpoint().text());
   }
 
-  private Checkpoint state() {
+  Checkpoint checkpoint() {
     Checkpoint state = new Checkpoint();
     exchange(state);
     return state;
@@ -118,16 +118,15 @@ final class HeadroomLearner {
   }
 
   /**
-   * Takes over a saved state, unless a state of the same hour or a later one is known. A state of
-   * another version is ignored.
+   * Takes over a saved state, unless a later one is known. A state of another version is ignored.
    */
   void restore(String text) {
-    Optional<Checkpoint> state = Checkpoint.read(text, state().size());
+    Optional<Checkpoint> state = Checkpoint.read(text, checkpoint().size());
     if (state.isEmpty()) {
       return;
     }
     long hour = Math.floorDiv(state.get().first(), HOUR_SECONDS);
-    if (stored && hour <= savedHour) {
+    if (stored && hour <= savedHour && state.get().first() <= newestEpochSecond) {
       return;
     }
     exchange(state.get());
@@ -142,7 +141,7 @@ final class HeadroomLearner {
   HeadroomLearner copy() {
     HeadroomLearner copy = new HeadroomLearner();
     if (stored) {
-      copy.restore(state().text());
+      copy.restore(checkpoint().text());
     }
     return copy;
   }
@@ -259,7 +258,7 @@ final class HeadroomLearner {
       long at = window.grid().epochSecondAt(i);
       if (Double.isFinite(rates[i])) {
         spikes.observe(window, i, peaks.highest());
-        came(at, rates[i], usual);
+        observeStep(at, rates[i], usual);
       }
       if (followed && before.isPresent()) {
         int step = (int) (passed - (rates.length - i));
@@ -274,7 +273,7 @@ final class HeadroomLearner {
     for (int row = 0; row < ReferenceLoads.ROWS; row++) {
       stabilization.observe(row, end, references.row(row)[task.startupSteps()]);
     }
-    return Optional.of(held(references, task));
+    return Optional.of(stabilized(references, task));
   }
 
   /**
@@ -282,7 +281,7 @@ final class HeadroomLearner {
    *
    * @param usual usual load of the last hour
    */
-  private void came(long endEpochSecond, double rate, double usual) {
+  private void observeStep(long endEpochSecond, double rate, double usual) {
     residuals.observe(Math.floorDiv(endEpochSecond, stepSeconds), rate);
     if (usual > 0) {
       pattern.observe(endEpochSecond, stepSeconds, rate / usual);
@@ -290,7 +289,7 @@ final class HeadroomLearner {
     peaks.observe(endEpochSecond, rate);
   }
 
-  private ReferenceLoads held(ReferenceLoads references, HeadroomTask task) {
+  private ReferenceLoads stabilized(ReferenceLoads references, HeadroomTask task) {
     for (int row = 0; row < ReferenceLoads.ROWS; row++) {
       stabilization.hold(row, references.row(row), task.window().grid(), task.startupSteps());
     }
@@ -328,7 +327,7 @@ final class HeadroomLearner {
             task.serviceLevel(), task.windowDays(), known < (long) LEARNED_DAYS * DAY_SECONDS);
     RequiredCapacity needs =
         new RequiredCapacity(
-            task, held(references(task, task.medians().length), task), rule(task, teamLeft));
+            task, stabilized(references(task, task.medians().length), task), rule(task, teamLeft));
     if (slo.learning()) {
       needs.whileLearning();
     }

@@ -37,7 +37,7 @@ public record HeadroomTask(
     DataQuality quality) {
 
   /**
-   * How soon the count can follow the load.
+   * The delays with which the count follows the load.
    *
    * @param startupSteps steps until a replica that is ordered now serves, at least 0
    * @param answerSteps steps that the answer covers, at least 1

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How good the data of a plan is, and so what may be done with it. Any data may raise a count.
+ * The defects of a plan's data, which limit its use. Any data may raise a count.
  *
  * <pre>
  *   defect          lowers a count   is forecast   judges forecasts   teaches the headroom

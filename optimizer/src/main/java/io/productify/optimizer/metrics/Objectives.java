@@ -23,7 +23,7 @@ public record Objectives(
 
     /** Has neither histograms nor budgets, like a recorded load. */
     Source NONE =
-        (target, latencySeconds, now) ->
+        (target, latencySeconds, limit, now) ->
             latencySeconds.isPresent()
                 ? CompletableFuture.failedStage(
                     new MissingHistogramException("a recorded load has none: remove latency_ms"))
@@ -33,14 +33,17 @@ public record Objectives(
     /**
      * Reads without blocking the caller. The stage fails only with {@link
      * MissingHistogramException}.
+     *
+     * @param limit the known limit at this latency: while it is kept, no slow answers show it
      */
     CompletionStage<Objectives> read(
-        ScalingTarget target, OptionalDouble latencySeconds, Instant now);
+        ScalingTarget target,
+        OptionalDouble latencySeconds,
+        Optional<LatencyCapacity> limit,
+        Instant now);
   }
 
-  /**
-   * Thrown if {@code latency_ms} is set for an application without a histogram of response times.
-   */
+  /** Thrown if {@code latency_ms} is set for an application without a histogram. */
   public static final class MissingHistogramException extends RuntimeException {
 
     /**

@@ -56,6 +56,10 @@ public final class ReadingRules {
     this.stalenessSeconds = stalenessSeconds;
   }
 
+  public String requestRateMetric() {
+    return requestRateMetric;
+  }
+
   /**
    * Returns the reading if it is complete. Odd request rates are missing in it. If no replica runs
    * and the activator has samples, the request rate is zero after its last sample.

@@ -38,7 +38,7 @@ final class ReporterScan {
 
   private static final int LONG_SECONDS = 4 * 3600;
 
-  /** What the points so far lead to expect. A pass changes only its own copy. */
+  /** The expected reporters after some points. A pass changes only its own copy. */
   static final class Expectation {
     private int running;
     private int expected;

@@ -8,6 +8,7 @@ import io.productify.optimizer.engine.binding.Limit;
 import io.productify.optimizer.safety.SafePlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Names the limits that keep the first count of a plan from the one that the load needs. */
 final class BoundCount {
@@ -49,8 +50,10 @@ final class BoundCount {
     long budget = problem.terms().budgetReplicaSteps().orElse(Long.MAX_VALUE);
     if (budget / problem.steps() < needed && binds(Limit.BUDGET)) {
       limits.add(
-          "cost_budget_per_hour allows a mean of "
-              + Reason.plain((double) budget / problem.steps()));
+          String.format(
+              Locale.ROOT,
+              "cost_budget_per_hour allows a mean of %.2f",
+              (double) budget / problem.steps()));
     }
     return limits;
   }

@@ -1,160 +1,105 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.RuleInput;
-import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
-import io.productify.optimizer.safety.SafePlan.EngineFault;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.ApplicationState;
+import io.productify.optimizer.state.StateChanges;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 
 /**
- * The stage that records a decision and passes it to the listeners. A dry run leaves no record.
+ * The stage {@code commit}: passes a decision to the listeners, and changes the state of its
+ * application. A dry run does neither.
  *
  * @param mode whether the answer is the plan or the current count
  * @param listener receives every decision: gauges, log, {@code /serving}, shadow engines
- * @param memory decisions of the other instances
  */
-public record Committer(Mode mode, DecisionListener listener, SharedMemory memory) {
+public record Committer(Mode mode, DecisionListener listener, ApplicationRegistry states) {
 
-  /** Creates the delivery of a single instance. */
-  public Committer(Mode mode, DecisionListener listener) {
-    this(mode, listener, SharedMemory.NONE);
+  /** Returns the state that a request begins with. */
+  CompletionStage<ApplicationState> load(PlanningContext context) {
+    return states.load(context.target(), context.now(), context.request().options().dryRun());
   }
 
-  /** Reads the last decisions of the other instances; without them no replica may be removed. */
-  CompletionStage<PlanningContext> recalled(PlanningContext context) {
-    context.begin(Stage.METRICS);
-    return memory.recall(context.request().target()).thenApply(context::knowingOthers);
-  }
-
-  /** Records a decision and returns the answer, unless the request has been answered already. */
-  Decision deliver(PlanningContext context, Decision decision) {
+  /** Returns the answer, unless the request has been answered already. */
+  Decision commit(
+      PlanningContext context, CollectedMetrics metrics, Overload overload, Decision decision) {
     decision.plan().faults().forEach(listener::engineFailed);
-    context.begin(Stage.RECORD);
-    return record(context, decision);
+    context.begin(Stage.COMMIT);
+    boolean raises =
+        decision.plan().desired()[0] > decision.problem().orElseThrow().fleet().withPending();
+    Optional<MetricsUnavailableException> error = metrics.loadError().filter(any -> !raises);
+    Optional<Decision> answer =
+        error.isPresent() ? Optional.empty() : Optional.of(inMode(decision));
+    UnaryOperator<ReactiveState> timers = metrics.cluster()::advance;
+    commit(
+        context,
+        answer,
+        new StateChanges(
+            Optional.of(metrics.state().lease()),
+            metrics.measurements(),
+            Optional.of(overload.next()),
+            before ->
+                answer
+                    .map(given -> after(given, timers.apply(before)))
+                    .orElseGet(() -> timers.apply(before)),
+            answer.stream().mapToInt(given -> given.desired()[0]).findAny()));
+    return answer.orElseThrow(error::orElseThrow);
   }
 
-  /** Records a decision and returns the answer, which in observe mode is the current count. */
-  Decision record(PlanningContext context, Decision decision) {
-    Decision answer = mode == Mode.OBSERVE ? decision.observed() : decision;
-    if (!context.request().options().dryRun()) {
-      listener.decided(answer);
-      answer.ruleInput().ifPresent(ruleInput -> listener.decided(answer, ruleInput));
-    }
-    listener.timed(context.timer().millis());
+  /** Returns the answer to a request whose time is up. */
+  Decision commitLate(PlanningContext context, Decision held) {
+    Decision answer = inMode(held);
+    commit(context, Optional.of(answer), StateChanges.ofAnswer(answer.desired()[0]));
     return answer;
   }
 
-  /** Records a request that has no answer. */
-  void failed(PlanningContext context, Throwable cause) {
+  private void commit(PlanningContext context, Optional<Decision> answer, StateChanges changes) {
+    if (!context.request().options().dryRun()) {
+      // The listeners come first, because the log names the answer before this one.
+      answer.ifPresent(listener::decided);
+      states.commit(context.target(), changes, context.now());
+    }
+    listener.timed(context.timer().millis());
+  }
+
+  private Decision inMode(Decision decision) {
+    return mode == Mode.OBSERVE ? decision.observed() : decision;
+  }
+
+  /** Starts the cooldowns from an answer. With no running replica nothing was scaled. */
+  private static ReactiveState after(Decision answer, ReactiveState state) {
+    int count = answer.desired()[0];
+    if (answer.ruleInput().isEmpty()) {
+      return answer.plan().plan().isPresent() ? state.restored(count) : state;
+    }
+    RuleInput input = answer.ruleInput().get();
+    int total = input.signals().total();
+    // In observe mode the answer is the current count, so nothing changes.
+    int target = count == answer.plan().desired()[0] ? count : total;
+    return input.signals().running() == 0
+        ? state
+        : state.answered(
+            new ReactiveState.Acted(total, target, answer.stamp().now()),
+            input.recommendation().fired());
+  }
+
+  /** Publishes a request that has no answer. */
+  void fail(PlanningContext context, Throwable cause) {
     if (!context.request().options().dryRun()) {
       listener.failed(DecisionSummary.ofFailure(context, mode, cause));
     }
   }
 
   /** Returns the answer as soon as the other instances can read it, or after a short time limit. */
-  CompletionStage<Decision> kept(Decision answer) {
-    return answer.request().options().dryRun()
-        ? CompletableFuture.completedStage(answer)
-        : memory.kept(answer.request().target()).thenApply(done -> answer);
-  }
-
-  /** Port: the decisions that several instances of the optimizer share. */
-  public interface SharedMemory {
-
-    /** There is only one instance. */
-    SharedMemory NONE =
-        new SharedMemory() {
-          @Override
-          public CompletionStage<Boolean> recall(ScalingTarget target) {
-            return CompletableFuture.completedStage(true);
-          }
-
-          @Override
-          public CompletionStage<Void> kept(ScalingTarget target) {
-            return CompletableFuture.completedStage(null);
-          }
-        };
-
-    /**
-     * Reads the last decision of the other instances for a target. Ends within a short time limit
-     * and never fails.
-     *
-     * @return false if it could not be read: then no replica may be removed
-     */
-    CompletionStage<Boolean> recall(ScalingTarget target);
-
-    /** Ends when the last change of the target's count is stored, or after a short time limit. */
-    CompletionStage<Void> kept(ScalingTarget target);
-  }
-
-  /**
-   * Port: receives every decision and every failure, without delaying the answer. Called from many
-   * threads. A listener implements only the events it uses.
-   */
-  public interface DecisionListener {
-
-    /** Receives an answer. */
-    default void decided(Decision decision) {}
-
-    /**
-     * Receives an answer of an engine with triggers, with the signals and the verdict behind it.
-     */
-    default void decided(Decision decision, RuleInput ruleInput) {}
-
-    /** Receives a request that has no answer. */
-    default void failed(DecisionSummary failure) {}
-
-    /**
-     * Receives the plan of a shadow engine: on the shadow's own thread, or on the request's if the
-     * plan was dropped.
-     */
-    default void shadowed(ShadowPlan shadow) {}
-
-    /** Receives an engine that broke, served or shadow: a bug, for the log. */
-    default void engineFailed(EngineFault fault) {}
-
-    /** Receives the duration of each stage of a request, milliseconds. */
-    default void timed(Map<Stage, Double> stageMillis) {}
-
-    /** Returns a listener that passes every event to several, one after the other. */
-    static DecisionListener all(List<DecisionListener> listeners) {
-      List<DecisionListener> all = List.copyOf(listeners);
-      return new DecisionListener() {
-        @Override
-        public void decided(Decision decision) {
-          all.forEach(listener -> listener.decided(decision));
-        }
-
-        @Override
-        public void decided(Decision decision, RuleInput ruleInput) {
-          all.forEach(listener -> listener.decided(decision, ruleInput));
-        }
-
-        @Override
-        public void failed(DecisionSummary failure) {
-          all.forEach(listener -> listener.failed(failure));
-        }
-
-        @Override
-        public void shadowed(ShadowPlan shadow) {
-          all.forEach(listener -> listener.shadowed(shadow));
-        }
-
-        @Override
-        public void engineFailed(EngineFault fault) {
-          all.forEach(listener -> listener.engineFailed(fault));
-        }
-
-        @Override
-        public void timed(Map<Stage, Double> stageMillis) {
-          all.forEach(listener -> listener.timed(stageMillis));
-        }
-      };
-    }
+  CompletionStage<Decision> flush(Decision answer) {
+    return states.flush(answer.request().target()).thenApply(done -> answer);
   }
 }

@@ -1,20 +1,22 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.binding.BindingLimits;
 import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.headroom.SloStatus;
-import io.productify.optimizer.planning.PlanningContext.Horizon;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.limits.EffectiveLimits;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.Horizon;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.FallbackPolicy;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.ServedSteps;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -53,25 +55,29 @@ public record Decision(
     Map<Stage, Double> stageMillis) {
 
   static Decision of(
-      PlanningContext context, Optional<ExpectedLoad> load, PlanProblem problem, SafePlan guarded) {
-    ServedSteps served = context.served(load, problem);
+      PlanningContext context,
+      EffectiveLimits limits,
+      Optional<ExpectedLoad> load,
+      PlanGuard.Guarded guarded) {
+    PlanProblem problem = guarded.problem();
+    ServedSteps served = guarded.served();
     boolean promised = problem.terms().slo().isPresent();
     PlanningParameters asked = context.parameters();
     boolean pricesRaised = !promised && !problem.terms().prices().equals(asked.prices());
     SafePlan noted =
-        context.calendarLimits().equals(Limits.NONE)
-            ? guarded
-            : CalendarLimits.noted(guarded, context);
+        limits
+            .note(
+                guarded.plan().desired()[0], asked.schedule().isPresent() ? "schedule" : "calendar")
+            .map(text -> guarded.plan().with(Plan.Note.grounds(text)))
+            .orElse(guarded.plan());
     SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
     SafePlan plan =
-        load.flatMap(expected -> expected.collected().answers().note())
-            .map(priced::with)
-            .orElse(priced);
+        load.flatMap(expected -> expected.overload().note()).map(priced::with).orElse(priced);
     String reason =
         load.map(expected -> Reason.forPlan(expected, problem, served.first(), plan))
             .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
     return new Decision(
-        context.request(),
+        limits.request(),
         context.stamp(),
         context.route(),
         Mode.SERVE,
@@ -176,14 +182,6 @@ public record Decision(
   public Optional<List<String>> bindingLimits() {
     return loadProblem().flatMap(posed -> plan.plan().map(found -> BindingLimits.of(posed, found)));
   }
-
-  /**
-   * Time and id of a decision.
-   *
-   * @param decisionId unique id
-   * @param now time of the decision
-   */
-  public record DecisionStamp(String decisionId, Instant now) {}
 
   /** Whether the optimizer answers its plans. */
   public enum Mode {

@@ -1,8 +1,10 @@
 package io.productify.optimizer.planning;
 
-import io.productify.optimizer.planning.Decision.DecisionStamp;
-import io.productify.optimizer.planning.PlanningContext.LateException;
-import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.LateException;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.StageTimer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -113,7 +115,7 @@ public final class PlanningDispatcher {
         .copy()
         .orTimeout(Math.max(0, timer.remainingMillis()), TimeUnit.MILLISECONDS)
         .exceptionallyAsync(failure -> lateOrFailed(context, failure), late)
-        .thenCompose(pipeline.delivery()::kept);
+        .thenCompose(pipeline.committer()::flush);
   }
 
   private void admit(PlanningContext context) {
@@ -122,7 +124,7 @@ public final class PlanningDispatcher {
       OverloadedException refusal =
           new OverloadedException(
               "more than %d requests are under way".formatted(bounds.maxUnderWay()));
-      pipeline.delivery().failed(context, refusal);
+      pipeline.committer().fail(context, refusal);
       throw refusal;
     }
   }
@@ -135,9 +137,9 @@ public final class PlanningDispatcher {
     // The pipeline may notice that the time is up just before the timer does.
     if (failure instanceof TimeoutException || cause instanceof LateException) {
       Decision held = Decision.late(context, bounds.timeLimitMillis());
-      return pipeline.delivery().record(context, held);
+      return pipeline.committer().commitLate(context, held);
     }
-    pipeline.delivery().failed(context, cause);
+    pipeline.committer().fail(context, cause);
     throw new CompletionException(cause);
   }
 }

@@ -1,35 +1,35 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
-import io.productify.optimizer.safety.SafePlan;
-import io.productify.optimizer.safety.SafetyShell;
-import io.productify.optimizer.safety.SafetyShell.Proposal;
+import io.productify.optimizer.limits.EffectiveLimits;
+import io.productify.optimizer.limits.LimitsResolver;
+import io.productify.optimizer.overload.Overload;
+import io.productify.optimizer.overload.OverloadDetector;
+import io.productify.optimizer.planning.PlanGuard.Guarded;
+import io.productify.optimizer.planning.PlanSolver.Solved;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningSettings;
+import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.state.ApplicationState;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Answers a planning request: reads the load, forecasts it, plans replicas and makes the plan safe.
- * Each line of {@link #decide} is a stage.
+ * Answers a planning request. Each line of {@link #decide} is a stage: it reads the state of the
+ * application and returns a value, and only the last one changes that state.
  *
  * @param settings engines and parameters
- * @param observation reads the load
- * @param forecasting forecasts the load
- * @param sizing turns the forecast into a planning problem
- * @param shell applies the safety rules
- * @param delivery records the decision
- * @param compute threads for the stages after the read, one a core
+ * @param compute threads for the stages after the metrics, one a core
  */
 public record PlanningPipeline(
     PlanningSettings settings,
-    MetricsCollector observation,
-    TrackingForecaster forecasting,
-    Sizer sizing,
-    SafetyShell shell,
-    Committer delivery,
+    MetricsCollector collector,
+    LimitsResolver resolver,
+    TrackingForecaster forecaster,
+    Sizer sizer,
+    PlanGuard guard,
+    Committer committer,
     Executor compute) {
 
   /**
@@ -37,21 +37,23 @@ public record PlanningPipeline(
    * {@code InvalidCapacityException} if the size of a replica is unusable.
    */
   CompletionStage<Decision> plan(PlanningContext context) {
-    return delivery
-        .recalled(context)
-        .thenCompose(known -> observation.read(known))
-        .thenApplyAsync(this::decide, compute);
+    context.begin(Stage.METRICS);
+    return committer
+        .load(context)
+        .thenCompose(state -> collector.collectMetrics(context, state))
+        .whenComplete((metrics, failure) -> context.timer().enter(Stage.QUEUE))
+        .thenApplyAsync(metrics -> decide(context, metrics.state(), metrics), compute);
   }
 
-  private Decision decide(MetricsCollector.Reading reading) {
-    PlanningContext context = reading.context();
-    Optional<ExpectedLoad> load = forecasting.expect(context, reading.collected());
-    PlanProblem problem = sizing.problem(context, load).withSignals(reading.clusterSignals());
-    Proposal proposal = context.solve(problem);
-    context.begin(Stage.GUARD);
-    SafePlan plan =
-        shell.admit(proposal, context.inTimeLeft(problem), context.served(load, problem));
-    reading.requireLoadUnlessRaised(plan);
-    return delivery.deliver(context, Decision.of(context, load, problem, plan));
+  private Decision decide(PlanningContext context, ApplicationState state, CollectedMetrics read) {
+    EffectiveLimits limits = resolver.resolveLimits(context, state.lastCount());
+    Overload overload =
+        OverloadDetector.detectOverload(
+            context, read.overloadSignals(), limits.fleet(), state.overload());
+    Optional<ExpectedLoad> load = forecaster.forecast(context, read, overload);
+    PlanProblem problem = sizer.size(context, read, limits.fleet(), load);
+    Solved solved = PlanSolver.solve(context, problem, load.isPresent());
+    Guarded plan = guard.guard(context, solved, load, read.quality());
+    return committer.commit(context, read, overload, Decision.of(context, limits, load, plan));
   }
 }

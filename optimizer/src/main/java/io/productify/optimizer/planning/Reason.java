@@ -5,12 +5,11 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.LatencyCapacity;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import java.math.BigDecimal;
@@ -43,7 +42,7 @@ final class Reason {
 
   /** Explains a plan that was made from the load. */
   static String forPlan(ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
-    CollectedLoad.Load load = expected.collected().load();
+    MeasuredLoad load = expected.collected().load();
     String now =
         expected.surging()
             ? plain(load.latest()) + " requests/s now, more than forecast"
@@ -75,7 +74,7 @@ final class Reason {
   }
 
   /** Describes the current load and its forecast. */
-  static String outlook(CollectedLoad.Load load, Forecast forecast) {
+  static String outlook(MeasuredLoad load, Forecast forecast) {
     double[] mean = forecast.mean();
     if (forecast.model().name().equals("persistence")) {
       String why = forecast.model().reason();
@@ -110,7 +109,7 @@ final class Reason {
   }
 
   /** Names an event that begins or ends before the step, else the cycle of the forecast. */
-  private static String cause(CollectedLoad.Load load, Forecast forecast, int step) {
+  private static String cause(MeasuredLoad load, Forecast forecast, int step) {
     CalendarCursor calendar = load.past().calendar().cursor();
     double now = calendar.multiplier(load.grid().endEpochSecond());
     if (calendar.multiplier(epochSecond(load, step)) != now) {
@@ -123,7 +122,7 @@ final class Reason {
     };
   }
 
-  private static long epochSecond(CollectedLoad.Load load, int step) {
+  private static long epochSecond(MeasuredLoad load, int step) {
     return load.grid().epochSecondAt(load.grid().length() + step);
   }
 
@@ -202,7 +201,7 @@ final class Reason {
   }
 
   /** Names what is missing, unless a correction does. */
-  private static String doubt(CollectedLoad.Load load, SafePlan safe) {
+  private static String doubt(MeasuredLoad load, SafePlan safe) {
     boolean named =
         safe.corrections().stream().anyMatch(each -> each.kind() == Correction.Kind.DOUBT);
     return load.quality().doubt().filter(why -> !named).map(why -> SEPARATOR + why).orElse("");

@@ -3,9 +3,8 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.headroom.Idleness;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
 import java.util.Arrays;
 
 /**
@@ -18,7 +17,7 @@ final class ScaleToZero {
 
   /** Returns a workload that takes at least one replica, or in idle steps none. */
   static Workload applied(Workload workload, ExpectedLoad load, ReplicaProfile replica) {
-    CollectedLoad.Load measured = load.collected().load();
+    MeasuredLoad measured = load.collected().load();
     double[] recent = Idleness.recentRates(measured.samples(), measured.stepSeconds());
     boolean works =
         load.collected().levels().hasOtherWork()

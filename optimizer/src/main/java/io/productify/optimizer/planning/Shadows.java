@@ -4,16 +4,13 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
-import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Committer.DecisionListener;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
+import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import io.productify.optimizer.safety.SafetyShell;
 import io.productify.optimizer.safety.SafetyShell.Proposal;
-import java.util.Arrays;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,18 +42,26 @@ public final class Shadows implements DecisionListener {
   private final DecisionListener listener;
   private final LongSupplier nanoTime;
 
+  /** Port: reads the signals and nodes that a shadow engine needs. */
+  public interface SignalReader {
+    CompletionStage<ClusterSignals> read(PlanRequest request, Set<Need> needs, Instant now);
+  }
+
   /**
    * A shadow engine with its resources.
    *
    * @param engine the engine
    * @param executor runs its plans; bounded, and rejects tasks when full
-   * @param withSignals reads signals and nodes for it
+   * @param signals reads signals and nodes for it
    */
-  public record Lane(Engine engine, Executor executor, Sensing withSignals) {
+  public record Lane(Engine engine, Executor executor, SignalReader signals) {
 
     /** Creates a lane for an engine that needs no signals and nodes. */
     public Lane(Engine engine, Executor executor) {
-      this(engine, executor, Sensing.NOTHING);
+      this(
+          engine,
+          executor,
+          (request, needs, now) -> CompletableFuture.completedStage(ClusterSignals.NONE));
     }
   }
 
@@ -114,8 +119,7 @@ public final class Shadows implements DecisionListener {
 
   private static CompletionStage<ClusterSignals> read(Decision decision, Lane lane) {
     try {
-      return lane.withSignals()
-          .read(decision.request(), lane.engine().needs(), decision.stamp().now());
+      return lane.signals().read(decision.request(), lane.engine().needs(), decision.stamp().now());
     } catch (RuntimeException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -140,80 +144,5 @@ public final class Shadows implements DecisionListener {
 
   private double millisSince(long startNanos) {
     return (nanoTime.getAsLong() - startNanos) / NANOS_PER_MILLI;
-  }
-
-  /**
-   * The plan of a shadow engine for a request that another engine answered.
-   *
-   * @param decisionId id of the served decision
-   * @param target the group whose replicas were planned
-   * @param engine name of the shadow engine
-   * @param outcome whether there is a plan
-   * @param planned the counts, one for each step; none without a plan
-   * @param failure why there is no plan; empty with one
-   * @param millis duration, milliseconds; 0 if dropped
-   */
-  public record ShadowPlan(
-      String decisionId,
-      ScalingTarget target,
-      String engine,
-      Outcome outcome,
-      List<Integer> planned,
-      String failure,
-      double millis) {
-
-    /** The result of a shadow engine. */
-    public enum Outcome {
-      /** There is a plan. */
-      PLANNED,
-      /** The engine found no usable plan, or threw an exception. */
-      FAILED,
-      /** The engine was too busy to plan. */
-      DROPPED;
-
-      /** Returns the name in lower case. */
-      public String label() {
-        return name().toLowerCase(Locale.ROOT);
-      }
-    }
-
-    public ShadowPlan {
-      planned = List.copyOf(planned);
-    }
-
-    static ShadowPlan of(Decision served, String engine, SafePlan safe, double millis) {
-      return safe.plan().isPresent()
-          ? new ShadowPlan(
-              served.stamp().decisionId(),
-              served.request().target(),
-              engine,
-              Outcome.PLANNED,
-              Arrays.stream(safe.desired()).boxed().toList(),
-              "",
-              millis)
-          : failed(served, engine, safe.corrections().get(0).reason(), millis);
-    }
-
-    static ShadowPlan failed(Decision served, String engine, String failure, double millis) {
-      return new ShadowPlan(
-          served.stamp().decisionId(),
-          served.request().target(),
-          engine,
-          Outcome.FAILED,
-          List.of(),
-          failure,
-          millis);
-    }
-
-    static ShadowPlan dropped(Decision served, String engine) {
-      return new ShadowPlan(
-          served.stamp().decisionId(),
-          served.request().target(),
-          engine,
-          Outcome.DROPPED,
-          List.of(),
-          "too many plans are waiting",
-          0);
-    }
   }
 }

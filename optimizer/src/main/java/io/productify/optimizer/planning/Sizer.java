@@ -4,6 +4,7 @@ import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.DemandModel.Demand;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.demand.ReplicaProfile.CostModel;
+import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
@@ -11,48 +12,59 @@ import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.Headroom;
-import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.metrics.DataQuality;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.PlanningContext.Horizon;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.request.Horizon;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.state.ApplicationState;
+import io.productify.optimizer.state.Learners;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The stage that turns the forecast into a planning problem: demand, headroom for the promised
- * service level, and the capacity and cost of a replica.
+ * The stage {@code size}: turns the forecast into a planning problem: demand, headroom for the
+ * promised service level, and the capacity and cost of a replica.
  *
  * @param demandModel converts requests per second to demand units
  * @param costModel computes capacity and cost of a replica from its size
- * @param headrooms the learned headroom of each application
  */
-public record Sizer(DemandModel demandModel, CostModel costModel, HeadroomEstimator headrooms) {
+public record Sizer(DemandModel demandModel, CostModel costModel) {
 
   private static final double ROUNDING = 1e-9;
 
   /** Requests per second up to which the sums of weeks stay finite. */
   private static final double HIGHEST_RATE = 1e12;
 
-  PlanProblem problem(PlanningContext context, Optional<ExpectedLoad> load) {
+  PlanProblem size(
+      PlanningContext context, CollectedMetrics metrics, Fleet fleet, Optional<ExpectedLoad> load) {
     context.begin(Stage.SIZE);
-    return load.map(expected -> ofLoad(context, expected)).orElseGet(() -> withoutLoad(context));
+    ApplicationState state = metrics.state();
+    return load.map(expected -> ofLoad(context, fleet, expected, state.learners()))
+        .orElseGet(() -> withoutLoad(context, fleet))
+        .withSignals(metrics.cluster().with(state.reactive()));
   }
 
-  private PlanProblem ofLoad(PlanningContext context, ExpectedLoad load) {
+  private PlanProblem ofLoad(
+      PlanningContext context, Fleet fleet, ExpectedLoad load, Learners learners) {
     PlanningParameters parameters = context.parameters();
     CollectedLoad collected = load.collected();
     Demand demand = demand(parameters, collected, load.forecast());
     ReplicaProfile replica = replica(parameters, collected);
-    Optional<Headroom> headroom = headroom(context, load, replica);
+    Optional<Headroom> headroom =
+        headroomTask(context, fleet, load, replica)
+            .map(task -> learners.headroom(task, collected.objectives().budgetLeft()));
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))
             .map(needed -> covering(needed, demand, replica, collected.levels().queueWorks()))
-            .orElseGet(() -> byPrices(context, load, demand, replica));
+            .orElseGet(
+                () ->
+                    new Workload(
+                        demand.mean(), demand.coverage(parameters.risk()), demand.deferrable()));
+    boolean mayStop = headroom.isEmpty() && fleet.limits().min() == 0;
     PlanTerms terms =
         new PlanTerms(
             prices(context, replica, headroom.isPresent()),
@@ -60,17 +72,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel, HeadroomEstima
             parameters.budgetReplicaSteps(replica, context.horizon()),
             context.solverTimeLimit(),
             headroom);
-    return new PlanProblem(context.fleet(), workload, replica, terms);
-  }
-
-  private static Workload byPrices(
-      PlanningContext context, ExpectedLoad load, Demand demand, ReplicaProfile replica) {
-    Workload workload =
-        new Workload(
-            demand.mean(), demand.coverage(context.parameters().risk()), demand.deferrable());
-    return context.fleet().limits().min() == 0
-        ? ScaleToZero.applied(workload, load, replica)
-        : workload;
+    return new PlanProblem(
+        fleet, mayStop ? ScaleToZero.applied(workload, load, replica) : workload, replica, terms);
   }
 
   /** Returns a replica with its capacity: by its latency, else by the policy, else by its size. */
@@ -88,27 +91,28 @@ public record Sizer(DemandModel demandModel, CostModel costModel, HeadroomEstima
   }
 
   /** Returns the highest count that the limits and the cost budget allow in every step. */
-  private static long most(PlanningContext context, ReplicaProfile replica) {
+  private static long most(PlanningContext context, Fleet fleet, ReplicaProfile replica) {
     Horizon horizon = context.horizon();
     long replicaSteps =
         context.parameters().budgetReplicaSteps(replica, horizon).orElse(Long.MAX_VALUE);
-    return Math.min(context.fleet().limits().ceiling(), replicaSteps / horizon.steps());
+    return Math.min(fleet.limits().ceiling(), replicaSteps / horizon.steps());
   }
 
   /**
    * Estimates the requests per second that an overload hides: in proportion to the replicas that
    * are ordered against it, at most twice the answered ones. Returns 0 without an overload.
    */
-  private static double offered(CollectedLoad collected, int running) {
-    double growth = Math.min(2, (double) collected.answers().atLeast() / Math.max(1, running));
+  private static double offered(ExpectedLoad load, int running) {
+    CollectedLoad collected = load.collected();
+    double growth = Math.min(2, (double) load.overload().minReplicas() / Math.max(1, running));
     return collected.load().quality().has(DataQuality.Defect.SATURATED)
         ? Math.min(HIGHEST_RATE, growth * collected.load().latest())
         : 0;
   }
 
-  /** Returns the headroom for the promised service level; empty if prices decide. */
-  private Optional<Headroom> headroom(
-      PlanningContext context, ExpectedLoad load, ReplicaProfile replica) {
+  /** Returns the question for the headroom; empty if prices decide. */
+  private static Optional<HeadroomTask> headroomTask(
+      PlanningContext context, Fleet fleet, ExpectedLoad load, ReplicaProfile replica) {
     PlanningParameters parameters = context.parameters();
     double perReplica = replica.requestsPerSecond();
     if (parameters.serviceLevel() == 0 || !(perReplica < Double.POSITIVE_INFINITY)) {
@@ -132,16 +136,13 @@ public record Sizer(DemandModel demandModel, CostModel costModel, HeadroomEstima
                 context.horizon().answerSteps(),
                 context.orderSteps()),
             perReplica,
-            perReplica * (double) most(context, replica),
+            perReplica * (double) most(context, fleet, replica),
             context.request().counts().current(),
             parameters.serviceLevel(),
             parameters.serviceLevelWindowDays(),
-            offered(collected, context.request().counts().current()),
+            offered(load, context.request().counts().current()),
             collected.load().quality());
-    boolean preview = context.request().options().dryRun();
-    return Optional.of(
-        headrooms.headroom(
-            context.request().target(), task, collected.objectives().budgetLeft(), preview));
+    return Optional.of(task);
   }
 
   /**
@@ -186,7 +187,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel, HeadroomEstima
   }
 
   /** Returns a problem with counts and limits only, for an engine that does not use the load. */
-  private static PlanProblem withoutLoad(PlanningContext context) {
+  private static PlanProblem withoutLoad(PlanningContext context, Fleet fleet) {
     PlanningParameters parameters = context.parameters();
     PlanTerms terms =
         new PlanTerms(
@@ -195,6 +196,6 @@ public record Sizer(DemandModel demandModel, CostModel costModel, HeadroomEstima
             OptionalLong.empty(),
             context.solverTimeLimit());
     return new PlanProblem(
-        context.fleet(), Workload.idle(context.horizon().steps()), new ReplicaProfile(1, 0), terms);
+        fleet, Workload.idle(context.horizon().steps()), new ReplicaProfile(1, 0), terms);
   }
 }

@@ -1,6 +1,6 @@
 package io.productify.optimizer.safety;
 
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 
 /**
  * The answer without a plan: the current count within the limits, or one replica if there is load

@@ -113,15 +113,9 @@ public record SafePlan(
       int atLeast,
       int orderSteps) {
 
-    /** Creates steps that can each change the count. */
-    public ServedSteps(
-        int first, int count, boolean demandPresent, Optional<String> doubt, int atLeast) {
-      this(first, count, demandPresent, doubt, atLeast, 0);
-    }
-
     /** Creates steps without doubt and slow answers. */
     public ServedSteps(int first, int count, boolean demandPresent) {
-      this(first, count, demandPresent, Optional.empty(), 0);
+      this(first, count, demandPresent, Optional.empty(), 0, 0);
     }
   }
 }

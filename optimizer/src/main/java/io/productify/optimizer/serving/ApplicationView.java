@@ -3,7 +3,7 @@ package io.productify.optimizer.serving;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.PlanRequest;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.productify.optimizer.serving;
 
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision;

@@ -1,10 +1,12 @@
 package io.productify.optimizer.serving;
 
+import io.productify.optimizer.forecast.accuracy.ForecastQuality;
+import io.productify.optimizer.forecast.accuracy.Regime;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -48,11 +50,6 @@ public record ServingState(
   public Optional<DecisionSummary> openFailure() {
     return failure.filter(
         open -> answer.stream().allMatch(last -> open.stamp().now().isAfter(last.stamp().now())));
-  }
-
-  /** Tells whether there was a request other than a dry run. The methods below need one. */
-  public boolean wasAsked() {
-    return answer.isPresent() || failure.isPresent();
   }
 
   /** Returns the newest request, answered or not. */

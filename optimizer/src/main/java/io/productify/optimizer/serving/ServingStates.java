@@ -1,19 +1,14 @@
 package io.productify.optimizer.serving;
 
-import io.productify.optimizer.forecast.Forecast;
-import io.productify.optimizer.forecast.LoadHistory;
-import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.planning.DecisionListener;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.ForecastRecord;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
-import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
+import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.optimizer.state.ApplicationRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,32 +16,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of every application that is served: the accuracy of its forecasts, its kind of load,
- * and the newest decisions. Kept in memory; when it is full, the least recently served application
- * is dropped. Thread-safe.
+ * The newest decisions of every application that is served, for operators. No count depends on
+ * them. When it is full, the least recently served application is dropped. Thread-safe.
  */
-public final class ServingStates implements ForecastRecord, DecisionListener {
+public final class ServingStates implements DecisionListener {
 
   private static final Duration SAME_EVALUATION = Duration.ofSeconds(3);
 
   private final Map<Key, Application> applications;
-  private final double refitThreshold;
-  private final Consumer<ScalingTarget> dropFit;
+  private final ApplicationRegistry registry;
 
   private record Key(String group, String app) {}
 
   /** One application. Thread-safe. */
   private static final class Application {
-    private final ForecastAccuracy judge = new ForecastAccuracy();
+
     private final Map<String, ShadowPlan> shadows = new TreeMap<>();
     private ScalingTarget target;
-    private Regime regime = Regime.UNKNOWN;
-    private @Nullable LoadHistory history;
-    private double dailyShare;
+    private volatile AccuracyTracker accuracy = new AccuracyTracker();
     private @Nullable DecisionSummary answer;
     private @Nullable DecisionSummary load;
     private @Nullable DecisionSummary failure;
@@ -56,28 +46,6 @@ public final class ServingStates implements ForecastRecord, DecisionListener {
 
     Application(ScalingTarget target) {
       this.target = target;
-    }
-
-    /** Judges earlier forecasts by new samples, unless there may be more load than they show. */
-    synchronized ForecastHealth observe(CollectedLoad.Load observed) {
-      if (observed.quality().measuresLoad()) {
-        if (history != observed.past().history()) {
-          // The share is computed only once for each history, because that takes long.
-          history = observed.past().history();
-          dailyShare = Regime.dailyShare(history, observed.past().calendar());
-        }
-        regime = Regime.of(observed.requestsPerSecond(), observed.gapRatio(), dailyShare);
-        judge.observe(new LoadWindow(observed.grid(), observed.samples()));
-      }
-      return new ForecastHealth(regime.label(), judge.driftScore());
-    }
-
-    synchronized double bandQuantile(double wanted) {
-      return judge.bandQuantile(wanted);
-    }
-
-    synchronized void remember(TimeGrid grid, Forecast forecast) {
-      judge.remember(grid, forecast);
     }
 
     /** Keeps an answer, unless a newer one came first. */
@@ -113,8 +81,8 @@ public final class ServingStates implements ForecastRecord, DecisionListener {
     synchronized ServingState state() {
       return new ServingState(
           target,
-          regime,
-          judge.quality(),
+          accuracy.regime(),
+          accuracy.quality(),
           Optional.ofNullable(answer),
           Optional.ofNullable(load),
           Optional.ofNullable(failure),
@@ -125,31 +93,21 @@ public final class ServingStates implements ForecastRecord, DecisionListener {
   }
 
   /**
-   * Starts without applications.
-   *
    * @param capacity largest number of applications, at least 1
-   * @param refitThreshold drift score from which models are dropped, above 0, at most 1, which is
-   *     never reached
-   * @param dropFit drops the models of an application
    */
-  public ServingStates(int capacity, double refitThreshold, Consumer<ScalingTarget> dropFit) {
-    if (capacity < 1) {
-      throw new IllegalArgumentException(
-          "optimizer.serving-capacity must be at least 1, was " + capacity);
-    }
-    if (!(refitThreshold > 0 && refitThreshold <= 1)) {
-      throw new IllegalArgumentException(
-          "optimizer.drift-refit-threshold must be above 0 and at most 1, was " + refitThreshold);
-    }
-    this.refitThreshold = refitThreshold;
-    this.dropFit = dropFit;
+  public ServingStates(int capacity, ApplicationRegistry registry) {
+    this.registry = registry;
     this.applications = BoundedMap.leastRecentlyUsed(capacity);
   }
 
   private Application application(ScalingTarget target) {
+    AccuracyTracker accuracy = registry.accuracy(target);
     synchronized (applications) {
-      return applications.computeIfAbsent(
-          new Key(target.group(), target.app()), absent -> new Application(target));
+      Application application =
+          applications.computeIfAbsent(
+              new Key(target.group(), target.app()), absent -> new Application(target));
+      application.accuracy = accuracy;
+      return application;
     }
   }
 
@@ -157,31 +115,6 @@ public final class ServingStates implements ForecastRecord, DecisionListener {
     synchronized (applications) {
       return Optional.ofNullable(applications.get(new Key(group, app)));
     }
-  }
-
-  @Override
-  public ForecastHealth observe(ScalingTarget target, CollectedLoad.Load load) {
-    Application application = application(target);
-    ForecastHealth health;
-    synchronized (application) {
-      health = application.observe(load);
-      if (health.driftScore().orElse(0) < refitThreshold) {
-        return health;
-      }
-      application.judge.dropModels();
-    }
-    dropFit.accept(target);
-    return health;
-  }
-
-  @Override
-  public double bandQuantile(ScalingTarget target, double wanted) {
-    return application(target).bandQuantile(wanted);
-  }
-
-  @Override
-  public void remember(ScalingTarget target, CollectedLoad.Load load, Forecast forecast) {
-    application(target).remember(load.grid(), forecast);
   }
 
   @Override

@@ -2,15 +2,16 @@ package io.productify.optimizer.serving;
 
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.baseline.Comparison;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.planning.CollectedLoad;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.PlanRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -162,7 +163,7 @@ public final class Timeline {
     }
   }
 
-  private void addLoad(CollectedLoad.Load window) {
+  private void addLoad(MeasuredLoad window) {
     TimeGrid grid = window.grid();
     int perSlot = slotSeconds / grid.stepSeconds();
     // A sample that seemed odd at first may have been confirmed since.

@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.MadeDecisions;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.serving.ServingStates;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import java.io.IOException;
@@ -38,7 +40,8 @@ class ApplicationsResourceTest {
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final ServingStates book = new ServingStates(5000, 1, target -> {});
+  private final ServingStates book =
+      new ServingStates(5000, new ApplicationRegistry(5000, StateStore.NONE));
   private Instant now = NOON;
 
   private static PlanRequest request(String app, int running) {
@@ -183,9 +186,7 @@ class ApplicationsResourceTest {
   }
 
   @Test
-  void anApplicationWithOnlyADryRunIsNotListed() {
-    book.bandQuantile(request("shop", 1).target(), 0.9);
-
+  void anUnknownApplicationIsNotFound() {
     assertThat(list(Map.of()).applications()).isEmpty();
     assertThatThrownBy(this::shop).isInstanceOf(NotFoundException.class);
   }

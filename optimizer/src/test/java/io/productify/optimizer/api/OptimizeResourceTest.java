@@ -25,7 +25,7 @@ import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.Objectives.MissingHistogramException;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.OverloadedException;
-import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.request.Parameter;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;

@@ -4,20 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.headroom.SloStatus;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.MadeDecisions;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
 import io.productify.optimizer.serving.ServingStates;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,7 +38,8 @@ class ServingBodyTest {
   /** These fields are null if the event did not happen, so they need no reason. */
   private static final Set<String> NEVER_HAPPENED = Set.of("last_error", "drift.last_refit");
 
-  private final ServingStates book = new ServingStates(10, 0.5, target -> {});
+  private final ApplicationRegistry states = new ApplicationRegistry(10, StateStore.NONE);
+  private final ServingStates book = new ServingStates(10, states);
 
   private JsonNode body() {
     return new ObjectMapper()
@@ -77,10 +81,11 @@ class ServingBodyTest {
     double[] rates = new double[40];
     Arrays.fill(rates, rate);
     TimeGrid grid = new TimeGrid(AT.getEpochSecond() + 15L * i, 15, rates.length);
-    CollectedLoad.Load load = new CollectedLoad.Load(grid, rates, rates, ForecastTask.Past.NONE);
-    book.observe(SHOP, load);
-    book.bandQuantile(SHOP, 0.9);
-    book.remember(SHOP, load, forecast);
+    MeasuredLoad load =
+        new MeasuredLoad(grid, rates, rates, ForecastTask.Past.NONE, DataQuality.COMPLETE);
+    states.accuracy(SHOP).observe(load, 0.5, () -> {});
+    states.accuracy(SHOP).track(load, forecast, 0.9);
+    book.failed(MadeDecisions.failed(request(), AT, new IllegalStateException("late")));
   }
 
   private static Forecast forecast(double rate) {

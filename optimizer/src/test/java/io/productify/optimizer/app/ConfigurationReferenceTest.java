@@ -2,7 +2,7 @@ package io.productify.optimizer.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.request.Parameter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,12 +3,13 @@ package io.productify.optimizer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.engine.Canary;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Proportional;
-import io.productify.optimizer.engine.reactive.Reactive;
+import io.productify.optimizer.engine.Reactive;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;

@@ -3,6 +3,7 @@ package io.productify.optimizer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Combine;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings.Exog;

@@ -8,9 +8,10 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.DocTrees;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.prometheus.SignalSeries;
-import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.request.Parameter;
 import io.smallrye.config.WithDefault;
 import java.io.IOException;
 import java.lang.reflect.Method;
@@ -32,9 +33,9 @@ import javax.tools.ToolProvider;
 final class KeyTable {
 
   private static final Path SOURCE =
-      Path.of("src/main/java/io/productify/optimizer/app/OptimizerConfig.java");
+      Path.of("src/main/java/io/productify/optimizer/app/config/OptimizerConfig.java");
   private static final Path PARAMETERS =
-      Path.of("src/main/java/io/productify/optimizer/planning/Parameter.java");
+      Path.of("src/main/java/io/productify/optimizer/request/Parameter.java");
   private static final String HEAD = "| key | default | meaning |\n|---|---|---|\n";
 
   private final DocTrees docs;

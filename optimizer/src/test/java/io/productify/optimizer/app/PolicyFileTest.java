@@ -3,7 +3,7 @@ package io.productify.optimizer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.ScalingTarget;

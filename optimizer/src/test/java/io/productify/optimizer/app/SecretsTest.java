@@ -3,6 +3,7 @@ package io.productify.optimizer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.prometheus.Access;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Proportional;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +22,7 @@ class ShadowThreadsTest {
         Stream.of(new Proportional(), new Hold())
             .filter(engine -> List.of(shadows).contains(engine.name()))
             .toList(),
-        () -> Sensing.NOTHING);
+        engine -> (request, needs, now) -> new CompletableFuture<>());
   }
 
   @Test

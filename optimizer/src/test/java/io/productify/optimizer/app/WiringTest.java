@@ -3,7 +3,8 @@ package io.productify.optimizer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.app.config.OptimizerConfig;
+import io.productify.optimizer.request.Parameter;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -2,7 +2,7 @@ package io.productify.optimizer.baseline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,18 +1,18 @@
 package io.productify.optimizer.decisions;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
+import io.productify.optimizer.request.Stage;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

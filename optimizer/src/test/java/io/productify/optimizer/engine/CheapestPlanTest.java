@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.OptionalLong;
 import java.util.stream.Stream;

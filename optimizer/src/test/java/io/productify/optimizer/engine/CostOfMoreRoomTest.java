@@ -6,6 +6,7 @@ import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;

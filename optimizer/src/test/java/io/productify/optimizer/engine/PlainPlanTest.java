@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

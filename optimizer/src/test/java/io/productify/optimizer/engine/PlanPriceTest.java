@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

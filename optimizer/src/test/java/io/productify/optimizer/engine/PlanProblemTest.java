@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.Workload;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
+import io.productify.optimizer.engine.policy.Limits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;

@@ -8,8 +8,10 @@ import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.DataQuality;
-import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /** One replica serves 10 requests a second, steps are a minute long, a start takes one step. */
 class HeadroomEstimatorTest {
 
-  private static final ScalingTarget SHOP = ScalingTarget.of("web", "shop", "");
   private static final OptionalDouble NO_SLOTH = OptionalDouble.empty();
   private static final int STEP = 60;
   private static final int HISTORY_STEP = 300;
@@ -28,7 +29,7 @@ class HeadroomEstimatorTest {
   private static final long NOW = 20_000L * DAY;
   private static final double PER_REPLICA = 10;
 
-  private final HeadroomEstimator book = new HeadroomEstimator(10);
+  private final HeadroomEstimator book = new HeadroomEstimator();
   private final List<String> saved = new ArrayList<>();
 
   private static double[] rates(TimeGrid grid, LongToDoubleFunction load) {
@@ -69,15 +70,14 @@ class HeadroomEstimatorTest {
         second -> second % DAY > 6 * 3600 && second % DAY <= 20 * 3600 ? 500 : 50;
     long morning = NOW + 5 * 3600;
     HeadroomTask first = task(morning, 14, office, 5);
-    assertThat(book.headroom(SHOP, first, NO_SLOTH, false).slo().learning()).isFalse();
+    assertThat(book.estimate(first, NO_SLOTH).slo().learning()).isFalse();
     for (int day = 0; day < 3; day++) {
       for (long now = morning + 60; now < morning + 3 * 3600; now += STEP) {
-        book.headroom(SHOP, task(now + (long) day * DAY, 14, office, 50), NO_SLOTH, false);
+        book.estimate(task(now + (long) day * DAY, 14, office, 50), NO_SLOTH);
       }
     }
     long before = NOW + 3L * DAY + 6 * 3600 - 2 * STEP;
-    double[] needed =
-        book.headroom(SHOP, task(before, 14, office, 5), NO_SLOTH, false).requestsPerSecond();
+    double[] needed = book.estimate(task(before, 14, office, 5), NO_SLOTH).requestsPerSecond();
     assertThat(needed[2]).isGreaterThanOrEqualTo(500);
   }
 
@@ -85,13 +85,13 @@ class HeadroomEstimatorTest {
   void aSmoothLoadNeedsLittleMoreThanItself() {
     LongToDoubleFunction wave = second -> 300 + 100 * Math.sin(2 * Math.PI * second / DAY);
     double load = wave.applyAsDouble(NOW);
-    Headroom headroom = book.headroom(SHOP, task(NOW, 14, wave, 30), NO_SLOTH, false);
+    Headroom headroom = book.estimate(task(NOW, 14, wave, 30), NO_SLOTH);
     assertThat(headroom.requestsPerSecond()[1]).isBetween(load * 0.999, load * 1.1);
   }
 
   @Test
   void withoutHistoryTheHeadroomIsAtLeastTwoThirdsOfTheLoad() {
-    Headroom headroom = book.headroom(SHOP, task(NOW, 0, second -> 300, 30), NO_SLOTH, false);
+    Headroom headroom = book.estimate(task(NOW, 0, second -> 300, 30), NO_SLOTH);
     assertThat(headroom.slo().learning()).isTrue();
     assertThat(headroom.requestsPerSecond()[1]).isCloseTo(500, within(1e-6));
   }
@@ -99,11 +99,9 @@ class HeadroomEstimatorTest {
   @Test
   void anApplicationWithoutRequestsForAQuarterOfAnHourNeedsNoReplica() {
     LongToDoubleFunction idle = second -> second > NOW - 900 ? 0 : 5;
-    assertThat(book.headroom(SHOP, task(NOW, 0, idle, 1), NO_SLOTH, false).requestsPerSecond()[1])
-        .isZero();
+    assertThat(book.estimate(task(NOW, 0, idle, 1), NO_SLOTH).requestsPerSecond()[1]).isZero();
     LongToDoubleFunction almost = second -> second > NOW - 840 ? 0 : 5;
-    Headroom kept =
-        new HeadroomEstimator(1).headroom(SHOP, task(NOW, 0, almost, 1), NO_SLOTH, false);
+    Headroom kept = new HeadroomEstimator().estimate(task(NOW, 0, almost, 1), NO_SLOTH);
     assertThat(kept.requestsPerSecond()[1]).isGreaterThan(0);
   }
 
@@ -111,8 +109,8 @@ class HeadroomEstimatorTest {
   @Test
   void loadAboveTheCapacityOfTheRunningReplicasSpendsTheBudget() {
     LongToDoubleFunction steady = second -> 30;
-    book.headroom(SHOP, task(NOW, 14, steady, 2), NO_SLOTH, false);
-    SloStatus slo = book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), NO_SLOTH, false).slo();
+    book.estimate(task(NOW, 14, steady, 2), NO_SLOTH);
+    SloStatus slo = book.estimate(task(NOW + STEP, 14, steady, 3), NO_SLOTH).slo();
     assertThat(slo.loadRequests()).isEqualTo(1800);
     assertThat(slo.unservedRequests()).isEqualTo(600);
     assertThat(slo.budgetLeft()).isNegative();
@@ -121,25 +119,23 @@ class HeadroomEstimatorTest {
   @Test
   void aPreviewLeavesNoTrace() {
     LongToDoubleFunction steady = second -> 30;
-    book.headroom(SHOP, task(NOW, 14, steady, 2), NO_SLOTH, false);
-    book.headroom(SHOP, task(NOW + STEP, 14, steady, 2), NO_SLOTH, true);
-    SloStatus slo = book.headroom(SHOP, task(NOW + 2 * STEP, 14, steady, 2), NO_SLOTH, false).slo();
+    book.estimate(task(NOW, 14, steady, 2), NO_SLOTH);
+    book.preview(task(NOW + STEP, 14, steady, 2), NO_SLOTH);
+    SloStatus slo = book.estimate(task(NOW + 2 * STEP, 14, steady, 2), NO_SLOTH).slo();
     assertThat(slo.loadRequests()).isEqualTo(3600);
   }
 
-  /** Returns a book that saves its states, as each instance has one. */
-  private HeadroomEstimator instance() {
-    return new HeadroomEstimator(10, (target, state) -> saved.add(state));
-  }
-
-  private static SloStatus request(HeadroomEstimator instance, long now, int running) {
-    return instance.headroom(SHOP, task(now, 0, second -> 30, running), NO_SLOTH, false).slo();
+  private SloStatus request(HeadroomEstimator instance, long now, int running) {
+    SloStatus slo = instance.estimate(task(now, 0, second -> 30, running), NO_SLOTH).slo();
+    instance.dueCheckpoint().ifPresent(saved::add);
+    return slo;
   }
 
   /** Two replicas serve 20 of 30 requests a second for the minute before a full hour. */
   private HeadroomEstimator firstInstance() {
-    HeadroomEstimator first = instance();
-    first.headroom(SHOP, task(NOW - STEP, 14, second -> 30, 2), NO_SLOTH, false);
+    HeadroomEstimator first = new HeadroomEstimator();
+    first.estimate(task(NOW - STEP, 14, second -> 30, 2), NO_SLOTH);
+    assertThat(first.dueCheckpoint()).isEmpty();
     request(first, NOW, 2);
     return first;
   }
@@ -157,7 +153,7 @@ class HeadroomEstimatorTest {
   @Test
   void theErrorBudgetSurvivesARestart() {
     firstInstance();
-    book.restore(SHOP, saved.get(0));
+    book.restore(saved.get(0));
     SloStatus slo = request(book, NOW + 2 * STEP, 3);
     assertThat(slo.served()).isCloseTo(66.667, within(1e-3));
     assertThat(slo.learning()).as("14 days were known").isFalse();
@@ -167,8 +163,8 @@ class HeadroomEstimatorTest {
   @Test
   void aPreviewOfARestoredApplicationLeavesNoTrace() {
     firstInstance();
-    book.restore(SHOP, saved.get(0));
-    Headroom preview = book.headroom(SHOP, task(NOW + STEP, 0, second -> 30, 3), NO_SLOTH, true);
+    book.restore(saved.get(0));
+    Headroom preview = book.preview(task(NOW + STEP, 0, second -> 30, 3), NO_SLOTH);
     assertThat(preview.slo().served()).isCloseTo(66.667, within(1e-3));
     assertThat(request(book, NOW + 2 * STEP, 3).loadRequests()).isZero();
   }
@@ -177,20 +173,36 @@ class HeadroomEstimatorTest {
   @Test
   void ofTwoInstancesTheLaterStateCounts() {
     HeadroomEstimator first = firstInstance();
-    HeadroomEstimator second = instance();
-    second.restore(SHOP, saved.get(0));
+    HeadroomEstimator second = new HeadroomEstimator();
+    second.restore(saved.get(0));
     request(second, NOW + 59 * STEP, 3);
     request(second, NOW + 60 * STEP, 3);
     assertThat(saved).hasSize(2);
-    first.restore(SHOP, saved.get(1));
-    first.restore(SHOP, saved.get(0));
+    first.restore(saved.get(1));
+    first.restore(saved.get(0));
     assertThat(request(first, NOW + 61 * STEP, 3).served()).isCloseTo(83.333, within(1e-3));
+  }
+
+  /**
+   * Release 0.1.0 wrote this checkpoint after 14 days with 500 requests a second from 06:00 to
+   * 20:00, and one minute in which 20 of 30 were served.
+   */
+  @Test
+  void aReleasedCheckpointKeepsItsBudgetAndItsLearnedRise() throws IOException {
+    String released =
+        Files.readString(Path.of("src/test/resources/checkpoints/version-1.txt")).strip();
+    book.restore(released);
+    Headroom headroom =
+        book.estimate(task(NOW + 6 * 3600 - 2 * STEP, 0, second -> 30, 3), NO_SLOTH);
+    assertThat(headroom.slo().served()).isCloseTo(66.667, within(1e-3));
+    assertThat(headroom.slo().learning()).isFalse();
+    assertThat(headroom.requestsPerSecond()[2]).isGreaterThanOrEqualTo(500);
   }
 
   @Test
   void aStateOfAnotherVersionIsIgnored() {
     firstInstance();
-    book.restore(SHOP, "9" + saved.get(0));
+    book.restore("9" + saved.get(0));
     SloStatus slo = request(book, NOW + STEP, 3);
     assertThat(slo.served()).isEqualTo(100);
     assertThat(slo.learning()).isTrue();
@@ -199,29 +211,27 @@ class HeadroomEstimatorTest {
   @Test
   void aClockThatWasSetBackAddsNothingTwice() {
     LongToDoubleFunction steady = second -> 30;
-    book.headroom(SHOP, task(NOW, 14, steady, 3), NO_SLOTH, false);
-    book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), NO_SLOTH, false);
-    book.headroom(SHOP, task(NOW - 2 * STEP, 14, steady, 3), NO_SLOTH, false);
-    SloStatus slo = book.headroom(SHOP, task(NOW + STEP, 14, steady, 3), NO_SLOTH, false).slo();
+    book.estimate(task(NOW, 14, steady, 3), NO_SLOTH);
+    book.estimate(task(NOW + STEP, 14, steady, 3), NO_SLOTH);
+    book.estimate(task(NOW - 2 * STEP, 14, steady, 3), NO_SLOTH);
+    SloStatus slo = book.estimate(task(NOW + STEP, 14, steady, 3), NO_SLOTH).slo();
     assertThat(slo.loadRequests()).isEqualTo(1800);
   }
 
   @Test
   void twoWeeksOfHistoryShowTheFirstRequestWhenTheLoadJumps() {
     LongToDoubleFunction office = second -> second % DAY > 6 * 3600 ? 500 : 50;
-    Headroom first =
-        book.headroom(SHOP, task(NOW + 6 * 3600 - 300, 14, office, 5), NO_SLOTH, false);
+    Headroom first = book.estimate(task(NOW + 6 * 3600 - 300, 14, office, 5), NO_SLOTH);
     assertThat(first.requestsPerSecond()[5]).isBetween(500.0, 600.0);
   }
 
   @Test
   void theBudgetOfTheTeamCountsOnlyIfItIsLower() {
     HeadroomTask first = task(NOW, 0, second -> 30, 2);
-    Headroom lower = book.headroom(SHOP, first, OptionalDouble.of(0.4), false);
+    Headroom lower = book.estimate(first, OptionalDouble.of(0.4));
     assertThat(lower.slo().budgetLeft()).isEqualTo(0.4);
     assertThat(lower.budgetRemark()).contains("Sloth");
-    Headroom spent =
-        book.headroom(SHOP, task(NOW + STEP, 0, second -> 30, 2), OptionalDouble.of(0.4), false);
+    Headroom spent = book.estimate(task(NOW + STEP, 0, second -> 30, 2), OptionalDouble.of(0.4));
     assertThat(spent.slo().budgetLeft()).isNegative();
     assertThat(spent.budgetRemark()).isEmpty();
   }
@@ -230,7 +240,7 @@ class HeadroomEstimatorTest {
   void aMissedLoadAboveAllEarlierOnesIsNamed() {
     request(book, NOW, 3);
     HeadroomTask surge = task(NOW + STEP, 0, second -> second > NOW ? 90 : 30, 3);
-    assertThat(book.headroom(SHOP, surge, NO_SLOTH, false).budgetRemark()).contains("higher");
+    assertThat(book.estimate(surge, NO_SLOTH).budgetRemark()).contains("higher");
   }
 
   /**
@@ -241,7 +251,7 @@ class HeadroomEstimatorTest {
   void requestsThatAreHeldThroughAStartAreServedUnlessNoReplicaComes() {
     for (int minute = 0; minute <= 8; minute++) {
       HeadroomTask task = task(NOW + 60L * minute, 0, second -> second > NOW ? 5 : 0, 0);
-      assertThat(book.headroom(SHOP, task, NO_SLOTH, false).slo().unservedRequests())
+      assertThat(book.estimate(task, NO_SLOTH).slo().unservedRequests())
           .isEqualTo(minute < 8 ? 0 : 300);
     }
   }
@@ -253,11 +263,9 @@ class HeadroomEstimatorTest {
   @Test
   void aScaleDownBetweenTwoRequestsSpendsNoBudget() {
     LongToDoubleFunction closing = second -> second > NOW + 3 * STEP ? 10 : 100;
-    book.headroom(SHOP, task(NOW, 0, closing, 10), NO_SLOTH, false);
+    book.estimate(task(NOW, 0, closing, 10), NO_SLOTH);
     assertThat(
-            book.headroom(SHOP, task(NOW + 4 * STEP, 0, closing, 1), NO_SLOTH, false)
-                .slo()
-                .unservedRequests())
+            book.estimate(task(NOW + 4 * STEP, 0, closing, 1), NO_SLOTH).slo().unservedRequests())
         .isZero();
   }
 
@@ -271,11 +279,9 @@ class HeadroomEstimatorTest {
   @Test
   void aRiseAndFallWithinOneLongPlanSpendsNoBudget() {
     LongToDoubleFunction burst = second -> second % DAY > 180 && second % DAY <= 300 ? 100 : 10;
-    book.headroom(SHOP, task(NOW, 14, burst, 1), NO_SLOTH, false);
+    book.estimate(task(NOW, 14, burst, 1), NO_SLOTH);
     assertThat(
-            book.headroom(SHOP, task(NOW + 10 * STEP, 14, burst, 1), NO_SLOTH, false)
-                .slo()
-                .unservedRequests())
+            book.estimate(task(NOW + 10 * STEP, 14, burst, 1), NO_SLOTH).slo().unservedRequests())
         .isZero();
   }
 }

@@ -7,7 +7,6 @@ import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.DataQuality;
-import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -49,7 +48,7 @@ class RecurringLoadTest {
   private void play(int days, int max, Predicate<LocalDateTime> busy) {
     double[] rates = new double[days * 1440];
     Arrays.setAll(rates, minute -> busy.test(time(minute)) ? 950 : 95);
-    HeadroomEstimator book = new HeadroomEstimator(1);
+    HeadroomEstimator book = new HeadroomEstimator();
     ForecastTask.Past past = new ForecastTask.Past(LoadHistory.NONE, LocalCalendar.in(BERLIN));
     int running = 1;
     for (int minute = WINDOW; minute < rates.length; minute++) {
@@ -71,9 +70,7 @@ class RecurringLoadTest {
               7,
               0,
               DataQuality.COMPLETE);
-      double[] needed =
-          book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
-              .requestsPerSecond();
+      double[] needed = book.estimate(task, OptionalDouble.empty()).requestsPerSecond();
       int ordered = Math.max(task.countFor(needed[1]), Math.min(running, task.countFor(needed[0])));
       if (100 * Math.min(running, ordered) < rates[minute]) {
         shortDays.add(time(minute).getDayOfMonth());
@@ -171,7 +168,7 @@ class RecurringLoadTest {
     day[11] = second;
     ForecastTask.Past past =
         new ForecastTask.Past(LoadHistory.NONE, new LocalCalendar(BERLIN, Map.of(), List.of(), 24));
-    HeadroomEstimator book = new HeadroomEstimator(1);
+    HeadroomEstimator book = new HeadroomEstimator();
     double[] needed = {};
     for (int known = 4 + phase; known <= 3 * 24 + 1; known += 2) {
       LoadWindow window =
@@ -193,9 +190,7 @@ class RecurringLoadTest {
               7,
               0,
               DataQuality.COMPLETE);
-      needed =
-          book.headroom(ScalingTarget.of("web", "shop", ""), task, OptionalDouble.empty(), false)
-              .requestsPerSecond();
+      needed = book.estimate(task, OptionalDouble.empty()).requestsPerSecond();
     }
     assertThat(needed[3]).as("the fourth night").isLessThanOrEqualTo(100);
     assertThat(needed[10 - phase]).as("the fourth morning").isGreaterThanOrEqualTo(550);

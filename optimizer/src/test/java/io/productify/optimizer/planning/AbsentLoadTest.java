@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.Hybrid;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.policy.PolicyCatalog;
-import io.productify.optimizer.engine.reactive.Hybrid;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
@@ -30,24 +29,18 @@ class AbsentLoadTest {
                 Signal.MAX_CPU,
                 new SignalReading.Sample(cpuPercent, Pipelines.NOW.getEpochSecond())));
     SignalCollector clusterSignals =
-        new SignalCollector(
-            new SignalCollector.Sources(
-                (target, now) -> CompletableFuture.completedStage(signals),
-                now -> CompletableFuture.completedStage(List.of())),
-            () -> PolicyCatalog.EMPTY,
-            new ReactiveMemory(1),
-            warning -> {});
+        Pipelines.signals((target, now) -> CompletableFuture.completedStage(signals));
     MetricsWindow empty = new MetricsWindow(TimeGrid.endingAt(Pipelines.NOW, 15, 240), Map.of());
     Engine hybrid = new Hybrid(new ExactEngine());
     return Pipelines.plan(
         Pipelines.pipeline(
-            new MetricsCollector.Sources(
+            Pipelines.sources(
                 Pipelines.source(empty),
                 Pipelines.NO_HISTORY,
                 app -> LocalCalendar.UTC,
                 clusterSignals),
             Pipelines.deciders(
-                List.of(hybrid), hybrid, new Committer(Mode.SERVE, new RecordingListener()))),
+                List.of(hybrid), hybrid, Pipelines.committer(Mode.SERVE, new RecordingListener()))),
         Pipelines.request(2, new Limits(1, 20)));
   }
 

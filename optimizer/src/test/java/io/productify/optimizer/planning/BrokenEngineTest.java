@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.FakeEngine;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import java.util.List;
@@ -35,7 +35,7 @@ class BrokenEngineTest {
 
   private Decision answer(Engine engine, int current) {
     return Pipelines.dispatcher(
-            Pipelines.deciders(List.of(engine), milp, new Committer(Mode.SERVE, listener)))
+            Pipelines.deciders(List.of(engine), milp, Pipelines.committer(Mode.SERVE, listener)))
         .answer(Pipelines.request(current, ONE_TO_TWENTY))
         .toCompletableFuture()
         .join();
@@ -88,7 +88,8 @@ class BrokenEngineTest {
     Engine broken = FakeEngine.throwing("milp", bug);
     Decision answer =
         Pipelines.dispatcher(
-                Pipelines.deciders(List.of(broken), broken, new Committer(Mode.SERVE, listener)))
+                Pipelines.deciders(
+                    List.of(broken), broken, Pipelines.committer(Mode.SERVE, listener)))
             .answer(Pipelines.request(3, ONE_TO_TWENTY))
             .toCompletableFuture()
             .join();

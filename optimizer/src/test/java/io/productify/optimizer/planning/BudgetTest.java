@@ -3,7 +3,9 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.demand.ReplicaProfile;
-import io.productify.optimizer.planning.PlanningContext.Horizon;
+import io.productify.optimizer.request.Horizon;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanningParameters;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.EnumMap;

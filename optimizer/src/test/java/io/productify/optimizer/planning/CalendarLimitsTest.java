@@ -5,13 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.LocalCalendar.Event;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
+import io.productify.optimizer.limits.LimitsResolver;
+import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.StageTimer;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -77,16 +83,21 @@ class CalendarLimitsTest {
                     plain.target(), plain.check(), plain.counts(), plain.options(), facts),
                 new DecisionStamp("id", Pipelines.NOW),
                 new StageTimer(() -> 0, 0, 1000));
-    return CalendarLimits.of(calendar, context).min();
+    return scheduledLimits(calendar, context).min();
+  }
+
+  private static Limits scheduledLimits(LocalCalendar calendar, PlanningContext context) {
+    PolicyResolver policies = new PolicyResolver(() -> PolicyCatalog.EMPTY, warning -> {});
+    return new LimitsResolver(app -> calendar, policies).resolveLimits(context, 0).scheduled();
   }
 
   private static Decision during(LocalCalendar calendar, Engine engine, PlanRequest request) {
     MetricsCollector.Sources sources =
-        new MetricsCollector.Sources(
+        Pipelines.sources(
             Pipelines.source(Pipelines.window(100)), Pipelines.NO_HISTORY, app -> calendar);
-    Committer delivery = new Committer(Mode.SERVE, new RecordingListener());
+    Committer committer = Pipelines.committer(Mode.SERVE, new RecordingListener());
     return Pipelines.plan(
-        Pipelines.pipeline(sources, Pipelines.deciders(List.of(engine), engine, delivery)),
+        Pipelines.pipeline(sources, Pipelines.deciders(List.of(engine), engine, committer)),
         request);
   }
 
@@ -169,7 +180,7 @@ class CalendarLimitsTest {
             scheduled(schedule, UP_TO_20),
             Instant.parse("2026-" + utc + "Z"));
 
-    assertThat(CalendarLimits.of(calendar, context)).isEqualTo(new Limits(min, max));
+    assertThat(scheduledLimits(calendar, context)).isEqualTo(new Limits(min, max));
   }
 
   @ParameterizedTest

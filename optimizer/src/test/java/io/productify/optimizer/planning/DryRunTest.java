@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.planning.Committer.DecisionListener;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -69,7 +69,7 @@ class DryRunTest {
         Pipelines.deciders(
             List.of(new Proportional()),
             new Proportional(),
-            new Committer(Mode.SERVE, DecisionListener.all(List.of(told, shadows))));
+            Pipelines.committer(Mode.SERVE, DecisionListener.all(List.of(told, shadows))));
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
             Pipelines.pipeline(source, deciders, Runnable::run),

@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.Hybrid;
 import io.productify.optimizer.engine.Proportional;
-import io.productify.optimizer.engine.node.NodeShareEngine;
-import io.productify.optimizer.engine.node.PoolRules;
+import io.productify.optimizer.engine.Reactive;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
-import io.productify.optimizer.engine.reactive.Hybrid;
-import io.productify.optimizer.engine.reactive.Reactive;
 import io.productify.optimizer.engine.reactive.ReactiveState;
-import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.NodeSource;
@@ -22,17 +20,20 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
-import io.productify.optimizer.planning.Committer.DecisionListener;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
+import io.productify.optimizer.nodes.NodeDemand;
+import io.productify.optimizer.nodes.NodeShare;
+import io.productify.optimizer.nodes.NodeShareEngine;
+import io.productify.optimizer.nodes.PoolRules;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
-import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.StageTimer;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,9 +56,8 @@ class EngineNeedsTest {
   private final Map<Signal, Double> signals = new EnumMap<>(Signal.class);
   private final List<String> warnings = new ArrayList<>();
   private final List<String> newPools = new ArrayList<>();
-  private final Map<ScalingTarget, ReactiveState.Acted> kept = new HashMap<>();
-  private final Set<Trigger> keptTriggers = EnumSet.noneOf(Trigger.class);
-  private ReactiveMemory memory = memory();
+  private final List<StateRecord> saved = new ArrayList<>();
+  private ApplicationRegistry memory = memory();
   private final NodeDemand hosts =
       new NodeDemand(PoolRules.DEFAULT, (book, pool) -> newPools.add(pool));
   private PolicyCatalog book =
@@ -90,18 +90,15 @@ class EngineNeedsTest {
                   samples.put(signal, new SignalReading.Sample(value, now.getEpochSecond())));
           return CompletableFuture.completedFuture(new SignalReading(samples));
         };
-    Sensing clusterSignals =
+    SignalCollector clusterSignals =
         new SignalCollector(
-            new SignalCollector.Sources(reader, now -> nodes.nodes(now)),
-            () -> book,
-            memory,
-            warnings::add);
-    DecisionListener listeners = DecisionListener.all(List.of(memory, hosts));
+            reader,
+            new NodeShare(now -> nodes.nodes(now), warnings::add),
+            new PolicyResolver(() -> book, warnings::add));
     PlanningPipeline pipeline =
         Pipelines.pipeline(
-            new MetricsCollector.Sources(
-                load, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, clusterSignals),
-            Pipelines.deciders(List.of(engine), engine, new Committer(mode, listeners)));
+            Pipelines.sources(load, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, clusterSignals),
+            Pipelines.deciders(List.of(engine), engine, new Committer(mode, hosts, memory)));
     PlanRequest request =
         Pipelines.request(
             current,
@@ -261,18 +258,13 @@ class EngineNeedsTest {
     assertThat(ask(reactive, 5, 15).reason()).doesNotContain("lowered");
   }
 
-  private ReactiveMemory memory() {
-    return new ReactiveMemory(
-        10,
-        (target, change, fired) -> {
-          kept.put(target, change);
-          keptTriggers.addAll(fired);
-        });
+  private ApplicationRegistry memory() {
+    return new ApplicationRegistry(10, (record, since) -> saved.add(record));
   }
 
   private void restart() {
     memory = memory();
-    kept.forEach((target, change) -> memory.restore(target, change, keptTriggers));
+    saved.forEach(memory::restore);
   }
 
   @Test
@@ -320,12 +312,16 @@ class EngineNeedsTest {
     signals.put(Signal.MAX_CPU, 99.0);
     assertThat(ask(reactive, 5, 0).desired()).containsOnly(8);
     signals.put(Signal.MAX_CPU, 50.0);
-    memory.restore(shop, new ReactiveState.Acted(8, 7, Pipelines.NOW.minusSeconds(1)), Set.of());
+    memory.restore(
+        new StateRecord.Acted(
+            shop, new ReactiveState.Acted(8, 7, Pipelines.NOW.minusSeconds(1)), Set.of()));
     assertThat(ask(reactive, 8, 10).reason()).contains("blocked by cooldown_up");
-    memory.restore(shop, new ReactiveState.Acted(8, 7, Pipelines.NOW.plusSeconds(20)), Set.of());
+    memory.restore(
+        new StateRecord.Acted(
+            shop, new ReactiveState.Acted(8, 7, Pipelines.NOW.plusSeconds(20)), Set.of()));
     assertThat(ask(reactive, 7, 30).reason()).contains("blocked by cooldown_down");
     memory = memory();
-    memory.restore(shop, 4);
+    memory.restore(new StateRecord.AskedCount(shop, 4));
     assertThat(ask(reactive, 5, 40).reason()).contains("raised by hand from 4 to 5: adopted");
   }
 

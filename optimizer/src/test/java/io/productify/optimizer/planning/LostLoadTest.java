@@ -3,10 +3,9 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.Hybrid;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.policy.PolicyCatalog;
-import io.productify.optimizer.engine.reactive.Hybrid;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
@@ -14,6 +13,8 @@ import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +39,11 @@ class LostLoadTest {
             new MetricsUnavailableException("down", List.of("requests")));
   }
 
-  private static PlanRequest request(double serviceLevel) {
+  private static PlanRequest request(double serviceLevel, int min) {
     PlanRequest plain =
         Pipelines.request(
             5,
-            new Limits(1, 20),
+            new Limits(min, 20),
             new PlanRequest.Options(
                 15,
                 Optional.empty(),
@@ -76,25 +77,17 @@ class LostLoadTest {
   @CsvSource({"99.9, true, 5", "99.9, false, 3", "0, true, 3"})
   void theRulesDecideAloneButKeepTheHeadroomOfAPromise(
       double serviceLevel, boolean known, int count) {
-    SignalCollector clusterSignals =
-        new SignalCollector(
-            new SignalCollector.Sources(
-                (target, now) -> CompletableFuture.completedStage(SignalReading.NONE),
-                now -> CompletableFuture.completedStage(List.of())),
-            () -> PolicyCatalog.EMPTY,
-            new ReactiveMemory(1),
-            warning -> {});
+
     Engine hybrid = new Hybrid(new ExactEngine());
     PlanningPipeline pipeline =
         Pipelines.pipeline(
-            new MetricsCollector.Sources(
-                this::read, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC, clusterSignals),
+            Pipelines.sources(this::read, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC),
             Pipelines.deciders(
-                List.of(hybrid), hybrid, new Committer(Mode.SERVE, new RecordingListener())));
+                List.of(hybrid), hybrid, Pipelines.committer(Mode.SERVE, new RecordingListener())));
     readable = known;
-    Pipelines.plan(pipeline, request(serviceLevel));
+    Pipelines.plan(pipeline, request(serviceLevel, 5));
     readable = false;
 
-    assertThat(Pipelines.plan(pipeline, request(serviceLevel)).desired()).containsOnly(count);
+    assertThat(Pipelines.plan(pipeline, request(serviceLevel, 1)).desired()).containsOnly(count);
   }
 }

@@ -4,30 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.engine.EngineRegistry;
-import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.HistorySource;
-import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
-import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
-import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningSettings;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /** Window and history are read side by side, and only the window is required. */
@@ -43,20 +43,23 @@ class MetricsCollectorTest {
   private static CompletableFuture<CollectedLoad> observe(
       MetricsSource windows, HistorySource source) {
     HistoryMemory histories = new HistoryMemory(source, HistorySettings.defaults(), 1);
-    CompletionStage<CollectedLoad> observed =
-        new MetricsCollector(
-                new MetricsCollector.Sources(windows, histories, app -> LocalCalendar.UTC),
-                new ReadingRules("pfy_total_requests", 300),
-                new LastKnown(LastKnown.DEFAULT_FALLBACK, 10),
-                new MetricsCollector.Defaults("pfy_total_requests", 0.1))
-            .load(threeRun());
-    return observed.toCompletableFuture();
+    return collect(Pipelines.sources(windows, histories, app -> LocalCalendar.UTC))
+        .thenApply(metrics -> metrics.load().orElseThrow());
+  }
+
+  private static CompletableFuture<CollectedMetrics> collect(MetricsCollector.Sources sources) {
+    PlanningContext context = threeRun();
+    return new ApplicationRegistry(1, StateStore.NONE)
+        .load(context.target(), context.now(), false)
+        .thenCompose(state -> Pipelines.collector(sources).collectMetrics(context, state))
+        .toCompletableFuture();
   }
 
   private static PlanningContext threeRun() {
     PlanningSettings settings =
         new PlanningSettings(
-            new EngineRegistry(List.of(new Hold()), EngineRegistry.Roles.only("hold")),
+            new EngineRegistry(
+                List.of(new Proportional()), EngineRegistry.Roles.only("proportional")),
             Map.of(),
             Pipelines.STEP_SECONDS);
     return Pipelines.context(settings, Pipelines.request(3, new Limits(1, 20)), Pipelines.NOW);
@@ -75,7 +78,7 @@ class MetricsCollectorTest {
     windowRead.complete(Pipelines.reading(Pipelines.window(100, Double.NaN, 250)));
     assertThat(observed).as("the first request waits for the history").isNotDone();
     historyRead.complete(history(40));
-    CollectedLoad.Load load = observed.join().load();
+    MeasuredLoad load = observed.join().load();
     assertThat(load.grid()).isEqualTo(TimeGrid.endingAt(Pipelines.NOW, 15, 240));
     assertThat(load.stepSeconds()).isEqualTo(15);
     assertThat(load.gapRatio()).isEqualTo(1 / 240.0, within(1e-12));
@@ -126,20 +129,17 @@ class MetricsCollectorTest {
 
   @Test
   void nothingIsLearnedFromALoadInDoubt() {
-    LastKnown lastKnown = new LastKnown(LastKnown.DEFAULT_FALLBACK, 10);
-    MetricsCollector observation =
-        new MetricsCollector(
-            new MetricsCollector.Sources(
-                query -> windowRead, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC),
-            new ReadingRules("pfy_total_requests", 300),
-            lastKnown,
-            new MetricsCollector.Defaults("pfy_total_requests", 0.1));
+
     windowRead.complete(
         Pipelines.reading(
             Pipelines.window(100)
                 .with(DataQuality.of(DataQuality.Defect.PARTIAL, "half is missing"))));
-    CollectedLoad observed = observation.load(threeRun()).toCompletableFuture().join();
-    assertThat(observed.load().quality().doubt()).hasValue("half is missing");
-    assertThat(lastKnown.responseTimeSeconds("shop")).isEmpty();
+    CollectedMetrics metrics =
+        collect(
+                Pipelines.sources(
+                    query -> windowRead, Pipelines.NO_HISTORY, app -> LocalCalendar.UTC))
+            .join();
+    assertThat(metrics.load().orElseThrow().load().quality().doubt()).hasValue("half is missing");
+    assertThat(metrics.measurements().orElseThrow().baseline()).isEmpty();
   }
 }

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.milp.MilpEngine;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.Stage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,8 @@ class ObserveModeTest {
   private final RecordingListener listener = new RecordingListener();
 
   private Decision answer(Mode mode, Engine engine, PlanRequest request) {
-    Committer delivery = new Committer(mode, listener);
-    return Pipelines.dispatcher(Pipelines.deciders(List.of(engine, new Hold()), engine, delivery))
+    Committer committer = Pipelines.committer(mode, listener);
+    return Pipelines.dispatcher(Pipelines.deciders(List.of(engine, new Hold()), engine, committer))
         .answer(request)
         .toCompletableFuture()
         .join();
@@ -95,14 +96,14 @@ class ObserveModeTest {
 
   @Test
   void aLateAnswerIsObservedToo() {
-    Committer delivery = new Committer(Mode.OBSERVE, listener);
+    Committer committer = Pipelines.committer(Mode.OBSERVE, listener);
     Engine hold = new Hold();
     Engine needy = FakeEngine.failing("milp");
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
             Pipelines.pipeline(
                 query -> new CompletableFuture<>(),
-                Pipelines.deciders(List.of(needy), hold, delivery),
+                Pipelines.deciders(List.of(needy), hold, committer),
                 Runnable::run),
             new PlanningDispatcher.Bounds(10, 20),
             new PlanningDispatcher.Clocks(

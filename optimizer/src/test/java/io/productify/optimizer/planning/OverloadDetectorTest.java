@@ -2,18 +2,19 @@ package io.productify.optimizer.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.engine.Engine.Need;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
-import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.Signal;
+import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,9 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,30 +49,28 @@ class OverloadDetectorTest {
   private final PlanningPipeline pipeline = pipeline();
 
   private PlanningPipeline pipeline() {
-    Sensing clusterSignals =
-        new Sensing() {
-          @Override
-          public CompletionStage<ClusterSignals> read(
-              PlanRequest request, Set<Need> needs, Instant now) {
-            return CompletableFuture.completedStage(ClusterSignals.NONE);
-          }
-
-          @Override
-          public CompletionStage<OptionalDouble> processorPercent(
-              PlanRequest request, Instant now) {
-            processorReads++;
-            return CompletableFuture.completedStage(processorPercent);
-          }
-        };
+    SignalCollector clusterSignals =
+        Pipelines.signals(
+            (target, now) -> {
+              processorReads++;
+              return CompletableFuture.completedStage(
+                  processorPercent.isEmpty()
+                      ? SignalReading.NONE
+                      : new SignalReading(
+                          Map.of(
+                              Signal.AVERAGE_CPU,
+                              new SignalReading.Sample(
+                                  processorPercent.getAsDouble(), now.getEpochSecond()))));
+            });
     Proportional engine = new Proportional();
     return Pipelines.pipeline(
-        new MetricsCollector.Sources(
+        Pipelines.sources(
             query -> CompletableFuture.completedStage(Pipelines.reading(window(query.now()))),
             Pipelines.NO_HISTORY,
             app -> LocalCalendar.UTC,
             clusterSignals),
         Pipelines.deciders(
-            List.of(engine), engine, new Committer(Mode.SERVE, new RecordingListener())));
+            List.of(engine), engine, Pipelines.committer(Mode.SERVE, new RecordingListener())));
   }
 
   private MetricsWindow window(Instant now) {

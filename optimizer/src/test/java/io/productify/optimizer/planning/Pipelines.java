@@ -5,30 +5,38 @@ import io.productify.optimizer.demand.ReplicaProfile.CostModel;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.Persistence;
-import io.productify.optimizer.headroom.HeadroomEstimator;
+import io.productify.optimizer.limits.LimitsResolver;
+import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.metrics.Allocation;
-import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.metrics.SignalSource;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
-import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningSettings;
+import io.productify.optimizer.request.StageTimer;
 import io.productify.optimizer.safety.SafetyShell;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Pipelines over windows made by hand, at a fixed moment. One replica holds 500 MHz and so serves
@@ -45,6 +54,7 @@ final class Pipelines {
 
   static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
   static final int STEP_SECONDS = 15;
+  static final Allocation FALLBACK_SIZE = new Allocation(100, 16 << 20);
   private static final int POINTS = 240;
   private static final long AN_HOUR_MILLIS = 3_600_000;
 
@@ -82,19 +92,19 @@ final class Pipelines {
   }
 
   static PlanningPipeline pipeline(MetricsSource source, List<Engine> engines, Executor compute) {
-    Committer delivery = new Committer(Mode.SERVE, new RecordingListener());
-    return pipeline(source, deciders(engines, engines.get(0), delivery), compute);
+    Committer committer = committer(Mode.SERVE, new RecordingListener());
+    return pipeline(source, deciders(engines, engines.get(0), committer), compute);
   }
 
   /** Engines, and the fate of their plans. */
-  record Deciders(EngineRegistry engines, SafetyShell shell, Committer delivery) {}
+  record Deciders(EngineRegistry engines, SafetyShell shell, Committer committer) {}
 
   /** The first engine is the preferred one. */
-  static Deciders deciders(List<Engine> engines, Engine rescue, Committer delivery) {
+  static Deciders deciders(List<Engine> engines, Engine rescue, Committer committer) {
     return new Deciders(
         new EngineRegistry(engines, EngineRegistry.Roles.only(engines.get(0).name())),
         new SafetyShell(rescue),
-        delivery);
+        committer);
   }
 
   /** A dispatcher over a steady load that plans in the calling thread. */
@@ -107,10 +117,7 @@ final class Pipelines {
   }
 
   static PlanningPipeline pipeline(MetricsSource source, Deciders deciders, Executor compute) {
-    return pipeline(
-        new MetricsCollector.Sources(source, NO_HISTORY, app -> LocalCalendar.UTC),
-        deciders,
-        compute);
+    return pipeline(sources(source, NO_HISTORY, app -> LocalCalendar.UTC), deciders, compute);
   }
 
   static PlanningPipeline pipeline(MetricsCollector.Sources sources, Deciders deciders) {
@@ -121,9 +128,9 @@ final class Pipelines {
   static PlanningPipeline forecasting(Forecaster forecaster) {
     MilpEngine milp = MilpEngine.unaided(System::nanoTime);
     return pipeline(
-        new MetricsCollector.Sources(source(window(250)), NO_HISTORY, app -> LocalCalendar.UTC),
+        sources(source(window(250)), NO_HISTORY, app -> LocalCalendar.UTC),
         forecaster,
-        deciders(List.of(milp), milp, new Committer(Mode.SERVE, new RecordingListener())),
+        deciders(List.of(milp), milp, committer(Mode.SERVE, new RecordingListener())),
         Runnable::run);
   }
 
@@ -137,20 +144,52 @@ final class Pipelines {
       Forecaster forecaster,
       Deciders deciders,
       Executor compute) {
-    MetricsCollector observation =
-        new MetricsCollector(
-            sources,
-            new ReadingRules("pfy_total_requests", 300),
-            new LastKnown(LastKnown.DEFAULT_FALLBACK, 10),
-            new MetricsCollector.Defaults("pfy_total_requests", 0.1));
     return new PlanningPipeline(
         new PlanningSettings(deciders.engines(), Map.of(), STEP_SECONDS),
-        observation,
-        new TrackingForecaster(forecaster, new UnjudgedForecasts(), true),
-        new Sizer(DemandModel.DEFAULT, CostModel.DEFAULT, new HeadroomEstimator(100)),
-        deciders.shell(),
-        deciders.delivery(),
+        collector(sources),
+        new LimitsResolver(sources.calendars(), sources.signals().policies()),
+        new TrackingForecaster(forecaster, 0.5, true),
+        new Sizer(DemandModel.DEFAULT, CostModel.DEFAULT),
+        new PlanGuard(deciders.shell()),
+        deciders.committer(),
         compute);
+  }
+
+  static MetricsCollector collector(MetricsCollector.Sources sources) {
+    return new MetricsCollector(
+        sources,
+        new ReadingRules("pfy_total_requests", 300),
+        new MetricsCollector.Defaults(0.1, 0.05, FALLBACK_SIZE));
+  }
+
+  static Committer committer(Mode mode, DecisionListener listener) {
+    return new Committer(mode, listener, new ApplicationRegistry(100, StateStore.NONE));
+  }
+
+  /** Signals without nodes and without a policy file. */
+  static SignalCollector signals(SignalSource source) {
+    return new SignalCollector(
+        source,
+        (policy, now) -> CompletableFuture.completedStage(Optional.empty()),
+        new PolicyResolver(() -> PolicyCatalog.EMPTY, warning -> {}));
+  }
+
+  static MetricsCollector.Sources sources(
+      MetricsSource windows, HistoryMemory histories, Function<String, LocalCalendar> calendars) {
+    return sources(
+        windows,
+        histories,
+        calendars,
+        signals((target, now) -> CompletableFuture.completedStage(SignalReading.NONE)));
+  }
+
+  static MetricsCollector.Sources sources(
+      MetricsSource windows,
+      HistoryMemory histories,
+      Function<String, LocalCalendar> calendars,
+      SignalCollector signals) {
+    return new MetricsCollector.Sources(
+        windows, histories, calendars, signals, Objectives.Source.NONE);
   }
 
   static PlanRequest request(int current, Limits limits) {

@@ -4,14 +4,15 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.UnknownEngineException;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -133,7 +134,7 @@ class PlanningDispatcherTest {
     RecordingListener told = new RecordingListener();
     Pipelines.Deciders deciders =
         Pipelines.deciders(
-            List.of(new Proportional()), new Proportional(), new Committer(Mode.SERVE, told));
+            List.of(new Proportional()), new Proportional(), Pipelines.committer(Mode.SERVE, told));
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
             Pipelines.pipeline(source, deciders, Runnable::run),

@@ -6,19 +6,24 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.demand.InvalidCapacityException;
 import io.productify.optimizer.engine.FakeEngine;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.Persistence;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
-import io.productify.optimizer.planning.PlanningContext.LateException;
-import io.productify.optimizer.planning.PlanningContext.Stage.StageTimer;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.LateException;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.request.StageTimer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +33,7 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanningPipelineTest {
 
@@ -57,6 +63,14 @@ class PlanningPipelineTest {
     assertThat(plan(3, 250).reason())
         .isEqualTo(
             "no forecast, planned for 250 requests/s (upper 250): 3 replicas, 100 requests/s each");
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, -0.1, 1.1, Double.NaN})
+  void aRefitThresholdOutOfRangeIsRefused(double threshold) {
+    assertThatThrownBy(() -> new TrackingForecaster(new Persistence(), threshold, true))
+        .hasMessage(
+            "optimizer.drift-refit-threshold must be above 0 and at most 1, was " + threshold);
   }
 
   @Test

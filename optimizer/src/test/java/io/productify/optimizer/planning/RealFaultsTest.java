@@ -3,11 +3,12 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.RandomCases;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.prometheus.RealPrometheus;
 import io.productify.optimizer.metrics.prometheus.Store;
 import io.productify.optimizer.planning.SimulatedService.Damage;
 import io.productify.optimizer.planning.SimulatedService.Sample;
+import io.productify.optimizer.request.Parameter;
 import io.vertx.mutiny.core.Vertx;
 import java.nio.file.Path;
 import java.util.ArrayList;

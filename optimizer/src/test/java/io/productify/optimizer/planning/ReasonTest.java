@@ -7,7 +7,8 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.Loads;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.planning.MetricsCollector.CollectedLoad;
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.metrics.DataQuality;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -41,11 +42,12 @@ class ReasonTest {
   private static String outlook(double now, LocalCalendar calendar, Forecast forecast) {
     double[] rates = {40, now};
     return Reason.outlook(
-        new CollectedLoad.Load(
+        new MeasuredLoad(
             Loads.window(rates).grid(),
             rates,
             rates,
-            new ForecastTask.Past(LoadHistory.NONE, calendar)),
+            new ForecastTask.Past(LoadHistory.NONE, calendar),
+            DataQuality.COMPLETE),
         forecast);
   }
 

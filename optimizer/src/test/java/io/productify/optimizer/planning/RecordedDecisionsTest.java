@@ -5,21 +5,23 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.productify.optimizer.decisions.DecisionRecorder;
 import io.productify.optimizer.decisions.LogQueue;
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Direction;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
+import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +37,14 @@ class RecordedDecisionsTest {
 
   private final Queue queue = new Queue();
   private final List<Engine> engines = List.of(MilpEngine.unaided(System::nanoTime), new Hold());
-  private final DecisionRecorder recorder = new DecisionRecorder(queue, 10);
+  private final List<StateRecord> saved = new ArrayList<>();
+  private final ApplicationRegistry states =
+      new ApplicationRegistry(10, (record, since) -> saved.add(record));
+  private final DecisionRecorder recorder = new DecisionRecorder(queue, states);
 
   private static final class Queue implements LogQueue {
     private final List<DecisionSummary> decisions = new ArrayList<>();
     private final List<ShadowPlan> shadows = new ArrayList<>();
-    private final List<StateRecord> facts = new ArrayList<>();
 
     @Override
     public void add(DecisionSummary decision) {
@@ -52,19 +56,14 @@ class RecordedDecisionsTest {
       shadows.add(answer);
     }
 
-    @Override
-    public void remember(StateRecord fact) {
-      facts.add(fact);
-    }
-
     private DecisionSummary last() {
       return decisions.get(decisions.size() - 1);
     }
   }
 
   private PlanningDispatcher dispatcher(Mode mode, List<Engine> offered) {
-    Committer delivery = new Committer(mode, recorder);
-    return Pipelines.dispatcher(Pipelines.deciders(offered, offered.get(0), delivery));
+    Committer committer = new Committer(mode, recorder, states);
+    return Pipelines.dispatcher(Pipelines.deciders(offered, offered.get(0), committer));
   }
 
   private Decision answer(Mode mode, PlanRequest request) {
@@ -126,7 +125,8 @@ class RecordedDecisionsTest {
     assertThat(queue.last().askedBefore()).hasValue(7);
     answer(Mode.SERVE, Pipelines.request(3, ONE_TO_TWENTY));
     assertThat(queue.last().askedBefore()).hasValue(7);
-    assertThat(queue.facts)
+    assertThat(saved)
+        .filteredOn(StateRecord.AskedCount.class::isInstance)
         .extracting(fact -> ((StateRecord.AskedCount) fact).count())
         .containsExactly(7, 3);
   }
@@ -151,7 +151,7 @@ class RecordedDecisionsTest {
                 CompletableFuture.failedFuture(
                     new MetricsUnavailableException(
                         "connection refused", List.of("pfy_total_requests"))),
-            Pipelines.deciders(engines, engines.get(0), new Committer(Mode.SERVE, recorder)),
+            Pipelines.deciders(engines, engines.get(0), Pipelines.committer(Mode.SERVE, recorder)),
             Runnable::run);
     PlanningDispatcher dispatcher = dispatching(pipeline, 100);
     PlanRequest request = Pipelines.request(9, ONE_TO_TWENTY);
@@ -179,7 +179,7 @@ class RecordedDecisionsTest {
     PlanningPipeline pipeline =
         Pipelines.pipeline(
             query -> new CompletableFuture<>(),
-            Pipelines.deciders(engines, engines.get(0), new Committer(Mode.SERVE, recorder)),
+            Pipelines.deciders(engines, engines.get(0), Pipelines.committer(Mode.SERVE, recorder)),
             Runnable::run);
     PlanningDispatcher dispatcher = dispatching(pipeline, 1);
     CompletableFuture<Decision> first =

@@ -1,8 +1,6 @@
 package io.productify.optimizer.planning;
 
-import io.productify.optimizer.planning.Committer.DecisionListener;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import java.util.List;
 import java.util.Map;

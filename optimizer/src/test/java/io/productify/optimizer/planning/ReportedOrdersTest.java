@@ -3,38 +3,30 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.policy.PolicyCatalog;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An engine that plans from the load alone, for a load of 12 replicas, with a ramp of 2 a step. */
 class ReportedOrdersTest {
 
-  private final ReactiveMemory memory = new ReactiveMemory(1);
   private final Engine exact = new ExactEngine();
   private final PlanningPipeline pipeline =
       Pipelines.pipeline(
-          new MetricsCollector.Sources(
+          Pipelines.sources(
               Pipelines.source(Pipelines.window(1150)),
               Pipelines.NO_HISTORY,
-              app -> LocalCalendar.UTC,
-              new SignalCollector(
-                  new SignalCollector.Sources(
-                      (target, now) -> CompletableFuture.completedStage(SignalReading.NONE),
-                      now -> CompletableFuture.completedStage(List.of())),
-                  () -> PolicyCatalog.EMPTY,
-                  memory,
-                  warning -> {})),
-          Pipelines.deciders(List.of(exact), exact, new Committer(Mode.SERVE, memory)));
+              app -> LocalCalendar.UTC),
+          Pipelines.deciders(
+              List.of(exact), exact, Pipelines.committer(Mode.SERVE, new RecordingListener())));
 
   private int count(int running, boolean reset, int orderIntervalSeconds) {
     PlanRequest plain =

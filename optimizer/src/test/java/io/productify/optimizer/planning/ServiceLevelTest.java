@@ -2,9 +2,11 @@ package io.productify.optimizer.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

@@ -6,24 +6,23 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.ClusterSignals;
+import io.productify.optimizer.engine.PlanProblem.NodeTarget;
 import io.productify.optimizer.engine.Proportional;
-import io.productify.optimizer.engine.node.NodeRule;
-import io.productify.optimizer.engine.node.NodeShareEngine;
-import io.productify.optimizer.engine.node.NodeView;
-import io.productify.optimizer.engine.policy.PolicyCatalog;
-import io.productify.optimizer.engine.reactive.Reactive;
-import io.productify.optimizer.engine.reactive.RuleInput;
+import io.productify.optimizer.engine.Reactive;
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
-import io.productify.optimizer.planning.Committer.DecisionListener;
+import io.productify.optimizer.nodes.NodeRule;
+import io.productify.optimizer.nodes.NodeShareEngine;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.MetricsCollector.Sensing;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,7 +73,7 @@ class ShadowsTest {
         Pipelines.deciders(
             List.of(served, new Hold()),
             served,
-            new Committer(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
+            Pipelines.committer(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
   }
 
   private static Decision answer(PlanningDispatcher dispatcher, int current) {
@@ -96,7 +95,7 @@ class ShadowsTest {
     return answer(
         Pipelines.dispatcher(
             Pipelines.deciders(
-                List.of(served), served, new Committer(Mode.SERVE, new RecordingListener()))),
+                List.of(served), served, Pipelines.committer(Mode.SERVE, new RecordingListener()))),
         current);
   }
 
@@ -130,7 +129,7 @@ class ShadowsTest {
     assertSame(answer, unshadowed(3));
   }
 
-  private PlanningDispatcher dispatcher(Engine shadow, Sensing withSignals) {
+  private PlanningDispatcher dispatcher(Engine shadow, Shadows.SignalReader withSignals) {
     Shadows shadows =
         new Shadows(
             List.of(new Shadows.Lane(shadow, thread, withSignals)), listener, System::nanoTime);
@@ -139,19 +138,20 @@ class ShadowsTest {
         Pipelines.deciders(
             List.of(served),
             served,
-            new Committer(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
+            Pipelines.committer(Mode.SERVE, DecisionListener.all(List.of(listener, shadows)))));
   }
 
   private static ClusterSignals nodes(int count) {
     NodeRule.Share half = new NodeRule.Share(50, OptionalInt.empty(), OptionalInt.empty());
-    return new ClusterSignals(Optional.empty(), Optional.of(new NodeView(half, count)));
+    return new ClusterSignals(
+        Optional.empty(), Optional.of(new NodeTarget(half.desired(count), half.grounds(count))));
   }
 
   @Test
   void whatAShadowNeedsBesideTheLoadIsReadForItAloneAndAfterTheAnswer() throws Exception {
     CompletableFuture<ClusterSignals> read = new CompletableFuture<>();
     List<Set<Need>> needs = new CopyOnWriteArrayList<>();
-    Sensing late =
+    Shadows.SignalReader late =
         (request, wanted, now) -> {
           needs.add(wanted);
           return read;
@@ -168,7 +168,7 @@ class ShadowsTest {
 
   @Test
   void aShadowWhoseSensesFailHasFailedAndNobodyElse() throws Exception {
-    Sensing broken =
+    Shadows.SignalReader broken =
         (request, wanted, now) -> {
           throw new IllegalStateException("broken");
         };
@@ -178,7 +178,7 @@ class ShadowsTest {
 
   @Test
   void moreThanSixtyFourReadsAtOnceAreDropped() throws Exception {
-    Sensing never = (request, wanted, now) -> new CompletableFuture<>();
+    Shadows.SignalReader never = (request, wanted, now) -> new CompletableFuture<>();
     PlanningDispatcher dispatcher = dispatcher(new NodeShareEngine(), never);
     for (int i = 0; i < 64; i++) {
       answer(dispatcher, 3);
@@ -194,30 +194,25 @@ class ShadowsTest {
   void aShadowThatGoesBySignalsRemembersApartFromTheOneThatAnswers() throws Exception {
     Map<Signal, SignalReading.Sample> hot =
         Map.of(Signal.MAX_CPU, new SignalReading.Sample(99, Pipelines.NOW.getEpochSecond()));
-    ReactiveMemory serving = new ReactiveMemory(10);
-    SignalCollector clusterSignals =
-        new SignalCollector(
-            new SignalCollector.Sources(
-                (target, now) -> CompletableFuture.completedStage(new SignalReading(hot)),
-                now -> CompletableFuture.completedStage(List.of())),
-            () -> PolicyCatalog.EMPTY,
-            serving,
-            warning -> {});
-    PlanningDispatcher dispatcher = dispatcher(new Reactive(), clusterSignals.apart(10));
+    ApplicationRegistry states = new ApplicationRegistry(10, StateStore.NONE);
+    SignalCollector signals =
+        Pipelines.signals(
+            (target, now) -> CompletableFuture.completedStage(new SignalReading(hot)));
+    PlanningDispatcher dispatcher =
+        dispatcher(new Reactive(), signals.forShadow("reactive", states));
     for (int i = 0; i < 2; i++) {
       answer(dispatcher, 3);
       // Three more each time: nobody acted on the first plan, so that no cooldown has begun.
       assertThat(listener.shadows.take().planned()).containsExactly(6, 6, 6, 6);
     }
     PlanRequest request = Pipelines.request(3, ONE_TO_A_HUNDRED);
-    RuleInput first =
-        clusterSignals
-            .read(request, Set.of(Need.SIGNALS), Pipelines.NOW.plusSeconds(60))
-            .toCompletableFuture()
-            .join()
-            .ruleInput()
-            .orElseThrow();
-    assertThat(first.timers().highFor()).as("seen for the first time").isZero();
+    assertThat(
+            states
+                .load(request.target(), Pipelines.NOW, true)
+                .toCompletableFuture()
+                .join()
+                .reactive())
+        .isEqualTo(ReactiveState.NEW);
   }
 
   @Test

@@ -3,15 +3,19 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.EngineRegistry;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Proportional;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.planning.Committer.SharedMemory;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.safety.SafetyShell;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateRecord;
+import io.productify.optimizer.state.StateStore;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** One application, served by several instances in turns. */
@@ -23,15 +27,19 @@ class SharedMemoryTest {
 
   /** A load of 250 requests a second, of which a replica serves 100. */
   private CompletableFuture<Decision> answer(int current) {
-    SharedMemory memory =
-        new SharedMemory() {
+    StateStore store =
+        new StateStore() {
           @Override
-          public CompletionStage<Boolean> recall(ScalingTarget target) {
+          public void save(StateRecord record, Instant since) {}
+
+          @Override
+          public CompletionStage<Boolean> load(
+              ScalingTarget target, Consumer<StateRecord> restore) {
             return recalled;
           }
 
           @Override
-          public CompletionStage<Void> kept(ScalingTarget target) {
+          public CompletionStage<Void> flush(ScalingTarget target) {
             return kept;
           }
         };
@@ -41,7 +49,7 @@ class SharedMemoryTest {
             new Pipelines.Deciders(
                 new EngineRegistry(List.of(engine), EngineRegistry.Roles.only(engine.name())),
                 new SafetyShell(engine),
-                new Committer(Mode.SERVE, told, memory)));
+                new Committer(Mode.SERVE, told, new ApplicationRegistry(1, store))));
     return dispatcher.answer(Pipelines.request(current, new Limits(1, 20))).toCompletableFuture();
   }
 

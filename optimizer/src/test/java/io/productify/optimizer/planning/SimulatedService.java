@@ -1,7 +1,7 @@
 package io.productify.optimizer.planning;
 
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
@@ -21,6 +21,8 @@ import io.productify.optimizer.metrics.prometheus.RemoteWrite;
 import io.productify.optimizer.metrics.prometheus.SeriesSettings;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -107,14 +109,14 @@ final class SimulatedService implements AutoCloseable {
     FitListener deaf = new FitListener() {};
     this.pipeline =
         Pipelines.pipeline(
-            new MetricsCollector.Sources(
+            Pipelines.sources(
                 source,
                 new HistoryMemory(source, new HistorySettings(3, 300, 600), 1),
                 name -> LocalCalendar.UTC),
             new LoadForecaster(
                 new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), 1, deaf, () -> 0), deaf),
             Pipelines.deciders(
-                List.of(engine), engine, new Committer(Mode.SERVE, new RecordingListener())),
+                List.of(engine), engine, Pipelines.committer(Mode.SERVE, new RecordingListener())),
             Runnable::run);
     add(replicas, 3 * 86_400 * 100);
   }

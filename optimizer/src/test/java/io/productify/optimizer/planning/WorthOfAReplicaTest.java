@@ -3,12 +3,14 @@ package io.productify.optimizer.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

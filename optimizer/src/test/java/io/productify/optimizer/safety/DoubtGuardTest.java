@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.Fleet;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import io.productify.optimizer.safety.SafePlan.ServedSteps;
 import io.productify.optimizer.safety.SafetyShell.Proposal;
@@ -28,7 +28,8 @@ class DoubtGuardTest {
 
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, String doubt) {
     Optional<String> why = Optional.of(doubt).filter(text -> !text.isEmpty());
-    return admit(fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0));
+    return admit(
+        fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0, 0));
   }
 
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, ServedSteps served) {
@@ -104,7 +105,7 @@ class DoubtGuardTest {
 
   @Test
   void slowAnswersRaiseACountWithinLimitsAndBudget() {
-    ServedSteps slow = new ServedSteps(1, 2, true, Optional.empty(), 14);
+    ServedSteps slow = new ServedSteps(1, 2, true, Optional.empty(), 14, 0);
     Plan plan = counts(10, 10, 16);
     SafePlan raised = admit(new Fleet(10, 0, UP_TO_20, WIDE), OptionalLong.empty(), plan, slow);
     assertThat(raised.desired()).containsExactly(14, 16);

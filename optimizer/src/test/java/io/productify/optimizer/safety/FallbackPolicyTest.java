@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import java.io.File;
 import java.io.IOException;
 import java.util.stream.Stream;

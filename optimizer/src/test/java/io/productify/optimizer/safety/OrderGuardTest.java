@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.Fleet;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import io.productify.optimizer.safety.SafePlan.ServedSteps;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What became of a check's orders. The agent tells the plugin only how many replicas run, so
+ * The outcome of a check's orders. The agent tells the plugin only how many replicas run, so
  * refusals and resets are concluded from this count.
  *
  * @param running replicas that ran at the last evaluation

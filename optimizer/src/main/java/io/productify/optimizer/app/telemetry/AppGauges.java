@@ -8,12 +8,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.productify.optimizer.engine.binding.Limit;
+import io.productify.optimizer.forecast.accuracy.ForecastQuality;
+import io.productify.optimizer.forecast.accuracy.Regime;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.serving.ForecastQuality;
-import io.productify.optimizer.serving.Regime;
 import io.productify.optimizer.serving.ServingState;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -144,9 +144,7 @@ final class AppGauges {
     }
 
     void asked(Optional<ServingState> state) {
-      state
-          .filter(ServingState::wasAsked)
-          .ifPresent(known -> dueEpochSecond = (double) known.requestDue().getEpochSecond());
+      state.ifPresent(known -> dueEpochSecond = (double) known.requestDue().getEpochSecond());
     }
 
     double shadowed(String engine) {

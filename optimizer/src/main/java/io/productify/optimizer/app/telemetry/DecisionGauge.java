@@ -3,7 +3,7 @@ package io.productify.optimizer.app.telemetry;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.TrackingForecaster.ExpectedLoad;
+import io.productify.optimizer.planning.ExpectedLoad;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 

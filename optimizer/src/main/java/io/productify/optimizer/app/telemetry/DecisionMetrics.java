@@ -3,18 +3,18 @@ package io.productify.optimizer.app.telemetry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
-import io.productify.optimizer.planning.Committer.DecisionListener;
 import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.planning.DecisionListener;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import io.productify.optimizer.serving.ServingStates;
@@ -39,6 +39,9 @@ public final class DecisionMetrics implements DecisionListener {
 
   /** Label of the time for all stages together. */
   private static final String TOTAL = "total";
+
+  /** The other label of the stage {@code commit}, which dashboards may use. */
+  private static final String RECORD = "record";
 
   private static final int MOST_LOGGED = 1000;
   private static final int LONGEST_WARNING = 300;
@@ -68,6 +71,7 @@ public final class DecisionMetrics implements DecisionListener {
     this.gauges = new AppGauges(meters, config.servingCapacity());
     Arrays.stream(Stage.values()).map(Stage::label).forEach(this::timer);
     timer(TOTAL);
+    timer(RECORD);
     Arrays.stream(Series.values()).forEach(this::missing);
     Arrays.stream(Correction.Kind.values()).forEach(this::corrections);
     Arrays.stream(Plan.Note.Kind.values()).filter(DecisionMetrics::isRemark).forEach(this::remarks);
@@ -149,6 +153,7 @@ public final class DecisionMetrics implements DecisionListener {
   @Override
   public void timed(Map<Stage, Double> stageMillis) {
     stageMillis.forEach((stage, millis) -> timer(stage.label()).record(duration(millis)));
+    timer(RECORD).record(duration(stageMillis.getOrDefault(Stage.COMMIT, 0.0)));
     timer(TOTAL).record(duration(stageMillis.values().stream().mapToDouble(time -> time).sum()));
   }
 

@@ -1,6 +1,6 @@
 package io.productify.optimizer.app.telemetry;
 
-import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.quarkus.runtime.StartupEvent;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.app.tls;
 
-import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.app.tls;
 
-import io.productify.optimizer.app.OptimizerConfig;
 import io.productify.optimizer.app.ReloadedFiles;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.quarkus.tls.TlsConfiguration;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.planning.PlanningContext.Stage;
+import io.productify.optimizer.request.Stage;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;

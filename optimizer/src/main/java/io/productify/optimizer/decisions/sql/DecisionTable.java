@@ -1,21 +1,21 @@
 package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.NamedLoad;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ErrorCode;
-import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
-import io.productify.optimizer.planning.TrackingForecaster.ForecastHealth;
+import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

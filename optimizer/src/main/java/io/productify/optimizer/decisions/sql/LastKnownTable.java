@@ -1,10 +1,10 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

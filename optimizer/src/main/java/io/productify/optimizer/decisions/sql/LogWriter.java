@@ -2,12 +2,13 @@ package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.decisions.LogQueue;
 import io.productify.optimizer.decisions.LogUnavailableException;
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.DecisionTable.Row;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.optimizer.state.StateRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -147,9 +148,8 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   }
 
   /** Wakes the thread for a change with cooldowns, because a request may wait for it. */
-  @Override
-  public void remember(StateRecord fact) {
-    facts.put(new Known(fact, clock.millis()));
+  void remember(StateRecord fact, Instant since) {
+    facts.put(new Known(fact, since.toEpochMilli()));
     if (fact instanceof StateRecord.Acted) {
       woken.release();
     }
@@ -173,10 +173,6 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   /** Returns the database that is written to. */
   public Database database() {
     return database;
-  }
-
-  Settings settings() {
-    return settings;
   }
 
   long now() {

@@ -4,7 +4,7 @@ import io.productify.optimizer.decisions.DecisionLog;
 import io.productify.optimizer.decisions.DecisionQuery;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.decisions.sql;
 
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
+import io.productify.optimizer.state.StateRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.productify.optimizer.engine.binding;
 
 import io.productify.optimizer.engine.CountEnvelope;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
 import io.productify.optimizer.engine.StepShortfall;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -2,6 +2,7 @@ package io.productify.optimizer.engine.exact;
 
 import io.productify.optimizer.engine.CountEnvelope;
 import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;

@@ -5,6 +5,7 @@ import com.google.ortools.linearsolver.MPSolutionResponse;
 import com.google.ortools.linearsolver.MPSolverResponseStatus;
 import io.productify.optimizer.engine.CountEnvelope;
 import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;

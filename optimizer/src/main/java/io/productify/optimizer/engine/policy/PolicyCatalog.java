@@ -1,6 +1,5 @@
 package io.productify.optimizer.engine.policy;
 
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Memory of the reactive engine for one application, from request to request. Immutable: each
@@ -242,6 +243,13 @@ public record ReactiveState(
       fired.forEach(trigger -> times.put(trigger, change.at()));
     }
     return times;
+  }
+
+  /** Returns the triggers that scaled up at a time. */
+  public Set<Trigger> firedAt(Instant time) {
+    return triggered.keySet().stream()
+        .filter(trigger -> time.equals(triggered.get(trigger)))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the state after a count was answered. */

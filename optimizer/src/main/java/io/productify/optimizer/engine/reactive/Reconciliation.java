@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record Reconciliation(int count, Optional<String> event) {
 
-  static Reconciliation of(RuleInput ruleInput) {
+  public static Reconciliation of(RuleInput ruleInput) {
     Recommendation recommendation = ruleInput.recommendation();
     int total = ruleInput.signals().total();
     int target = ruleInput.target().orElse(total);

@@ -116,7 +116,7 @@ public enum Trigger {
   }
 
   /** Says in words why the trigger fires. */
-  String meaning() {
+  public String meaning() {
     return switch (this) {
       case AVERAGE_CPU -> "the replicas use much CPU";
       case MAX_CPU -> "a replica is near its CPU limit";

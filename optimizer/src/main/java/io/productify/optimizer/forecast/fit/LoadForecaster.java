@@ -5,6 +5,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.Persistence;
+import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -38,6 +39,11 @@ public final class LoadForecaster implements Forecaster {
     ForecastTask task = events.usual(asked.with(asked.load().fromFirstSample(), asked.past()));
     Forecast usual = unfit(task).map(why -> hold(task, why)).orElseGet(() -> model(task));
     return events.withEvents(usual, task.load().grid());
+  }
+
+  @Override
+  public void expire(ScalingTarget target) {
+    fits.expire(target);
   }
 
   private static Optional<Fallback> unfit(ForecastTask task) {

@@ -4,6 +4,8 @@ import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsSource.Search;
+import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Reporters;
@@ -13,7 +15,6 @@ import io.productify.optimizer.metrics.TimeGrid;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -184,14 +185,6 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .onFailure(MetricsUnavailableException.class)
         .recoverWithItem(false)
         .subscribeAsCompletionStage();
-  }
-
-  /** Returns the name of every series that a reading asks for. */
-  public List<String> seriesNames() {
-    List<String> names =
-        new ArrayList<>(Series.allMetrics().map(settings.series()::nameOf).toList());
-    names.addAll(ReplicaSizes.METRICS);
-    return names;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.productify.optimizer.metrics.prometheus;
 
-import io.productify.optimizer.metrics.LastKnown;
 import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.RefreshingCache;
@@ -28,7 +27,6 @@ public final class PrometheusObjectives implements Objectives.Source {
 
   private final PrometheusSignals signals;
   private final SignalSettings names;
-  private final LastKnown lastKnown;
 
   /** By target and latency. */
   private final RefreshingCache<List<Object>, Learned> latencies;
@@ -62,13 +60,9 @@ public final class PrometheusObjectives implements Objectives.Source {
   }
 
   /**
-   * @param lastKnown keeps the limits over a restart: while a limit is kept, no slow answers show
-   *     it
    * @param applications number of applications to remember, at least 1
    */
-  public PrometheusObjectives(
-      PrometheusSignals signals, SignalSettings names, LastKnown lastKnown, int applications) {
-    this.lastKnown = lastKnown;
+  public PrometheusObjectives(PrometheusSignals signals, SignalSettings names, int applications) {
     this.signals = signals;
     this.names = names;
     this.latencies =
@@ -78,17 +72,20 @@ public final class PrometheusObjectives implements Objectives.Source {
 
   @Override
   public CompletionStage<Objectives> read(
-      ScalingTarget target, OptionalDouble latencySeconds, Instant now) {
+      ScalingTarget target,
+      OptionalDouble latencySeconds,
+      Optional<LatencyCapacity> limit,
+      Instant now) {
     CompletionStage<Optional<Learned>> learned =
         latencySeconds.isPresent()
-            ? learned(target, latencySeconds.getAsDouble(), now)
+            ? learned(target, latencySeconds.getAsDouble(), limit, now)
             : CompletableFuture.completedStage(Optional.of(Learned.NOTHING));
     return learned.thenCombine(
         budgetLeft(target.name(), now), (found, left) -> objectives(target, found, left));
   }
 
   private CompletionStage<Optional<Learned>> learned(
-      ScalingTarget target, double seconds, Instant now) {
+      ScalingTarget target, double seconds, Optional<LatencyCapacity> limit, Instant now) {
     int step = LatencyCapacity.STEP_SECONDS;
     TimeGrid grid = new TimeGrid(now.getEpochSecond() - (POINTS - 1L) * step, step, POINTS);
     return latencies.get(
@@ -97,20 +94,10 @@ public final class PrometheusObjectives implements Objectives.Source {
         old ->
             signals
                 .latencies(target, grid)
-                .thenApply(history -> learn(target, seconds, old, history)));
-  }
-
-  private Learned learn(
-      ScalingTarget target, double seconds, Optional<Learned> old, UsageHistory history) {
-    Optional<LatencyCapacity> before =
-        lastKnown.latencyLimit(seconds, target).or(() -> old.flatMap(Learned::capacity));
-    Learned learned = new Learned(before, false).after(history, seconds);
-    learned
-        .capacity()
-        .filter(LatencyCapacity::isLimit)
-        .ifPresent(
-            limit -> lastKnown.rememberLatencyLimit(seconds, target, limit.requestsPerSecond()));
-    return learned;
+                .thenApply(
+                    history ->
+                        new Learned(limit.or(() -> old.flatMap(Learned::capacity)), false)
+                            .after(history, seconds)));
   }
 
   private CompletionStage<OptionalDouble> budgetLeft(String app, Instant now) {

@@ -3,7 +3,7 @@ package io.productify.optimizer.tools.backtest;
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.baseline.SimulatedReplicas;
 import io.productify.optimizer.baseline.Snapshot;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.Optional;
 import java.util.OptionalInt;
 

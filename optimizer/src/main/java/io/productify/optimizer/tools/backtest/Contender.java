@@ -7,7 +7,7 @@ import io.productify.optimizer.baseline.PodAutoscaler;
 import io.productify.optimizer.baseline.TargetValue;
 import io.productify.optimizer.baseline.Threshold;
 import io.productify.optimizer.engine.policy.SettingType;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

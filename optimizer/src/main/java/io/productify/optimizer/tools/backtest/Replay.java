@@ -2,18 +2,17 @@ package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.engine.EngineRegistry;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Prices;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.ensemble.EnsembleFitter;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.forecast.fit.FitCache;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.fit.LoadForecaster;
 import io.productify.optimizer.forecast.fit.TreeCache;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanRequest;
 import io.productify.optimizer.planning.TrackingForecaster;
-import io.productify.optimizer.serving.ServingStates;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -120,9 +119,7 @@ public final class Replay {
         new FitCache(
             new EnsembleFitter(ForecastSettings.DEFAULT, trees::treesFor), 1, ignored, nanoTime);
     return new TrackingForecaster(
-        new SharedForecasts(new LoadForecaster(fits, ignored), score),
-        new ServingStates(1, DRIFT_REFIT_THRESHOLD, fits::expire),
-        true);
+        new SharedForecasts(new LoadForecaster(fits, ignored), score), DRIFT_REFIT_THRESHOLD, true);
   }
 
   PlayedTrace played() {

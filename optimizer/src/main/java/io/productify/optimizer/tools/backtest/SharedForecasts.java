@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.backtest;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Forecaster;
+import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -16,6 +17,7 @@ final class SharedForecasts implements Forecaster {
   private final ForecastScore score;
   private final Map<ForecastTask.Wanted, Forecast> ofThisMoment = new HashMap<>();
   private long moment = Long.MIN_VALUE;
+  private boolean drifted;
 
   /**
    * @param score receives the first forecast of each time
@@ -31,7 +33,11 @@ final class SharedForecasts implements Forecaster {
     if (asked != moment) {
       ofThisMoment.clear();
       moment = asked;
+      if (drifted) {
+        forecaster.expire(task.target());
+      }
     }
+    drifted = false;
     boolean first = ofThisMoment.isEmpty();
     Forecast forecast =
         ofThisMoment.computeIfAbsent(task.wanted(), wanted -> forecaster.forecast(task));
@@ -39,6 +45,12 @@ final class SharedForecasts implements Forecaster {
       score.add(asked, task.wanted().horizonSteps(), forecaster.forecast(farther(task)));
     }
     return forecast;
+  }
+
+  /** Every engine notices the same drift, and only the first one of a moment ends the models. */
+  @Override
+  public void expire(ScalingTarget target) {
+    drifted = true;
   }
 
   /** Extends a forecast to the horizons that the score compares; the fit stays the same. */

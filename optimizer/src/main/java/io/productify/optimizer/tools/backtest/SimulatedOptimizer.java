@@ -7,28 +7,32 @@ import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;
-import io.productify.optimizer.headroom.HeadroomEstimator;
+import io.productify.optimizer.limits.LimitsResolver;
+import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.metrics.Allocation;
-import io.productify.optimizer.metrics.LastKnown;
-import io.productify.optimizer.metrics.NodeSource;
+import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.Decision.DecisionStamp;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.planning.DecisionListener;
 import io.productify.optimizer.planning.MetricsCollector;
-import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.planning.PlanningContext.PlanningSettings;
+import io.productify.optimizer.planning.PlanGuard;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.planning.PlanningPipeline;
-import io.productify.optimizer.planning.ReactiveMemory;
 import io.productify.optimizer.planning.SignalCollector;
 import io.productify.optimizer.planning.Sizer;
 import io.productify.optimizer.planning.TrackingForecaster;
+import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.safety.SafetyShell;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
@@ -41,9 +45,6 @@ final class SimulatedOptimizer {
   private static final String RATE = "load";
   private static final int STALENESS_SECONDS = 300;
   private static final long NO_LIMIT_MILLIS = 86_400_000;
-
-  private static final NodeSource NO_NODES =
-      now -> CompletableFuture.failedStage(new IllegalStateException("a backtest has no nodes"));
 
   private final SimulatedPrometheus source;
   private final PlanningDispatcher dispatcher;
@@ -60,24 +61,35 @@ final class SimulatedOptimizer {
       TrackingForecaster forecasting,
       LongSupplier nanoTime) {
     this.source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity());
-    ReactiveMemory memory = new ReactiveMemory(1);
-    MetricsCollector observation =
-        observation(
+    // Mistakes in a policy were reported when the options were read.
+    PolicyResolver policies = new PolicyResolver(() -> PolicyCatalog.EMPTY, warning -> {});
+    MetricsCollector collector =
+        new MetricsCollector(
             new MetricsCollector.Sources(
                 source,
                 new HistoryMemory(source, HistorySettings.defaults(), 1),
                 app -> LocalCalendar.UTC,
-                senses(memory)),
-            Math.max(STALENESS_SECONDS, played.stepSeconds()));
+                new SignalCollector(
+                    source,
+                    (policy, at) -> CompletableFuture.completedStage(Optional.empty()),
+                    policies),
+                Objectives.Source.NONE),
+            new ReadingRules(RATE, Math.max(STALENESS_SECONDS, played.stepSeconds())),
+            new MetricsCollector.Defaults(
+                1, DemandModel.DEFAULT.weightOf(Series.REQUEST_RATE), new Allocation(1, 0)));
     this.dispatcher =
         new PlanningDispatcher(
             new PlanningPipeline(
                 new PlanningSettings(setup.engines(), setup.parameters(), played.stepSeconds()),
-                observation,
+                collector,
+                new LimitsResolver(app -> LocalCalendar.UTC, policies),
                 forecasting,
-                new Sizer(demandInReplicas(played), oneUnitEach(), new HeadroomEstimator(1)),
-                new SafetyShell(setup.engines().named("exact")),
-                new Committer(Mode.SERVE, memory),
+                new Sizer(demandInReplicas(played), oneUnitEach()),
+                new PlanGuard(new SafetyShell(setup.engines().named("exact"))),
+                new Committer(
+                    Mode.SERVE,
+                    new DecisionListener() {},
+                    new ApplicationRegistry(1, StateStore.NONE)),
                 Runnable::run),
             new PlanningDispatcher.Bounds(1, NO_LIMIT_MILLIS),
             new PlanningDispatcher.Clocks(this::stamp, nanoTime),
@@ -92,24 +104,6 @@ final class SimulatedOptimizer {
   private static CostModel oneUnitEach() {
     CostModel.Coefficients one = new CostModel.Coefficients(1, 0);
     return new CostModel(one, one);
-  }
-
-  /** Ignores warnings about policies: they were reported when the options were read. */
-  private SignalCollector senses(ReactiveMemory memory) {
-    return new SignalCollector(
-        new SignalCollector.Sources(source, NO_NODES),
-        () -> PolicyCatalog.EMPTY,
-        memory,
-        text -> {});
-  }
-
-  private static MetricsCollector observation(
-      MetricsCollector.Sources sources, int stalenessSeconds) {
-    return new MetricsCollector(
-        sources,
-        new ReadingRules(RATE, stalenessSeconds),
-        new LastKnown(new Allocation(1, 0), 1),
-        new MetricsCollector.Defaults(RATE, 1));
   }
 
   private DecisionStamp stamp() {

@@ -1,7 +1,7 @@
 package io.productify.optimizer.tools.command;
 
-import io.productify.optimizer.app.OptimizerConfig;
 import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;

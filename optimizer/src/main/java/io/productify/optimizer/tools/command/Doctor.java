@@ -2,8 +2,8 @@ package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.api.Excerpt;
 import io.productify.optimizer.api.PolicyBlock;
-import io.productify.optimizer.app.OptimizerConfig;
 import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LabelMatcher;

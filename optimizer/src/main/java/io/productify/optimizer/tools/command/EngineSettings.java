@@ -2,8 +2,8 @@ package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.baseline.NamedSettings;
 import io.productify.optimizer.engine.policy.PolicyField;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanRequest;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

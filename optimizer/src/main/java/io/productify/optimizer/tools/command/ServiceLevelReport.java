@@ -2,7 +2,7 @@ package io.productify.optimizer.tools.command;
 
 import static io.productify.optimizer.tools.command.TextTable.decimal;
 
-import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.tools.backtest.ReplayReport;
 import io.productify.optimizer.tools.backtest.ReplayReport.Row;
 import java.math.BigDecimal;

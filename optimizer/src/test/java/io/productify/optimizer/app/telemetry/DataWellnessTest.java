@@ -3,14 +3,16 @@ package io.productify.optimizer.app.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.demand.InvalidCapacityException;
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.MadeDecisions;
-import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.planning.PlanRequest.Check;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
 import io.productify.optimizer.serving.ServingStates;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 class DataWellnessTest {
 
-  private final ServingStates book = new ServingStates(100, 0.5, target -> {});
+  private final ServingStates book =
+      new ServingStates(100, new ApplicationRegistry(100, StateStore.NONE));
 
   private void failed(String app, RuntimeException cause) {
     PlanRequest request =

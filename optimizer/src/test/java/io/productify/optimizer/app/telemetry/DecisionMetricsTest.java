@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.binding.Limit;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
@@ -19,15 +19,17 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.MadeDecisions;
-import io.productify.optimizer.planning.Parameter;
-import io.productify.optimizer.planning.PlanRequest;
-import io.productify.optimizer.planning.PlanRequest.Check;
-import io.productify.optimizer.planning.PlanningContext.Stage;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanRequest.Check;
+import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
 import io.productify.optimizer.serving.ServingStates;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Instant;
@@ -59,7 +61,7 @@ class DecisionMetricsTest {
           new EngineRegistry(
               List.of(new Hold(), new Proportional()),
               new EngineRegistry.Roles("hold", Optional.empty(), Set.of("proportional"))),
-          new ServingStates(2, 0.5, target -> {}));
+          new ServingStates(2, new ApplicationRegistry(2, StateStore.NONE)));
 
   private static PlanRequest request(String app) {
     return request("web", app);

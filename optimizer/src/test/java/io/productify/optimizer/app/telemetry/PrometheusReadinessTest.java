@@ -2,7 +2,7 @@ package io.productify.optimizer.app.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Clock;

@@ -3,7 +3,7 @@ package io.productify.optimizer.app.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.optimizer.app.OptimizerConfig;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

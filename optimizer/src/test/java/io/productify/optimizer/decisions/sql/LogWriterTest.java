@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.decisions.LogUnavailableException;
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,7 +66,7 @@ class LogWriterTest {
     for (int n = 0; n < 3000; n++) {
       writer.add(Writers.made(n));
     }
-    writer.remember(new StateRecord.ResponseTime("shop", 0.5));
+    writer.remember(new StateRecord.ResponseTime("shop", 0.5), Instant.now());
     writer.close();
     assertThat(Writers.written(place())).isEqualTo(3000);
     assertThat(lost(writer)).isZero();
@@ -86,9 +87,10 @@ class LogWriterTest {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     try (LogWriter writer = Writers.writer(place(), 10)) {
       start(writer);
-      writer.remember(new StateRecord.AskedCount(shop, 3));
-      writer.remember(new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64)));
-      writer.remember(new StateRecord.AskedCount(shop, 4));
+      writer.remember(new StateRecord.AskedCount(shop, 3), Instant.now());
+      writer.remember(
+          new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64)), Instant.now());
+      writer.remember(new StateRecord.AskedCount(shop, 4), Instant.now());
     }
     assertThat(restored(place()))
         .containsExactlyInAnyOrder(

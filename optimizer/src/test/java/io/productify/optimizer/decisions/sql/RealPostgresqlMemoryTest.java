@@ -3,14 +3,15 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -41,7 +42,7 @@ class RealPostgresqlMemoryTest {
   private static final class Instance implements AutoCloseable {
     private final LogWriter writer = Writers.writer(postgresql.database(), 10);
     private final List<StateRecord> told = new CopyOnWriteArrayList<>();
-    private final StoredMemory memory = new StoredMemory(writer, told::add, Runnable::run);
+    private final SqlStateStore memory = new SqlStateStore(writer, Runnable::run);
 
     Instance() {
       writer.start(facts -> {});
@@ -49,7 +50,7 @@ class RealPostgresqlMemoryTest {
     }
 
     boolean recall(ScalingTarget target) throws Exception {
-      return ended(memory.recall(target));
+      return ended(memory.load(target, told::add));
     }
 
     @Override
@@ -74,7 +75,7 @@ class RealPostgresqlMemoryTest {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     try (Instance one = new Instance();
         Instance next = new Instance()) {
-      one.writer.remember(acted(shop));
+      one.writer.remember(acted(shop), Instant.now());
       Awaited.until("the change is kept", () -> one.writer.written(acted(shop).key()).isDone());
 
       // The first connection may take longer than a request waits.
@@ -86,7 +87,7 @@ class RealPostgresqlMemoryTest {
   }
 
   @Test
-  void aStoreThatHangsHoldsNoRequestUpAndRemovesNoReplica() throws Exception {
+  void aStoreThatHangsHoldsNoRequestUp() throws Exception {
     ScalingTarget known = ScalingTarget.of("web", "known", "server");
     ScalingTarget unknown = ScalingTarget.of("web", "unknown", "server");
     try (Instance one = new Instance();
@@ -97,9 +98,9 @@ class RealPostgresqlMemoryTest {
       statement.execute("lock table last_known in access exclusive mode");
 
       assertThat(one.recall(unknown)).isFalse();
-      assertThat(one.recall(known)).as("served here all along").isTrue();
-      one.writer.remember(acted(unknown));
-      assertThat(ended(one.memory.kept(unknown))).isNull();
+
+      one.writer.remember(acted(unknown), Instant.now());
+      assertThat(ended(one.memory.flush(unknown))).isNull();
 
       other.rollback();
       Awaited.until("the store is asked again", () -> recalled(one, unknown));

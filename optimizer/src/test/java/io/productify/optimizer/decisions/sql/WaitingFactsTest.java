@@ -3,10 +3,10 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.decisions.Decisions;
-import io.productify.optimizer.decisions.StateRecord;
 import io.productify.optimizer.decisions.sql.LastKnownTable.Known;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.CountEnvelope;
 import io.productify.optimizer.engine.Fleet;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.PlanProblems;
 import io.productify.optimizer.engine.Ramp;
 import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.Limits;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.Fleet;
-import io.productify.optimizer.engine.Limits;
 import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
@@ -14,6 +13,7 @@ import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.PlanProblems;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
+import io.productify.optimizer.engine.policy.Limits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.OptionalLong;

@@ -2,7 +2,7 @@ package io.productify.optimizer.engine.reactive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.engine.Limits;
+import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.ScalingTarget;

@@ -8,6 +8,7 @@ import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.baseline.Comparison;
 import io.productify.optimizer.baseline.NamedSettings;
 import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.UsageHistory;
-import io.productify.optimizer.planning.Parameter;
+import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.tools.calibration.Calibration;
 import io.productify.optimizer.tools.calibration.SyntheticService;
 import io.productify.optimizer.tools.calibration.TargetLoad;

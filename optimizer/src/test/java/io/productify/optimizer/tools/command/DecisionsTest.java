@@ -8,7 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.decisions.sql.Database;
 import io.productify.optimizer.decisions.sql.LogWriter;
-import io.productify.optimizer.planning.Shadows.ShadowPlan;
+import io.productify.optimizer.planning.ShadowPlan;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.Main;
+import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.Series;
-import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
-import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,16 +77,13 @@ class DemoExporterTest {
   @Test
   void servesEverySeriesThatAReadingAsksFor() throws IOException, InterruptedException {
     String text = metrics();
-    Vertx vertx = Vertx.vertx();
-    try (PrometheusMetricsSource source =
-        new PrometheusMetricsSource(vertx, PrometheusSettings.of("http://localhost"), () -> {})) {
-      assertThat(source.seriesNames()).hasSize(12);
-      for (String name : source.seriesNames()) {
-        assertThat(text).contains("# TYPE " + name + " ").contains("\n" + name + "{");
-      }
-    } finally {
-      vertx.closeAndAwait();
-    }
+    assertThat(
+            Stream.concat(
+                Series.allMetrics().map(Series.Metric::defaultName),
+                Stream.of(MetricNames.ALLOCS_CPU_ALLOCATED, MetricNames.ALLOCS_MEMORY_ALLOCATED)))
+        .hasSize(12)
+        .allSatisfy(
+            name -> assertThat(text).contains("# TYPE " + name + " ").contains("\n" + name + "{"));
   }
 
   @Test

@@ -1,0 +1,34 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  thorough:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    # .ci/run needs root on Debian 12, and a newer Go than Debian's.
+    container:
+      image: golang:1.26-bookworm
+      # The tests mount file systems (--privileged), wait for the end of orphans (--init), and run Chromium.
+      options: --privileged --init --shm-size 2g
+    env:
+      LANG: C.UTF-8
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # The clone belongs to the runner's user, and go build asks git about it.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The tests take Nomad, Traefik and Caddy from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # All cases of the property tests.
+      - run: .ci/run -Dtests.thorough
+      - run: make soak MINUTES=60

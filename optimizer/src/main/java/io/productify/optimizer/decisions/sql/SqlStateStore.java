@@ -1,0 +1,116 @@
+package io.productify.optimizer.decisions.sql;
+
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
+import io.productify.optimizer.state.StateStore;
+import java.time.Instant;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Saves state in the database of the decision log, and shares it between instances with one
+ * PostgreSQL database. An instance reads the facts of an application before it plans, and waits for
+ * its own change to be written before it answers. An SQLite file belongs to one instance, which
+ * reads it at startup.
+ */
+public final class SqlStateStore implements StateStore, AutoCloseable {
+
+  /** Longest time that a request waits for the store before it is planned. */
+  static final long RECALL_MILLIS = 200;
+
+  /** Longest time that a request waits for the store before it is answered. */
+  static final long KEEP_MILLIS = 100;
+
+  /** While the store fails, only one request a second tries it again. */
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final int READERS = 4;
+
+  private final LogWriter writer;
+
+  private final Executor late;
+
+  private final Queue<Store> idle = new ConcurrentLinkedQueue<>();
+  private final ExecutorService readers =
+      Executors.newFixedThreadPool(
+          READERS,
+          task -> {
+            Thread thread = new Thread(task, "decision-log-reader");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private volatile long askAgainNanos;
+
+  /**
+   * @param writer writes the log
+   * @param late continues requests for which the store was too slow
+   */
+  public SqlStateStore(LogWriter writer, Executor late) {
+    this.writer = writer;
+
+    this.late = late;
+
+    this.askAgainNanos = writer.now();
+  }
+
+  @Override
+  public void save(StateRecord record, Instant since) {
+    writer.remember(record, since);
+  }
+
+  @Override
+  public CompletionStage<Boolean> load(ScalingTarget target, Consumer<StateRecord> restore) {
+    boolean sqlite = writer.database().isSqlite();
+    if (sqlite || writer.now() - askAgainNanos < 0) {
+      return CompletableFuture.completedStage(sqlite && writer.isRestored());
+    }
+    long deadline = writer.now() + TimeUnit.MILLISECONDS.toNanos(RECALL_MILLIS);
+    return CompletableFuture.runAsync(() -> read(target, deadline, restore), readers)
+        .orTimeout(RECALL_MILLIS, TimeUnit.MILLISECONDS)
+        .thenApply(done -> true)
+        .exceptionallyAsync(failure -> unknown(), late);
+  }
+
+  private boolean unknown() {
+    askAgainNanos = writer.now() + PAUSE_NANOS;
+    return false;
+  }
+
+  /** A late result still helps the next request, but a read that has not begun in time does not. */
+  private void read(ScalingTarget target, long deadline, Consumer<StateRecord> restore) {
+    if (writer.now() - deadline > 0) {
+      return;
+    }
+    Store known = idle.poll();
+    Store store = known == null ? writer.another() : known;
+    try {
+      writer.later(store.factsOfOthers(target)).forEach(restore);
+    } finally {
+      idle.add(store);
+    }
+  }
+
+  @Override
+  public CompletionStage<Void> flush(ScalingTarget target) {
+    CompletableFuture<Void> written = writer.written(StateRecord.Acted.keyOf(target));
+    return written.isDone() || !writer.status().isUp()
+        ? CompletableFuture.completedStage(null)
+        : written
+            .orTimeout(KEEP_MILLIS, TimeUnit.MILLISECONDS)
+            .exceptionallyAsync(tooLate -> null, late);
+  }
+
+  /** Closes the connections. */
+  @Override
+  public void close() {
+    readers.shutdownNow();
+    idle.forEach(Store::close);
+  }
+}

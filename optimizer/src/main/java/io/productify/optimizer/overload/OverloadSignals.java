@@ -1,0 +1,36 @@
+package io.productify.optimizer.overload;
+
+import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Series;
+import java.util.OptionalDouble;
+
+/**
+ * The measurements that show an overload.
+ *
+ * @param seconds response time now
+ * @param baselineSeconds usual response time
+ * @param requestsPerSecond answered requests
+ * @param capacity requests per second that one replica serves; infinite if the user does not say it
+ * @param cpuPercent mean processor use of the replicas; empty if it was not read
+ */
+public record OverloadSignals(
+    double seconds,
+    double baselineSeconds,
+    double requestsPerSecond,
+    double capacity,
+    OptionalDouble cpuPercent) {
+
+  /** Returns the signals of a window, without the processor use. */
+  public static OverloadSignals of(MetricsWindow window, double baselineSeconds, double capacity) {
+    return new OverloadSignals(
+        CurrentResponseTime.of(window, baselineSeconds),
+        baselineSeconds,
+        window.level(Series.REQUEST_RATE).orElse(0.0),
+        capacity,
+        OptionalDouble.empty());
+  }
+
+  public OverloadSignals withCpu(OptionalDouble percent) {
+    return new OverloadSignals(seconds, baselineSeconds, requestsPerSecond, capacity, percent);
+  }
+}

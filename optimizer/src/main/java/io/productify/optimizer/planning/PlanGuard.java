@@ -1,0 +1,41 @@
+package io.productify.optimizer.planning;
+
+import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.metrics.DataQuality;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.safety.SafePlan;
+import io.productify.optimizer.safety.SafePlan.ServedSteps;
+import io.productify.optimizer.safety.SafetyShell;
+import java.util.Optional;
+
+/** The stage {@code guard}: passes the plan of an engine through the safety rules. */
+public record PlanGuard(SafetyShell shell) {
+
+  /** A safe plan, its problem, and the steps of it that are answered. */
+  record Guarded(PlanProblem problem, ServedSteps served, SafePlan plan) {}
+
+  /**
+   * @param quality of the inputs beside the load
+   */
+  Guarded guard(
+      PlanningContext context,
+      PlanSolver.Solved solved,
+      Optional<ExpectedLoad> load,
+      DataQuality quality) {
+    context.begin(Stage.GUARD);
+    PlanProblem problem = solved.problem();
+    ServedSteps served =
+        new ServedSteps(
+            context.horizon().firstStep(),
+            context.horizon().answerSteps(),
+            problem.workload().demand()[0] > 0 || context.request().check().demandPresent(),
+            load.flatMap(expected -> expected.collected().load().quality().doubt())
+                .or(quality::doubt),
+            load.map(expected -> expected.overload().minReplicas()).orElse(0),
+            context.orderSteps());
+    // The rescue engine gets the time that is left.
+    PlanProblem inTime = problem.withTimeLimit(context.solverTimeLimit());
+    return new Guarded(problem, served, shell.admit(solved.proposal(), inTime, served));
+  }
+}

@@ -1,0 +1,55 @@
+package io.productify.optimizer.request;
+
+import io.productify.optimizer.engine.Engine;
+import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
+import io.productify.optimizer.metrics.ScalingTarget;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A request with everything that the stages need: engine, parameters, horizon and time.
+ *
+ * @param route the name of the engine, and the rule that chose it
+ * @param timer measures the stages
+ */
+public record PlanningContext(
+    PlanRequest request,
+    DecisionStamp stamp,
+    Engine engine,
+    EngineRoute route,
+    PlanningParameters parameters,
+    Horizon horizon,
+    StageTimer timer) {
+
+  /** Time to answer after the solver, which exceeds its limit by up to 80 ms. */
+  private static final long ROOM_TO_ANSWER_MILLIS = 150;
+
+  public ScalingTarget target() {
+    return request.target();
+  }
+
+  public Instant now() {
+    return stamp.now();
+  }
+
+  /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
+  public void begin(Stage stage) {
+    if (timer.remainingMillis() <= 0) {
+      throw new LateException(timer.current());
+    }
+    timer.enter(stage);
+  }
+
+  /** Returns the steps from an order until the next one can take effect. */
+  public int orderSteps() {
+    return Horizon.ceilDivide(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
+  }
+
+  /** Returns the time limit of the solver, as far as the request has time left. */
+  public Duration solverTimeLimit() {
+    Duration bound =
+        Duration.ofMillis(Math.max(1, timer.remainingMillis() - ROOM_TO_ANSWER_MILLIS));
+    Duration limit = parameters.solverTimeLimit();
+    return limit.compareTo(bound) < 0 ? limit : bound;
+  }
+}
