@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -7,8 +7,18 @@ E2E := java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "e2e/target/classes:e2e
 QUICK_BUILD := mkdir -p target && touch target/unchecked && $(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g \
 	-Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true -Dwarnings.argument=-nowarn >&2
 
-help: ## list the targets
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 20
+FIRST := demo|check|test|docs|release|help-all
+BENCHMARKS := bench[a-z-]*|replay
+TARGETS = grep -hE '^[a-z0-9-]+:.*\#\# ' $(MAKEFILE_LIST) | sed -E 's/:.*\#\# /\t/' | expand -t 20
+
+help:
+	@$(TARGETS) | grep -E '^($(FIRST)) '
+
+help-all: help ## also list the other targets and the benchmarks
+	@printf '\nOther targets\n'
+	@$(TARGETS) | grep -vE '^($(FIRST)|$(BENCHMARKS)) '
+	@printf '\nBenchmarks (docs/reference/performance.md)\n'
+	@$(TARGETS) | grep -E '^($(BENCHMARKS)) ' | sort
 
 demo: ## build, then play a day of a shop in half a minute (DEMO_ARGS="--help")
 	@echo "building (a minute or two the first time) ..." >&2
@@ -59,7 +69,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 		-Dtest="$$(.ci/changed-tests)" -Dsurefire.failIfNoSpecifiedTests=false && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests; with the real Prometheus, PostgreSQL, agent, Chromium and Schemathesis where possible; in CI also the bundle, the release, Docker Swarm, Nomad and two minutes of faults
+test: ## run the tests, with real parts where possible; CI adds the release, Swarm, Nomad and faults
 	@.ci/test $(TEST_ARGS)
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java
@@ -75,13 +85,13 @@ release: ## build anew, and write archives, Debian packages and checksums into t
 	@$(MVN) -q -Pbundle,sbom clean package -pl '!bench,!e2e' -Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true
 	@deploy/release
 
-docs: ## write the table in docs/configuration.md and the examples in docs/contract from the code
+docs: ## generate the settings pages and the examples in docs/contract from the code
 	@$(MVN) -q test -pl optimizer -Dtest=ConfigurationReferenceTest,ApplicationsResourceTest -Ddocs.write=true
 
 format: ## format the sources
 	@$(MVN) -q spotless:apply
 
-bench: ## measure the figures of docs/performance.md
+bench: ## measure start, memory and request times of optimizer and plugin
 	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Bench
 

@@ -118,7 +118,7 @@ class DashboardTest {
   @Test
   void namesOnlyMetricsThatAreDocumented() throws IOException {
     String pages;
-    try (Stream<Path> files = Files.list(parts.home().resolve("docs"))) {
+    try (Stream<Path> files = Files.walk(parts.home().resolve("docs"))) {
       pages =
           files
               .filter(file -> file.toString().endsWith(".md"))

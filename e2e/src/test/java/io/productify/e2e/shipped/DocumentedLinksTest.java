@@ -82,11 +82,22 @@ class DocumentedLinksTest {
         }
       }
     }
-    // The decisions are a folder that is linked as one.
-    assertThat(reached)
-        .containsAll(
-            pages().stream()
-                .filter(page -> !page.startsWith(HOME.resolve("docs/decisions")))
-                .toList());
+    assertThat(reached).containsAll(pages());
+  }
+
+  @Test
+  void theIndexListsEveryPageButTheSingleDecisions() throws IOException {
+    Path docs = HOME.resolve("docs");
+    Path index = docs.resolve("README.md");
+    List<Path> listed =
+        LINK.matcher(Files.readString(index))
+            .results()
+            .map(link -> docs.resolve(link.group(1)))
+            .toList();
+
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith(docs) && !page.equals(index))
+        .filteredOn(page -> !docs.relativize(page).toString().matches("decisions/\\d.*"))
+        .isSubsetOf(listed);
   }
 }

@@ -1,46 +1,112 @@
 package io.productify.optimizer.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.productify.optimizer.request.Parameter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The reference pages agree with the code. */
 class ConfigurationReferenceTest {
 
-  private static final Pattern PARAMETER_ROW = Pattern.compile("(?m)^\\| `([a-z_]+)` \\| .* \\|");
+  private static final Path LABELS =
+      Path.of("../swarm/src/main/java/io/productify/swarm/labels/Labels.java");
+  private static final TieredTable THREE_KEYS =
+      new TieredTable(
+          "keys",
+          List.of("key"),
+          new TreeMap<>(Map.of("a.x", List.of("A"), "a.y", List.of("B"), "new", List.of("$1"))));
 
   @Test
-  void thePageOfTheKeysIsWhatTheCodeSays() throws IOException {
-    Path page = Path.of("../docs/configuration.md");
-    String written = KeyTable.written(Files.readString(page));
+  void thePageOfTheKeysHasEveryKeyAsTheCodeDescribesIt() throws IOException {
+    TieredTable keys = KeyTable.keys();
+
+    assertThat(generated("configuration.md", keys)).contains(firstCells(keys));
+  }
+
+  @Test
+  void thePageOfTheSettingsHasEverySettingAndItsSpellings() throws IOException {
+    SettingTable settings = SettingTable.read();
+
+    assertThat(generated("settings.md", KeyTable.keys(), settings.meanings(), settings.spellings()))
+        .contains(firstCells(settings.meanings()))
+        .contains(
+            "| `service_level` | `swarmctl.service_level` | `overrides.service_level` | `OPTIMIZER_SERVICE_LEVEL` |",
+            "| `override_sla_soft` | `swarmctl.sla_soft` | `overrides.sla_soft` | `OPTIMIZER_PLAN_SLA_SOFT` |",
+            "| `override_scale_down_cpu` | `swarmctl.scale_down_cpu` | `overrides.scale_down_cpu` | |");
+  }
+
+  @Test
+  void pluginAndSwarmctlReadTheFieldsOfARequestByTheDocumentedNames() throws IOException {
+    String plugin = Files.readString(SettingTable.PLUGIN_PARSER);
+    String swarmctl = Files.readString(LABELS);
+    List<SettingTable.Spelling> spellings =
+        SettingTable.REQUEST_FIELDS.stream().map(SettingTable.Setting::spelling).toList();
+
+    assertThat(spellings)
+        .extracting(SettingTable.Spelling::policy)
+        .filteredOn(key -> !key.isEmpty() && !key.startsWith("override_"))
+        .allSatisfy(key -> assertThat(plugin).contains("\"" + key + "\""));
+    // The limits reach the optimizer as policy fields, so swarmctl does not name them.
+    assertThat(spellings)
+        .extracting(SettingTable.Spelling::label)
+        .filteredOn(label -> !label.isEmpty() && !label.endsWith("_replicas"))
+        .allSatisfy(label -> assertThat(swarmctl).contains("\"" + label + "\""));
+  }
+
+  @Test
+  void aKeyWithoutATierAppearsInTheLastTableAndOldRowsGo() {
+    String page = "<!-- keys: a.y a.* -->\n\n| old |\n\nText\n\n<!-- keys: * -->\n";
+
+    assertThat(THREE_KEYS.writtenInto(page))
+        .isEqualTo(
+            """
+            <!-- keys: a.y a.* -->
+
+            | key |
+            |---|
+            | B |
+            | A |
+
+            Text
+
+            <!-- keys: * -->
+
+            | key |
+            |---|
+            | $1 |
+            """);
+  }
+
+  @Test
+  void aTierThatNamesNoKeyIsRefused() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> THREE_KEYS.writtenInto("<!-- keys: gone -->\n"))
+        .withMessageContaining("gone selects none");
+  }
+
+  private static List<String> firstCells(TieredTable table) {
+    return table.rows().values().stream().map(cells -> "| " + cells.get(0) + " |").toList();
+  }
+
+  /** Returns a page, which must have the current tables; {@code make docs} writes them first. */
+  private static String generated(String name, TieredTable... tables) throws IOException {
+    Path page = Path.of("../docs/reference", name);
+    String written = Files.readString(page);
+    for (TieredTable table : tables) {
+      written = table.writtenInto(written);
+    }
     if (Boolean.getBoolean("docs.write")) {
       Files.writeString(page, written);
     }
     assertThat(Files.readString(page))
-        .as("docs/configuration.md is written from the keys by: make docs")
+        .as("docs/reference/%s is written from the code by: make docs", name)
         .isEqualTo(written);
-  }
-
-  @Test
-  void everyPlanningParameterIsDocumentedInTheOrderOfTheTable() throws IOException {
-    List<String> documented =
-        rows(PARAMETER_ROW, "../docs/optimizer-api.md").stream()
-            .map(row -> row.group(1))
-            .filter(key -> Parameter.of(key).isPresent())
-            .toList();
-    assertThat(documented)
-        .isEqualTo(Arrays.stream(Parameter.values()).map(Parameter::key).toList());
-  }
-
-  private static List<MatchResult> rows(Pattern row, String file) throws IOException {
-    return row.matcher(Files.readString(Path.of(file))).results().toList();
+    return written;
   }
 }

@@ -15,24 +15,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Checks the statements of {@code docs/metrics.md}. */
+/** Checks what the reference says about the default series and their exporter. */
 class MetricsGuideTest {
 
   private static String guide() throws IOException {
-    return Files.readString(Path.of("../docs/metrics.md"));
+    return Files.readString(Path.of("../docs/reference/commands.md"));
   }
 
   @Test
-  void namesEverySeriesWithItsKey() throws IOException {
-    String guide = guide();
+  void namesEverySeriesAndEveryRecording() throws IOException {
+    String inputs = Files.readString(Path.of("../docs/reference/input-metrics.md"));
     assertThat(Series.allMetrics())
-        .allSatisfy(
-            metric ->
-                assertThat(guide)
-                    .contains(
-                        "| `optimizer.series.%s` | `%s` |"
-                            .formatted(metric.key(), metric.defaultName())));
-    assertThat(guide).contains(RecordedMetricsSource.RECORDINGS);
+        .allSatisfy(metric -> assertThat(inputs).contains("`" + metric.defaultName() + "`"));
+    assertThat(guide()).contains(RecordedMetricsSource.RECORDINGS);
   }
 
   @Test
