@@ -1,4 +1,4 @@
-# The autoscaler for a Docker Swarm. docs/swarm.md explains it.
+# The autoscaler for a Docker Swarm. docs/tutorials/swarm.md explains it.
 #
 #   openssl rand -hex 16 | docker secret create swarmctl_token -
 #   docker stack deploy -c swarmctl.yml autoscaler
@@ -19,7 +19,7 @@ services:
       SWARMCTL_CADVISOR: http://tasks.cadvisor:8080/metrics
       SWARMCTL_TRAEFIK: http://tasks.${TRAEFIK:-traefik}:${TRAEFIK_PORT:-8080}/metrics
     secrets: [swarmctl_token]
-    # The socket gives full control of the swarm: see docs/security.md.
+    # The socket gives full control of the swarm: see docs/how-to/secure.md.
     volumes: [/var/run/docker.sock:/var/run/docker.sock]
     read_only: true
     cap_drop: [ALL]
@@ -29,7 +29,7 @@ services:
     image: ${IMAGES:-localhost/productify}/optimizer:0.1.0
     entrypoint: [sh, -c, 'echo "$$POLICY" >/tmp/policy.yml && exec /opt/optimizer/optimizer']
     environment:
-      # The defaults of all services, and the templates for the label swarmctl.policy: see docs/guards.md.
+      # The defaults of all services, and the templates for the label swarmctl.policy: see docs/explanation/reactive-rules.md.
       POLICY: |
         defaults:
           max_replicas: 10

@@ -23,7 +23,7 @@ job "productify-autoscaler" {
     }
 
     # This check only covers the agent: it stays healthy if the plugin fails. The plugin's JVM
-    # restarts by itself. docs/plugin.md describes when you have to restart the agent.
+    # restarts by itself. docs/reference/plugin.md describes when you have to restart the agent.
     service {
       name     = "productify-autoscaler"
       port     = "http"

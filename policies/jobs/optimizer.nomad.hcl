@@ -9,7 +9,7 @@ job "productify-optimizer" {
   type        = "service"
 
   group "optimizer" {
-    # You can run several instances if they share a decision log in PostgreSQL: docs/scaling-out.md.
+    # You can run several instances if they share a decision log in PostgreSQL: docs/how-to/several-instances.md.
     count = 1
 
     # Keeps the decision log when the job is updated.

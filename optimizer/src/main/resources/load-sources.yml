@@ -1,4 +1,4 @@
-# The sources that `load = "SOURCE:NAME"` may name. docs/load.md explains the fields.
+# The sources that `load = "SOURCE:NAME"` may name. docs/how-to/name-the-load.md explains the fields.
 # Of the conventions of a source, and of their name_labels, the first that has data is read.
 
 traefik:

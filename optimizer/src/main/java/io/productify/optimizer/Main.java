@@ -62,7 +62,7 @@ public final class Main {
       mixinStandardHelpOptions = true,
       description = {
         "Serves the HTTP API and the console until stopped. Configured by the environment, or by a file"
-            + " config/application.properties; all keys are in docs/configuration.md.",
+            + " config/application.properties; all keys are in docs/reference/configuration.md.",
         "  OPTIMIZER_TOKEN           bearer token of callers; without it all are refused",
         "  OPTIMIZER_PROMETHEUS_URL  address of Prometheus (http://127.0.0.1:9090)",
         "  OPTIMIZER_ONLY_TEST_DATA  true: use recorded loads instead of Prometheus",

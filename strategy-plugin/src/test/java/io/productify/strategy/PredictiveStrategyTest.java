@@ -258,7 +258,7 @@ class PredictiveStrategyTest {
   }
 
   private static Set<String> metaKeysOfTheReference() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "plugin.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "plugin.md"));
     int table = page.indexOf("| meta key |");
     Set<String> keys = new TreeSet<>();
     for (String row : page.substring(table, page.indexOf("\n\n", table)).lines().skip(2).toList()) {

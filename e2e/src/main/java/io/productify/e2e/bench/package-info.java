@@ -1,4 +1,4 @@
-/** Measures the figures of docs/performance.md on whole processes. */
+/** Measures the figures of docs/reference/performance.md on whole processes. */
 @NullMarked
 package io.productify.e2e.bench;
 

@@ -44,7 +44,7 @@ class DemoTest {
         .containsSubsequence("before the load", "has opened")
         .doesNotContain("\u001b");
     List<String> closing = lines.subList(lines.size() - 3, lines.size());
-    assertThat(Files.readString(parts.home().resolve("docs/quick-start.md"))).contains(closing);
+    assertThat(Files.readString(parts.home().resolve("docs/tutorials/demo.md"))).contains(closing);
 
     // The optimizer has measured the same day by itself, without a sample that it took for odd.
     String[] address = lines.get(0).split(" |/#|=", -1);

@@ -225,7 +225,7 @@ class CompositionTest {
 
   @Test
   void setsOnlyKeysThatTheOptimizerHas() throws IOException {
-    String documented = Files.readString(parts.home().resolve("docs/configuration.md"));
+    String documented = Files.readString(parts.home().resolve("docs/reference/configuration.md"));
     Set<String> known =
         KEY.matcher(documented)
             .results()

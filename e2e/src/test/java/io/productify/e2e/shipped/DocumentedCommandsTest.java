@@ -62,9 +62,9 @@ class DocumentedCommandsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    "docs/quick-start.md, ask",
-    "docs/optimizer-api.md, errors",
-    "docs/decision-log.md, decision-log"
+    "docs/tutorials/demo.md, ask",
+    "docs/reference/api.md, errors",
+    "docs/reference/decision-log.md, decision-log"
   })
   void whatAReaderPastesDoesWhatThePageSays(String page, String block) throws IOException {
     run(page, block);
@@ -72,8 +72,8 @@ class DocumentedCommandsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    "docs/select-order.md, select-order, optimizer\\.sarimax-order=\\S+",
-    "docs/backtest.md, backtest, (?m)^  in hindsight .*$"
+    "docs/reference/commands.md, select-order, optimizer\\.sarimax-order=\\S+",
+    "docs/how-to/backtest.md, backtest, (?m)^  in hindsight .*$"
   })
   void theResultIsTheOneThatThePageShows(String page, String block, String result)
       throws IOException {

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Packs a release and installs it on a clean Debian, with the commands of docs/install.md. It needs
- * root, and a build with {@code -Pbundle,sbom}.
+ * Packs a release and installs it on a clean Debian, with the commands of docs/how-to/install.md.
+ * It needs root, and a build with {@code -Pbundle,sbom}.
  */
 @Tag("sbom")
 @Tag("alone")
@@ -41,7 +41,7 @@ class ReleaseTest {
     scene = new Scene(PARTS, "release");
     run(0, release());
     BLOCK
-        .matcher(Files.readString(HOME.resolve("docs/install.md")))
+        .matcher(Files.readString(HOME.resolve("docs/how-to/install.md")))
         .results()
         .forEach(block -> scene.write("page/" + block.group(1), block.group(2)));
     for (Path file :

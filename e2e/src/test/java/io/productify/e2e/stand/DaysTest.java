@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The load of the benchmark is the one that docs/performance.md describes. */
+/** The load of the benchmark is the one that docs/reference/performance.md describes. */
 class DaysTest {
   private final Days days = new Days(Instant.EPOCH, 7);
 

@@ -7,7 +7,7 @@ import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 
-/** The metrics in Prometheus' form. {@code docs/plugin.md} lists them. */
+/** The metrics in Prometheus' form. {@code docs/reference/plugin.md} lists them. */
 final class PrometheusMeter implements Meter {
 
   private static final double NANOS = 1e9;

@@ -115,7 +115,7 @@ class MetricsConformanceTest {
 
   @Test
   void showsTheMetricsThatTheReferenceListsAndNothingElse() throws Exception {
-    String page = Files.readString(Path.of("..", "docs", "plugin.md"));
+    String page = Files.readString(Path.of("..", "docs", "reference", "plugin.md"));
 
     assertThat(namesIn("# TYPE (\\S+)", shown))
         .isEqualTo(namesIn("(?m)^\\| `(pfy_plugin_\\w+)`", page));

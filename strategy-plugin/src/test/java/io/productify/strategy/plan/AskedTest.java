@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The rows of the table "Incomplete scale-ups" in docs/plugin.md. */
+/** The incomplete scale-ups of "Orders" in docs/reference/plugin.md. */
 class AskedTest {
 
   private final Rules rules = rules(new Limits(1, 10), Duration.ofMinutes(2));

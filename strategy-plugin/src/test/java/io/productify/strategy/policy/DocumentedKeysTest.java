@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The tables of docs/plugin.md list exactly the keys that the parsers read. */
+/** The tables of docs/reference/plugin.md list exactly the keys that the parsers read. */
 class DocumentedKeysTest {
-  private static final Path PAGE = Path.of("../docs/plugin.md");
+  private static final Path PAGE = Path.of("../docs/reference/plugin.md");
   private static final Pattern ROW = Pattern.compile("(?m)^\\|( *`[^|]*)\\|");
   private static final Pattern KEY = Pattern.compile("`([a-z_<>]+)`");
   private static final String OVERRIDES = "override_<name>";
@@ -57,7 +57,7 @@ class DocumentedKeysTest {
         .noneMatch(warning -> warning.contains("not a known key"));
     asked.keys.add(OVERRIDES);
     assertThat(documented("## A check's keys"))
-        .as("the keys in the table of docs/plugin.md")
+        .as("the keys in the table of docs/reference/plugin.md")
         .isEqualTo(asked.keys);
   }
 
@@ -66,7 +66,7 @@ class DocumentedKeysTest {
     Asked asked = new Asked(Map.of());
     assertThat(new AgentConfigParser(Map.of(), tls -> List.of()).parse(asked).warnings()).isEmpty();
     assertThat(documented("## The agent-level keys"))
-        .as("the keys in the table of docs/plugin.md")
+        .as("the keys in the table of docs/reference/plugin.md")
         .isEqualTo(asked.keys);
   }
 }

@@ -29,7 +29,7 @@ public interface OptimizerConfig {
 
   /**
    * File with the accepted tokens instead, one per line; read again when it changes: see <a
-   * href="security.md#secrets">security.md</a>.
+   * href="how-to/secure.md#secrets">secrets</a>.
    */
   Optional<Path> tokenFile();
 
@@ -41,7 +41,7 @@ public interface OptimizerConfig {
 
   /**
    * Engine that plans, unless the request or the canary chooses another one: see <a
-   * href="engines.md">engines.md</a>.
+   * href="explanation/how-a-count-is-decided.md#three-engines">engines</a>.
    */
   @WithDefault("milp")
   String engine();
@@ -83,8 +83,8 @@ public interface OptimizerConfig {
   int servingCapacity();
 
   /**
-   * <a href="serving.md#can-i-trust-it">Drift score</a> at which the models of an application are
-   * fitted again, above 0 and at most 1; 1 turns this off.
+   * <a href="explanation/forecast.md#drift-and-calibration">Drift score</a> at which the models of
+   * an application are fitted again, above 0 and at most 1; 1 turns this off.
    */
   @WithDefault("0.5")
   double driftRefitThreshold();
@@ -189,7 +189,7 @@ public interface OptimizerConfig {
 
   /**
    * Dates to treat as another weekday, and events with a multiplier of the load or a lowest count:
-   * see <a href="metrics.md#calendar">metrics.md</a>.
+   * see <a href="how-to/events.md#calendar">calendar</a>.
    */
   Optional<List<String>> calendar();
 
@@ -201,8 +201,8 @@ public interface OptimizerConfig {
   int stalenessSeconds();
 
   /**
-   * YAML file with further <a href="load.md#your-own-source">load sources</a>; one with the name of
-   * a shipped source replaces it.
+   * YAML file with further <a href="how-to/name-the-load.md#your-own-source">load sources</a>; one
+   * with the name of a shipped source replaces it.
    */
   Optional<Path> loadSourcesFile();
 
@@ -229,7 +229,7 @@ public interface OptimizerConfig {
 
   /**
    * Regressors of SARIMAX for days and weeks: {@code seasonal_profile}, {@code fourier_only} or
-   * {@code none}; see <a href="forecast.md">forecast.md</a>.
+   * {@code none}; see <a href="explanation/forecast.md">forecast</a>.
    */
   @WithDefault("seasonal_profile")
   String exogStrategy();
@@ -248,8 +248,8 @@ public interface OptimizerConfig {
   String combine();
 
   /**
-   * Order of the SARIMAX model, as <a href="select-order.md">{@code optimizer select-order}</a>
-   * prints it, for example {@code (1,0,1)(1,0,0)[20]}.
+   * Order of the SARIMAX model, as <a href="reference/commands.md#select-order">{@code optimizer
+   * select-order}</a> prints it, for example {@code (1,0,1)(1,0,0)[20]}.
    */
   @WithDefault("(1,1,1)")
   String sarimaxOrder();
@@ -302,9 +302,9 @@ public interface OptimizerConfig {
   Map<String, Optional<Double>> weight();
 
   /**
-   * Promised <a href="serving.md#the-promise">service level</a>: share of the load in percent that
-   * replicas must have the capacity to serve, for example {@code 99.9}; unset means 0, which
-   * promises nothing.
+   * Promised <a href="model.md#service-level-and-headroom">service level</a>: share of the load in
+   * percent that replicas must have the capacity to serve, for example {@code 99.9}; unset means 0,
+   * which promises nothing.
    */
   Optional<String> serviceLevel();
 
@@ -317,7 +317,8 @@ public interface OptimizerConfig {
 
   /**
    * YAML file with policies of the engines {@code reactive}, {@code node-share} and {@code hybrid},
-   * read again when it changes: see <a href="guards.md#policies">guards.md</a>.
+   * read again when it changes: see <a href="explanation/reactive-rules.md#the-policy-file">policy
+   * file</a>.
    */
   Optional<Path> policyFile();
 
@@ -343,7 +344,7 @@ public interface OptimizerConfig {
 
     /**
      * PEM file with the certificate of the service, followed by intermediate certificates; turns on
-     * <a href="security.md#tls">TLS</a>.
+     * <a href="how-to/secure.md#tls">TLS</a>.
      */
     Optional<Path> certFile();
 
@@ -461,9 +462,9 @@ public interface OptimizerConfig {
   interface DecisionKeys {
 
     /**
-     * Database of the <a href="decision-log.md">decision log</a>: {@code jdbc:sqlite:FILE}, {@code
-     * jdbc:postgresql://HOST:PORT/DATABASE}, or {@code none}. Credentials in the URL stop the
-     * start.
+     * Database of the <a href="reference/decision-log.md">decision log</a>: {@code
+     * jdbc:sqlite:FILE}, {@code jdbc:postgresql://HOST:PORT/DATABASE}, or {@code none}. Credentials
+     * in the URL stop the start.
      */
     @WithDefault(DecisionKeysReader.DEFAULT_URL)
     String url();

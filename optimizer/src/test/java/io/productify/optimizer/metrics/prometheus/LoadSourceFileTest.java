@@ -29,7 +29,7 @@ class LoadSourceFileTest {
 
   @Test
   void theExampleOfTheManualIsASourceAlsoAsWindowsSavesIt() throws IOException {
-    String page = Files.readString(Path.of("../docs/load.md"));
+    String page = Files.readString(Path.of("../docs/how-to/name-the-load.md"));
     String example = page.split("```yaml\n", -1)[1].split("```", -1)[0];
     LoadSources sources = new LoadSources(read("\uFEFF" + example.replace("\n", "\r\n")), true);
     Identity shop =
