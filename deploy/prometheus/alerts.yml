@@ -155,6 +155,15 @@ groups:
           summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last 6 hours: its error budget burns 6 times too fast'
           runbook: docs/runbook.md#productifyerrorbudgetslowburn
 
+      - alert: ProductifyReplicaCapacityLost
+        expr: min by (group, app) (pfy_optimizer_capacity_kept_ratio) < 0.8
+        for: 30m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'a replica of {{ $labels.app }} serves only {{ $value | humanizePercentage }} of what it did, so more replicas run: look at its last release'
+          runbook: docs/runbook.md#productifyreplicacapacitylost
+
   - name: productify-plugin
     rules:
       - alert: ProductifyPluginFallbacks

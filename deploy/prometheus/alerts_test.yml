@@ -349,6 +349,22 @@ tests:
         alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
 
+  - name: a lasting loss of a fifth of the capacity is a ticket
+    interval: 1m
+    input_series:
+      - series: 'pfy_optimizer_capacity_kept_ratio{app="shop", group="web"}'
+        values: '0.7+0x40'
+      - series: 'pfy_optimizer_capacity_kept_ratio{app="cart", group="web"}'
+        values: '0.7+0x10 0.85+0x30'
+    alert_rule_test:
+      - eval_time: 35m
+        alertname: ProductifyReplicaCapacityLost
+        exp_alerts:
+          - exp_labels: {severity: ticket, app: shop, group: web}
+            exp_annotations:
+              summary: 'a replica of shop serves only 70% of what it did, so more replicas run: look at its last release'
+              runbook: docs/runbook.md#productifyreplicacapacitylost
+
   - name: evaluations without a plan alert above 10 %
     interval: 1m
     input_series:

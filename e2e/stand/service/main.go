@@ -10,20 +10,20 @@ import (
 	"math"
 	"math/rand"
 	"net/http"
+	"os"
 	"sync"
 	"time"
 )
 
-const (
-	meanWork = 200 * time.Millisecond
-	// The standard deviation of the logarithm of a request's work.
-	spread = 0.4
-)
+// The standard deviation of the logarithm of a request's work.
+const spread = 0.4
 
 // A pool has workers, and a bounded queue before them.
 type pool struct {
 	places  chan struct{}
 	workers chan struct{}
+	work    time.Duration
+	outage  string
 }
 
 func (p pool) serve(http.ResponseWriter) int {
@@ -35,7 +35,10 @@ func (p pool) serve(http.ResponseWriter) int {
 	}
 	p.workers <- struct{}{}
 	defer func() { <-p.workers }()
-	time.Sleep(time.Duration(float64(meanWork) * math.Exp(spread*(rand.NormFloat64()-spread/2))))
+	time.Sleep(time.Duration(float64(p.work) * math.Exp(spread*(rand.NormFloat64()-spread/2))))
+	if _, err := os.Stat(p.outage); err == nil && rand.Intn(2) == 0 {
+		return http.StatusInternalServerError
+	}
 	return http.StatusOK
 }
 
@@ -96,13 +99,15 @@ func main() {
 	workers := flag.Int("workers", 2, "requests that are served at the same time")
 	queue := flag.Int("queue", 6, "requests that may wait for a worker")
 	warmUp := flag.Duration("warm-up", 0, "time from the start until it listens")
+	work := flag.Duration("work", 200*time.Millisecond, "mean time of a request")
+	outage := flag.String("outage", "", "while this file exists, a dependency fails half of the requests")
 	flag.Parse()
 	if *workers < 1 || *queue < 0 {
 		log.Fatalf("workers must be at least 1 and queue at least 0, were %d and %d", *workers, *queue)
 	}
 
 	requests := timer{application: *application, totals: map[series]total{}}
-	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers)}.serve)
+	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers), *work, *outage}.serve)
 	requests.handle("/actuator/health", func(http.ResponseWriter) int { return http.StatusOK })
 	requests.handle("/actuator/prometheus", requests.export)
 	time.Sleep(*warmUp)

@@ -11,11 +11,13 @@ traefik:
       # Unavailable, DataLoss.
       errors: &traefik-errors ['{code=~"5.."}', '{protocol="grpc",code=~"2|4|13|14|15"}']
       histogram: traefik_router_request_duration_seconds{protocol!~"websocket|sse"}
+      ready: traefik_service_server_up
     - name_labels: [service]
       matchers: service!~".*@internal"
       requests: traefik_service_requests_total
       errors: *traefik-errors
       histogram: traefik_service_request_duration_seconds{protocol!~"websocket|sse"}
+      ready: traefik_service_server_up
 
 envoy:
   conventions:
@@ -35,6 +37,7 @@ envoy:
       errors: ['{envoy_response_code_class="5"}']
       histogram: envoy_cluster_upstream_rq_time
       unit: milliseconds
+      ready: envoy_cluster_membership_healthy
 
 haproxy:
   conventions:
@@ -42,6 +45,7 @@ haproxy:
       requests: haproxy_backend_http_requests_total
       errors: ['haproxy_backend_http_responses_total{code="5xx"}']
       gauge: haproxy_backend_response_time_average_seconds
+      ready: haproxy_backend_active_servers
 
 caddy:
   conventions:

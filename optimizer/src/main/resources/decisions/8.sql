@@ -6,4 +6,7 @@ alter table decisions add column job text;
 alter table decisions add column named_load text;
 alter table decisions add column load_matchers text;
 
+-- The requests that were bad for lack of replicas. NULL where served_percent is estimated.
+alter table decisions add column lost_percent double precision;
+
 create index decisions_by_name on decisions (app_name, at_millis);

@@ -1,6 +1,7 @@
 // The page of one application: the sentence, the four answers, the chart, then the numbers.
 
 import * as api from './api.js';
+import * as capacity from './capacity.js';
 import * as chart from './chart.js';
 import * as decisions from './decisions.js';
 import { bar, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds } from './format.js';
@@ -27,6 +28,7 @@ export function show(newest) {
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);
+  render('capacity', capacity.card(page.capacity, summary.service_level?.promised));
   render('budget', html`<h2>Error budget</h2>${budget(page)}`);
   render('compared', html`<h2>Is it worth it?</h2>${compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
@@ -68,7 +70,7 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
-    <p>You promise that ${level(promise.promised)} of the load is served over ${counted(promise.window_days, 'day')}. So far it is ${level(promise.served)}.</p>
+    <p>You promise that ${level(promise.promised)} of the load is served over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
     <p class="quiet">Not served, by day (UTC). The line is the promise.</p>`;
 }
@@ -82,7 +84,7 @@ function compared({ compared: day, observing }) {
   const same = Math.abs(saved) < 0.005;
   const most = Math.max(actual.replica_hours, reactive.replica_hours, fixed.replica_hours);
   const line = (result, name, how) => html`<div><b>${name}</b> <small>${how}</small>${bar(result.replica_hours / most, result === actual ? 'accent' : 'calm')}
-    <small>${number(result.replica_hours)} replica-hours, ${level(result.served)} served</small></div>`;
+    <small>${number(result.replica_hours)} replica-hours, ${level(result.served)} served (estimated)</small></div>`;
   return html`<p class="value">${same ? 'As many' : `${percent(Math.abs(saved))} ${saved > 0 ? 'fewer' : 'more'}`} replica-hours</p>
     <p>${same ? 'as' : 'than'} the best reactive rule, chosen in hindsight for the load of the last ${duration(day.hours * HOUR)}.</p>
     ${line(actual, observing ? 'Your current scaling' : 'This autoscaler', 'as it ran')}

@@ -2,7 +2,7 @@
 
 import * as api from './api.js';
 import * as chart from './chart.js';
-import { bar, clock, counted, duration, element, figure, html, level, number, onButton, percent, render, seconds, whole } from './format.js';
+import { bar, clock, counted, element, figure, html, level, number, onButton, percent, render, seconds, whole } from './format.js';
 import { badge, nameOf, placeOf, STATUS, TROUBLE } from './words.js';
 
 const PAGE = 50;
@@ -83,7 +83,7 @@ const change = (now, next) => (now === next ? whole(now) : `${whole(now)} → ${
 const figures = (totals) => [
   totals.served === null
     ? ['Load served', '–', 'not known yet']
-    : ['Load served', level(totals.served), `in ${duration(3600 * totals.hours)}; ${counted(totals.broken_promises, 'promise')} broken`],
+    : ['Load served', level(totals.served), `${totals.estimated > 0 ? `estimated for ${counted(totals.estimated, 'application')}` : 'measured'}; ${counted(totals.broken_promises, 'promise')} broken`],
   ['Replicas', change(totals.replicas_now, totals.replicas_next), 'now, and planned'],
   totals.saved === null ? ['Saved', '–', 'known after an hour'] : ['Saved', percent(totals.saved), 'of replica-hours, against fixed counts'],
 ];
@@ -99,7 +99,8 @@ function budget(promise) {
     return html`<small>no promise</small>`;
   }
   const left = promise.error_budget_left;
-  return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}`;
+  return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
+    <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'}</small>`;
 }
 
 function row(summary, now) {

@@ -128,11 +128,20 @@ function working({ summary: { status, trouble }, observing, as_of: now, planned_
   return ['Yes', `Planned ${age(planned)} ago${measured ? `; the load is ${age(measured)} old` : ''}.`, 'good'];
 }
 
+/** The served share, and whether it is measured. */
+export function served({ served: share, measured, lost, latency }) {
+  if (!measured) {
+    return `${level(share)} served (estimated)`;
+  }
+  const timely = latency ? `, ${level(latency.kept)} within ${number(latency.ms)} ms` : '';
+  return `${level(share)} good${timely}, ${percent(lost / 100)} lost for lack of replicas`;
+}
+
 function kept(promise) {
   if (!promise) {
     return ['There is none', 'Set service_level in the policy.', 'calm'];
   }
-  const detail = `${level(promise.served)} served, promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}.`;
+  const detail = `${served(promise)}, promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}.`;
   return promise.error_budget_left < 0 ? ['No', detail, 'bad'] : [promise.learning ? 'Yes, still learning' : 'Yes', detail, 'good'];
 }
 
@@ -167,12 +176,12 @@ export function answers(page) {
 }
 
 /** The way from the load to the count. */
-export function why({ summary, accuracy, startup_seconds: startup }) {
+export function why({ summary, accuracy, startup_seconds: startup, startup_learned: learned }) {
   const { at, load, high, needed } = decisive(summary);
   const { now, next, next_at: nextAt, min, max } = summary.replicas;
   const limited = Math.max(min, Math.min(needed, max || needed));
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
-  const timing = next > now ? `ordered ${duration(startup)} before` : 'as long as the load stays so';
+  const timing = next > now ? `ordered ${duration(startup)} before${learned ? ', as learned' : ''}` : 'as long as the load stays so';
   return [
     ['Load now', number(loadNow(summary) ?? load), 'requests/s, in the last minute'],
     [`Expected at ${clock(at)}`, number(load), `requests/s; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],

@@ -28,8 +28,8 @@ final class DayTable {
     terminal.line(
         "One day of a shop that promises to serve %s %% of its load.".formatted(Day.SERVICE_LEVEL));
     terminal.line(
-        "A replica serves %d requests/s and starts in %d minutes."
-            .formatted(Day.PER_REPLICA, Day.STEP.toMinutes()));
+        "Nobody has typed what a replica serves. It starts in %d min."
+            .formatted(Day.STEP.toMinutes()));
     terminal.line(
         "The reactive rule is the best of %d, chosen in hindsight:"
             .formatted(Comparison.RULES.size()));
@@ -73,7 +73,7 @@ final class DayTable {
   }
 
   private int needed(int step) {
-    return (int) Math.ceil(day.load()[step] / Day.PER_REPLICA);
+    return day.needed(step);
   }
 
   private String cell(int running, int needed) {
@@ -94,14 +94,14 @@ final class DayTable {
     terminal.line("");
     terminal.line(terminal.styled(Style.BOLD, result(ours.name(), ours)));
     terminal.line(result("reactive rule", rule) + against(rule, ours));
-    Comparison.Result fixed = day.compared().fixedCount();
+    Comparison.Result fixed = day.compared().fixedCount(Day.SERVICE_LEVEL);
     terminal.line(result("fixed count", fixed) + against(fixed, ours));
   }
 
   private static String result(String name, Comparison.Result result) {
     return String.format(
         Locale.ROOT,
-        "%-13s %6.2f %% served, %3.0f replica-hours",
+        "%-13s %6.2f %% good, %3.0f replica-hours",
         name,
         Math.floor(100 * result.served()) / 100,
         result.replicaHours());

@@ -100,7 +100,7 @@ public final class Demo {
     DayTable table = new DayTable(terminal, day);
     table.head();
     double[] replicas = new double[Day.STEPS];
-    long running = (long) Math.ceil(day.load()[0] / Day.PER_REPLICA);
+    long running = Day.FIRST_REPLICAS;
     for (int step = 0; step < Day.STEPS; step++) {
       long due = System.nanoTime() + PACE.toNanos();
       Action action = plugin.run(day.evaluation(step), running);

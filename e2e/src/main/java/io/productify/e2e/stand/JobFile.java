@@ -2,6 +2,9 @@ package io.productify.e2e.stand;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A job with the group {@code web}, whose task {@code server} is the stand's service. Traefik knows
@@ -11,8 +14,10 @@ import java.time.Duration;
  * @param count the count in the file
  * @param replica how a replica behaves
  * @param scaling the group's {@code scaling} block, or nothing
+ * @param flags further flags of the service
  */
-public record JobFile(String namespace, String name, int count, Replica replica, String scaling) {
+public record JobFile(
+    String namespace, String name, int count, Replica replica, String scaling, List<String> flags) {
 
   /** The requests per second that one replica serves: two workers, and 200 ms for a request. */
   public static final int CAPACITY = 10;
@@ -64,7 +69,7 @@ public record JobFile(String namespace, String name, int count, Replica replica,
             config {
               command = "%5$s"
               args = [
-                "-listen=${NOMAD_ADDR_http}", "-application=%2$s", "-queue=%6$d", "-warm-up=%7$ds",
+                "-listen=${NOMAD_ADDR_http}", "-application=%2$s", "-queue=%6$d", "-warm-up=%7$ds",%10$s
               ]
             }
 
@@ -101,6 +106,21 @@ public record JobFile(String namespace, String name, int count, Replica replica,
     }
   }
 
+  public JobFile(String namespace, String name, int count, Replica replica, String scaling) {
+    this(namespace, name, count, replica, scaling, List.of());
+  }
+
+  /** Returns this job with a count and a further flag, as another release of it. */
+  public JobFile with(int newCount, String flag) {
+    return new JobFile(
+        namespace,
+        name,
+        newCount,
+        replica,
+        scaling,
+        Stream.concat(flags.stream(), Stream.of(flag)).toList());
+  }
+
   /** Returns a job of the default namespace. */
   public static JobFile of(String name, int count, Replica replica, String scaling) {
     return new JobFile("default", name, count, replica, scaling);
@@ -116,6 +136,7 @@ public record JobFile(String namespace, String name, int count, Replica replica,
         replica.queue(),
         replica.warmUp().toSeconds(),
         replica.cpuMhz(),
-        scaling.indent(4));
+        scaling.indent(4),
+        flags.stream().map(flag -> " \"" + flag + "\",").collect(Collectors.joining()));
   }
 }

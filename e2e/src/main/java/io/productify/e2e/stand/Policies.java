@@ -43,7 +43,16 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
         min, max, step.toSeconds(), cooldown.toSeconds(), String.join("\n", checks).indent(4));
   }
 
-  /** Returns a check with the README's block of three lines, and further lines. */
+  /** Returns a check with the README's block of two lines. */
+  public String twoLines(String load) {
+    return check(
+        "predictive",
+        "vector(0)",
+        "productify-scaler",
+        "load = \"%s\"\nservice_level = 99.9\n".formatted(load));
+  }
+
+  /** Returns a check with a load, a service level, a typed capacity, and further lines. */
   public String promise(String load, String... more) {
     String block =
         """

@@ -83,6 +83,9 @@ class TokensStayHiddenTest {
       assertThat(raised.meta().path("engine").asText()).isEqualTo("Bearer ***");
       stage.awaitCount(filed, count -> count == 5);
 
+      // The count may be from before the reload, and the new plugin must have read the file once.
+      agent.awaitEvaluation(filed, agent.log().mark(), line -> line.to() == 5);
+
       int rotated = agent.log().mark();
       stage.scene.write("token", "");
       agent.awaitLine(rotated, "the previous token stays in use");

@@ -100,6 +100,35 @@ class NomadStandTest {
     assertThat(applications(load)).hasSize(1);
   }
 
+  @Test
+  void twoLinesLearnWhatAnOverloadedReplicaServesAndCountItsFailures() {
+    Replica shedding = new Replica(6, STEP, Duration.ofSeconds(1), 100);
+    Job job =
+        stand.run(
+            JobFile.of(
+                "learner", 2, shedding, POLICIES.of(POLICIES.twoLines("traefik:learner@nomad"))));
+    try (Visitors visitors = new Visitors(stand, job, 30)) {
+      Await.until(
+          "a learned limit",
+          LIMIT,
+          () ->
+              !applications("traefik:learner@nomad").isEmpty()
+                  && stand
+                      .askOptimizer("/applications/-/learner@nomad")
+                      .at("/capacity/basis")
+                      .asText()
+                      .equals("limit"));
+      visitors.awaitAllServed();
+    }
+
+    JsonNode page = stand.askOptimizer("/applications/-/learner@nomad");
+    assertThat(page.at("/capacity/requests_per_second").asDouble())
+        .isLessThan(1.5 * JobFile.CAPACITY);
+    assertThat(page.at("/summary/service_level/measured").asBoolean()).isTrue();
+    assertThat(page.at("/summary/service_level/served").asDouble()).isLessThan(99.9);
+    assertThat(page.at("/summary/service_level/lost").asDouble()).isPositive();
+  }
+
   /** This Nomad has no driver for their containers, so no replica starts. */
   @ParameterizedTest
   @CsvSource({"traefik, cart", "predictive, shop", "scale-from-zero, reports"})

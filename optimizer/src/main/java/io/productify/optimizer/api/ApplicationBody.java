@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.baseline.Comparison;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason of the newest answer, or of the failure after it
  * @param observing whether plans are only recorded
  * @param startupSeconds time from starting a replica until it serves; null if every request failed
+ * @param startupLearned whether that time was learned
+ * @param capacity missing unless it is learned
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
  *     to the day of the newest answer
  * @param compared the last 24 hours with other ways to scale; null in the first hour
@@ -45,6 +48,8 @@ public record ApplicationBody(
     String reason,
     boolean observing,
     @Nullable Integer startupSeconds,
+    boolean startupLearned,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
     List<EventBody> events,
     List<@Nullable Double> unservedByDay,
     @Nullable ComparedBody compared,
@@ -56,7 +61,7 @@ public record ApplicationBody(
   /** Something that explains a change of load or replicas. */
   public record EventBody(
       String at,
-      @Schema(enumeration = {"surprise", "deploy", "refused", "calendar"}) String kind,
+      @Schema(enumeration = {"surprise", "deploy", "refused", "calendar", "capacity"}) String kind,
       String text) {
 
     static EventBody of(Timeline.Event event) {
@@ -118,6 +123,8 @@ public record ApplicationBody(
         state.newest().reason(),
         state.newest().method().mode() == Mode.OBSERVE,
         view.map(ApplicationView::startupSeconds).orElse(null),
+        view.filter(ApplicationView::startupLearned).isPresent(),
+        view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
         ApplicationSummary.known(view.map(ApplicationView::unservedByDay).orElse(new double[0])),
         view.map(told -> ComparedBody.of(told, now, promised)).orElse(null),

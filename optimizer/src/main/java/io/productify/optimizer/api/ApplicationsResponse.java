@@ -37,8 +37,10 @@ public record ApplicationsResponse(
    * @param byStatus number of applications with each status
    * @param brokenPromises number of applications whose error budget is overspent
    * @param notAsked number of applications whose policy is no longer evaluated
-   * @param hours time that {@code served} and {@code saved} cover, at most 24
-   * @param served share of all load that replicas had the capacity for, percent; null without load
+   * @param hours time that {@code saved} covers, at most 24
+   * @param served the served shares of the applications, weighted by their requests, percent. One
+   *     without a promise counts with its last 24 hours; null without load
+   * @param estimated number of applications in it whose served share is not measured
    * @param saved share of the replica-hours of fixed counts that was saved; null in the first hour
    */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -51,6 +53,7 @@ public record ApplicationsResponse(
       long replicasNext,
       double hours,
       @Nullable Double served,
+      long estimated,
       @Nullable Double saved) {
 
     static TotalsBody of(List<ServingState> all, Instant now) {
@@ -62,6 +65,11 @@ public record ApplicationsResponse(
               .flatMap(state -> state.view().stream())
               .map(view -> view.totals(now))
               .reduce(Timeline.Totals.NONE, Timeline.Totals::plus);
+      List<Served> served =
+          all.stream()
+              .map(state -> Served.of(state, now))
+              .filter(one -> one.requests() > 0)
+              .toList();
       return new TotalsBody(
           all.size(),
           byStatus,
@@ -72,8 +80,27 @@ public record ApplicationsResponse(
           all.stream().mapToLong(state -> state.newest().counts().current()).sum(),
           all.stream().mapToLong(state -> state.nextCount(now)).sum(),
           day.hours(),
-          ApplicationSummary.known(100 * (1 - day.missed() / day.requests())),
+          ApplicationSummary.known(
+              served.stream().mapToDouble(one -> one.requests() * one.percent()).sum()
+                  / served.stream().mapToDouble(Served::requests).sum()),
+          served.stream().filter(one -> !one.measured()).count(),
           ApplicationSummary.known(day.saved()));
+    }
+  }
+
+  /** The served share that the row of an application shows. */
+  private record Served(double requests, double percent, boolean measured) {
+
+    static Served of(ServingState state, Instant now) {
+      return state
+          .slo()
+          .map(slo -> new Served(slo.windowRequests(), slo.served(), slo.measured().isPresent()))
+          .orElseGet(
+              () -> {
+                Timeline.Totals day =
+                    state.view().map(view -> view.totals(now)).orElse(Timeline.Totals.NONE);
+                return new Served(day.requests(), 100 * (1 - day.missed() / day.requests()), false);
+              });
     }
   }
 }

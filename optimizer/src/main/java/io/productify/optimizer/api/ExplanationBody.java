@@ -127,7 +127,7 @@ public record ExplanationBody(
    * A planning parameter.
    *
    * @param value its value; null if it is unset
-   * @param origin default, configuration or request
+   * @param origin default, configuration, request or learned
    */
   public record ParameterBody(
       @Schema(nullable = true, description = "The value. Null if it is unset.")

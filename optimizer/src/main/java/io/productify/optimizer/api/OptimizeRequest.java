@@ -216,7 +216,11 @@ public record OptimizeRequest(
       parameters = parameters(violations);
       samples = samples(violations);
     }
-    if (check != null && allocation == null && parameters.containsKey(Parameter.LATENCY_MS)) {
+    // With a named load and a promise, the count of the request tells the rate of one replica.
+    if (check != null
+        && allocation == null
+        && parameters.containsKey(Parameter.LATENCY_MS)
+        && !(check.load() != null && parameters.containsKey(Parameter.SERVICE_LEVEL))) {
       new IdentityReader(check, violations).requireReplicas("overrides.latency_ms");
     }
     if (!violations.isEmpty()) {

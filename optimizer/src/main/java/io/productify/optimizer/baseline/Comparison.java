@@ -15,8 +15,26 @@ import java.util.stream.Stream;
  * @param stepSeconds length of a step, seconds
  * @param limits lowest and highest count of a rule
  * @param startupSteps steps from starting a replica until it serves
+ * @param loss the load that is not served
  */
-public record Comparison(double[] demand, int stepSeconds, Limits limits, int startupSteps) {
+public record Comparison(
+    double[] demand, int stepSeconds, Limits limits, int startupSteps, Loss loss) {
+
+  /** The share of a step's load that some replicas do not serve. */
+  @FunctionalInterface
+  public interface Loss {
+    double share(int step, double replicas);
+  }
+
+  /** Creates a comparison of replicas that serve all load up to their capacity. */
+  public Comparison(double[] demand, int stepSeconds, Limits limits, int startupSteps) {
+    this(
+        demand,
+        stepSeconds,
+        limits,
+        startupSteps,
+        (step, replicas) -> demand[step] > replicas ? 1 - replicas / demand[step] : 0);
+  }
 
   /**
    * The reactive rules: {@code target-value} with a short and a long cooldown, and {@code hpa},
@@ -51,11 +69,21 @@ public record Comparison(double[] demand, int stepSeconds, Limits limits, int st
       if (!Double.isNaN(demand[step])) {
         replicaSteps += replicas[step];
         load += demand[step];
-        missed += Math.max(0, demand[step] - replicas[step]);
+        missed += demand[step] * loss.share(step, replicas[step]);
       }
     }
     double served = load > 0 ? 100 * (1 - missed / load) : 100;
     return new Result(name, replicas, replicaSteps * stepSeconds / 3600, served);
+  }
+
+  /** Returns the result of the lowest allowed count that serves a share of the load, percent. */
+  public Result fixedCount(double serviceLevel) {
+    double[] replicas = new double[demand.length];
+    Arrays.fill(replicas, limits.clamp(1));
+    while (replicas[0] < limits.ceiling() && of("fixed", replicas).served() < serviceLevel) {
+      Arrays.fill(replicas, replicas[0] + 1);
+    }
+    return of("fixed", replicas);
   }
 
   /** Returns the result of the allowed count that is nearest to the peak of the load. */

@@ -8,7 +8,7 @@ import java.util.StringJoiner;
  * The state of one application, as a line of numbers that survives a restart. Each part passes its
  * numbers through this object in the same order: to save them, or to get the saved ones.
  */
-final class Checkpoint {
+public final class Checkpoint {
 
   /** To be raised when the rules, or the order or meaning of the numbers, change. */
   private static final int VERSION = 1;
@@ -18,16 +18,22 @@ final class Checkpoint {
   /** Empty while a state is written. */
   private final double[] saved;
 
-  private final StringJoiner written = new StringJoiner(" ", BEGIN, "");
+  private final StringJoiner written;
   private int passed;
 
   /** Creates a state to which the parts add their numbers. */
   Checkpoint() {
-    this(new double[0]);
+    this(BEGIN);
   }
 
-  private Checkpoint(double[] saved) {
+  /** Creates such a state of another kind, whose line has its own beginning. */
+  public Checkpoint(String begin) {
+    this(begin, new double[0]);
+  }
+
+  private Checkpoint(String begin, double[] saved) {
     this.saved = saved;
+    this.written = new StringJoiner(" ", begin, "");
   }
 
   /**
@@ -36,17 +42,22 @@ final class Checkpoint {
    * @param size how many numbers all parts pass
    */
   static Optional<Checkpoint> read(String text, int size) {
-    if (!text.startsWith(BEGIN)) {
+    return read(BEGIN, text, size);
+  }
+
+  /** Reads a saved state of another kind. */
+  public static Optional<Checkpoint> read(String begin, String text, int size) {
+    if (!text.startsWith(begin)) {
       return Optional.empty();
     }
-    String[] numbers = text.substring(BEGIN.length()).split(" ", -1);
+    String[] numbers = text.substring(begin.length()).split(" ", -1);
     if (numbers.length != size) {
       return Optional.empty();
     }
     try {
       double[] saved = Arrays.stream(numbers).mapToDouble(Double::parseDouble).toArray();
       return Arrays.stream(saved).allMatch(Double::isFinite)
-          ? Optional.of(new Checkpoint(saved))
+          ? Optional.of(new Checkpoint(begin, saved))
           : Optional.empty();
     } catch (NumberFormatException e) {
       return Optional.empty();
@@ -59,7 +70,7 @@ final class Checkpoint {
   }
 
   /** Saves a number and returns it, or returns the saved one instead. */
-  double number(double current) {
+  public double number(double current) {
     int index = passed++;
     if (saved.length > 0) {
       return saved[index];
@@ -68,20 +79,25 @@ final class Checkpoint {
     return current;
   }
 
-  /** Does the same for a whole number. */
-  long whole(long current) {
+  /** Tells whether an optional last part follows: the saved one, or else the current one. */
+  boolean hasMore(boolean current) {
+    return saved.length > 0 ? passed < saved.length : current;
+  }
+
+  /** Does the same as {@link #number} for a whole number. */
+  public long whole(long current) {
     return (long) number((double) current);
   }
 
   /** Does the same for each element, in place. */
-  void all(double[] values) {
+  public void all(double[] values) {
     for (int i = 0; i < values.length; i++) {
       values[i] = number(values[i]);
     }
   }
 
   /** Does the same for each element, in place. */
-  void all(float[] values) {
+  public void all(float[] values) {
     for (int i = 0; i < values.length; i++) {
       values[i] = (float) number(values[i]);
     }
@@ -94,12 +110,12 @@ final class Checkpoint {
   }
 
   /** Returns how many numbers were passed. */
-  int size() {
+  public int size() {
     return passed;
   }
 
   /** Returns the line to save. */
-  String text() {
+  public String text() {
     return written.toString();
   }
 }

@@ -1,8 +1,12 @@
 package io.productify.optimizer.headroom;
 
+import io.productify.optimizer.metrics.LatencyObjective;
+import java.util.Arrays;
+import java.util.Optional;
+
 /**
- * The load of the last 30 days, and the part of it that replicas had the capacity to serve, in
- * slots of six hours. Not thread-safe.
+ * The load of the last 30 days, and the part of it that was not served, in slots of six hours.
+ * Where outcomes are counted, that part is the failed requests. Not thread-safe.
  */
 final class ErrorBudget {
 
@@ -10,11 +14,17 @@ final class ErrorBudget {
   private static final int SLOTS_PER_DAY = 4;
   private static final int MOST_DAYS = 30;
 
+  /** The numbers that counted outcomes add to a checkpoint. */
+  static final int COUNTED_NUMBERS = 2 * MOST_DAYS * SLOTS_PER_DAY;
+
   private final float[] load = new float[MOST_DAYS * SLOTS_PER_DAY];
   private final float[] unserved = new float[load.length];
 
   /** The part of the unserved requests that more headroom would have served. */
   private final float[] avoidable = new float[load.length];
+
+  /** The slow requests of each slot, then the lost ones; empty until outcomes are counted. */
+  private float[] counted = {};
 
   private long newest = Long.MIN_VALUE;
   private long newPeakSlot = Long.MIN_VALUE;
@@ -37,6 +47,9 @@ final class ErrorBudget {
       load[index(next)] = 0;
       unserved[index(next)] = 0;
       avoidable[index(next)] = 0;
+      for (int at = index(next); at < counted.length; at += load.length) {
+        counted[at] = 0;
+      }
     }
     newest = Math.max(newest, slot);
     allRequests += requests;
@@ -44,6 +57,18 @@ final class ErrorBudget {
     load[index(newest)] += (float) requests;
     unserved[index(newest)] += (float) missed;
     avoidable[index(newest)] += (float) atFault;
+  }
+
+  /** Adds to the last step its slow requests, and those that were bad for lack of replicas. */
+  void addCounted(double slow, double lost) {
+    counted = counted.length == 0 ? new float[COUNTED_NUMBERS] : counted;
+    counted[index(newest)] += (float) slow;
+    counted[load.length + index(newest)] += (float) lost;
+  }
+
+  /** Returns the numbers that counted outcomes add to the end of a checkpoint now. */
+  int countedNumbers() {
+    return counted.length;
   }
 
   /**
@@ -56,6 +81,41 @@ final class ErrorBudget {
     state.all(load);
     state.all(unserved);
     state.all(avoidable);
+    counted = Arrays.copyOf(counted, state.hasMore(counted.length > 0) ? COUNTED_NUMBERS : 0);
+    state.all(counted);
+  }
+
+  private double sum(float[] slots, int offset, int windowDays) {
+    double sum = 0;
+    for (int back = 0;
+        back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE && offset < slots.length;
+        back++) {
+      sum += slots[offset + index(newest - back)];
+    }
+    return sum;
+  }
+
+  /**
+   * Tells whether replicas were lacking for less than the budget of a whole window, at the load so
+   * far.
+   */
+  boolean hasSomeLeft(double serviceLevel, int windowDays) {
+    int known = 0;
+    for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
+      known += load[index(newest - back)] > 0 ? 1 : 0;
+    }
+    double whole = sum(load, 0, windowDays) * windowDays * SLOTS_PER_DAY / Math.max(1, known);
+    return sum(counted, load.length, windowDays) <= whole * (1 - serviceLevel / 100);
+  }
+
+  /** Returns a promise with the figures that only counted outcomes have. */
+  SloStatus withCounted(SloStatus slo, Optional<LatencyObjective> latency) {
+    double requests = Math.max(Double.MIN_NORMAL, slo.windowRequests());
+    double slow = sum(counted, 0, slo.windowDays()) / requests;
+    double lost = Math.min(1, sum(counted, load.length, slo.windowDays()) / requests);
+    return slo.measuredAs(new SloStatus.Measured(100 * lost, latency, 100 * (1 - slow)))
+        .withBudgetAtMost(
+            latency.map(objective -> 1 - slow / (1 - objective.percent() / 100)).orElse(1.0));
   }
 
   /** Notes that the newest step missed a load above all earlier ones. */
@@ -98,12 +158,8 @@ final class ErrorBudget {
    * @param learning whether less than two days of load are known
    */
   SloStatus slo(double serviceLevel, int windowDays, boolean learning) {
-    double requests = 0;
-    double missed = 0;
-    for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
-      requests += load[index(newest - back)];
-      missed += unserved[index(newest - back)];
-    }
+    double requests = sum(load, 0, windowDays);
+    double missed = sum(unserved, 0, windowDays);
     double share = requests > 0 ? missed / requests : 0;
     return new SloStatus(
         serviceLevel,
@@ -112,7 +168,9 @@ final class ErrorBudget {
         1 - share / (1 - serviceLevel / 100),
         learning,
         allRequests,
-        allMissed);
+        allMissed,
+        requests,
+        Optional.empty());
   }
 
   /**

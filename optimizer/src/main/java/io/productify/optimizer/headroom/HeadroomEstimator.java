@@ -42,6 +42,13 @@ public final class HeadroomEstimator {
     return learner.preview(task, teamBudgetLeft.orElse(1));
   }
 
+  /** Tells whether the requests that were lost for lack of replicas have left some budget. */
+  public synchronized boolean hasBudgetLeft(double serviceLevel, int windowDays) {
+    return known
+        .map(learner -> learner.budget().hasSomeLeft(serviceLevel, windowDays))
+        .orElse(true);
+  }
+
   private HeadroomLearner learnerFor(HeadroomTask task) {
     return known.filter(learner -> !learner.isAheadOf(task)).orElseGet(HeadroomLearner::new);
   }

@@ -121,7 +121,10 @@ final class HeadroomLearner {
    * Takes over a saved state, unless a later one is known. A state of another version is ignored.
    */
   void restore(String text) {
-    Optional<Checkpoint> state = Checkpoint.read(text, checkpoint().size());
+    int size = checkpoint().size() - budget.countedNumbers();
+    Optional<Checkpoint> state =
+        Checkpoint.read(text, size)
+            .or(() -> Checkpoint.read(text, size + ErrorBudget.COUNTED_NUMBERS));
     if (state.isEmpty()) {
       return;
     }
@@ -322,9 +325,13 @@ final class HeadroomLearner {
   /** Returns the same headroom as {@link #serve}, and remembers nothing. */
   Headroom preview(HeadroomTask task, double teamLeft) {
     long known = task.window().grid().endEpochSecond() - knownSinceEpochSecond;
-    SloStatus slo =
+    SloStatus booked =
         budget.slo(
             task.serviceLevel(), task.windowDays(), known < (long) LEARNED_DAYS * DAY_SECONDS);
+    SloStatus slo =
+        task.measured()
+            .map(measured -> budget.withCounted(booked, measured.latency()))
+            .orElse(booked);
     RequiredCapacity needs =
         new RequiredCapacity(
             task, stabilized(references(task, task.medians().length), task), rule(task, teamLeft));
@@ -338,6 +345,10 @@ final class HeadroomLearner {
         slo.withBudgetAtMost(teamLeft),
         remark(slo, teamLeft),
         budget.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()));
+  }
+
+  ErrorBudget budget() {
+    return budget;
   }
 
   private String remark(SloStatus slo, double teamLeft) {

@@ -6,6 +6,8 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * The load of an application when a request comes, its forecast, and the terms of the plan.
@@ -22,6 +24,7 @@ import io.productify.optimizer.metrics.TimeGrid;
  * @param leastOffered requests per second that seem to be asked for, if more wait than are
  *     answered; else 0
  * @param quality of the load
+ * @param measured empty if the served share is estimated from load and capacity
  */
 public record HeadroomTask(
     LoadWindow window,
@@ -34,7 +37,36 @@ public record HeadroomTask(
     double serviceLevel,
     int windowDays,
     double leastOffered,
-    DataQuality quality) {
+    DataQuality quality,
+    Optional<Measurement> measured) {
+
+  /** Creates a task whose served share is estimated. */
+  public HeadroomTask(
+      LoadWindow window,
+      ForecastTask.Past past,
+      double[] medians,
+      Pace pace,
+      double perReplica,
+      double mostServed,
+      int running,
+      double serviceLevel,
+      int windowDays,
+      double leastOffered,
+      DataQuality quality) {
+    this(
+        window,
+        past,
+        medians,
+        pace,
+        perReplica,
+        mostServed,
+        running,
+        serviceLevel,
+        windowDays,
+        leastOffered,
+        quality,
+        Optional.empty());
+  }
 
   /**
    * The delays with which the count follows the load.
@@ -72,7 +104,8 @@ public record HeadroomTask(
         serviceLevel,
         windowDays,
         0,
-        DataQuality.COMPLETE);
+        DataQuality.COMPLETE,
+        measured);
   }
 
   /** Stretches the short days of a demo to 24 hours, so that rules know only one kind of day. */
@@ -96,7 +129,16 @@ public record HeadroomTask(
         serviceLevel,
         windowDays,
         leastOffered,
-        quality);
+        quality,
+        measured);
+  }
+
+  /** Returns the requests per second of a load that are lost if replicas have room for another. */
+  double missed(double load, double room) {
+    Optional<DoubleUnaryOperator> badShare = measured.flatMap(Measurement::badShare);
+    return badShare.isPresent()
+        ? load * badShare.get().applyAsDouble(load / room)
+        : Math.max(0, load - room);
   }
 
   /** Returns the smallest whole number of replicas that serves a load, at least 1. */

@@ -15,6 +15,9 @@ final class RequiredCapacity {
   /** While the rules still learn, the load is at most this share of the capacity. */
   private static final double LEARNING_UTILIZATION = 0.6;
 
+  /** The same for a capacity that is only a lower bound, and so has a margin of its own. */
+  private static final double LOWER_BOUND_UTILIZATION = 0.85;
+
   /** The time over which a load must have no trend; fewer points tell no trend from noise. */
   private static final int STEADY_SECONDS = 1800;
 
@@ -39,9 +42,15 @@ final class RequiredCapacity {
 
   /** Adds a generous headroom, because too little load is known to trust a rule. */
   void whileLearning() {
-    double guess = StabilizationWindow.ofLoad(task.window()) / LEARNING_UTILIZATION;
+    boolean lowerBound = task.measured().filter(Measurement::lowerBound).isPresent();
+    double guess =
+        StabilizationWindow.ofLoad(task.window())
+            / (lowerBound ? LOWER_BOUND_UTILIZATION : LEARNING_UTILIZATION);
     for (int step = 0; step < needed.length; step++) {
-      raise(step, guess, "the newest load and two thirds more");
+      raise(
+          step,
+          guess,
+          lowerBound ? "the newest load and a sixth more" : "the newest load and two thirds more");
     }
   }
 

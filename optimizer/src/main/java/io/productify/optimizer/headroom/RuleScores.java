@@ -93,7 +93,7 @@ final class RuleScores {
       if (Double.isFinite(came)) {
         double served = running(rule, delay);
         spare[rule] += (float) (served - reachable);
-        missed[rule] += (float) Math.max(0, reachable - served);
+        missed[rule] += (float) task.missed(reachable, served);
       }
     }
   }

@@ -4,8 +4,8 @@ import io.productify.optimizer.metrics.TimeGrid;
 
 /**
  * Compares the load of each step with the capacity that ran, and books the result in the error
- * budget. Only requests tell the count, so the counts between two of them are estimated. Not
- * thread-safe.
+ * budget; where outcomes are counted, it books these. Only requests tell the count, so the counts
+ * between two of them are estimated. Not thread-safe.
  */
 final class ServedLoad {
 
@@ -43,6 +43,10 @@ final class ServedLoad {
    * @param peak highest load of the last two weeks, requests per second
    */
   void book(HeadroomTask task, double peak) {
+    if (task.measured().isPresent()) {
+      task.measured().get().shares().ifPresent(shares -> bookCounted(task, shares, peak));
+      return;
+    }
     TimeGrid grid = task.window().grid();
     long passed = (grid.endEpochSecond() - bookedEpochSecond) / grid.stepSeconds();
     for (int step = 0; step < passed && passed < grid.length(); step++) {
@@ -65,6 +69,30 @@ final class ServedLoad {
     if (running == 0 && task.window().latest() == 0) {
       asleepEpochSecond = bookedEpochSecond;
     }
+  }
+
+  private void bookCounted(HeadroomTask task, Measurement.Shares shares, double peak) {
+    TimeGrid grid = task.window().grid();
+    long passed = (grid.endEpochSecond() - bookedEpochSecond) / grid.stepSeconds();
+    double[] rates = task.window().requestsPerSecond();
+    for (int i = (int) (grid.length() - passed); i > 0 && i < grid.length(); i++) {
+      if (Double.isFinite(rates[i])) {
+        double requests = rates[i] * grid.stepSeconds();
+        // No headroom helps while the highest count runs.
+        boolean atMax =
+            task.running() * task.perReplica() >= task.mostServed() && rates[i] > task.mostServed();
+        budget.add(
+            bookedEpochSecond,
+            requests,
+            requests * shares.failed(),
+            atMax ? 0 : requests * shares.lost());
+        budget.addCounted(requests * shares.slow(), requests * shares.lost());
+        if (shares.lost() > 0 && rates[i] > peak) {
+          budget.missedNewPeak();
+        }
+      }
+    }
+    bookedEpochSecond = Math.max(bookedEpochSecond, grid.endEpochSecond());
   }
 
   /** Tells whether the first replica of an idle application starts, so that requests are held. */

@@ -1,18 +1,22 @@
 package io.productify.optimizer.headroom;
 
+import io.productify.optimizer.metrics.LatencyObjective;
+import java.util.Optional;
+
 /**
- * The service level that was promised for an application, and how much of it was kept.
+ * The service level that was promised for an application, and how much of it was kept. Where it is
+ * measured, a request is served if it has no error; else if a replica had the capacity for it.
  *
- * @param serviceLevel share of the load that replicas must have the capacity to serve, percent,
- *     above 0 and below 100
+ * @param serviceLevel share of the load that must be served, percent, above 0 and below 100
  * @param windowDays days over which the share is measured
- * @param served share of the load of these days that replicas had the capacity to serve, percent;
- *     100 if there was none
+ * @param served share of the load of these days that was served, percent; 100 if there was none
  * @param budgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less if it
  *     was overspent
  * @param learning whether less than two days of load are known, so that the headroom is a guess
  * @param loadRequests requests that came since this instance started; never falls
- * @param unservedRequests those of them that replicas lacked the capacity to serve; never falls
+ * @param unservedRequests those of them that were not served; never falls
+ * @param windowRequests requests of the days over which the share is measured
+ * @param measured empty if the served share is estimated
  */
 public record SloStatus(
     double serviceLevel,
@@ -21,12 +25,23 @@ public record SloStatus(
     double budgetLeft,
     boolean learning,
     double loadRequests,
-    double unservedRequests) {
+    double unservedRequests,
+    double windowRequests,
+    Optional<Measured> measured) {
 
-  /** Creates a promise without the two counts of requests, as the decision log keeps it. */
+  /**
+   * The figures that only counted requests give.
+   *
+   * @param lost share of the requests that were bad for lack of replicas, percent
+   * @param latency the second objective
+   * @param withinLatency share of the requests that were not slower than it, percent
+   */
+  public record Measured(double lost, Optional<LatencyObjective> latency, double withinLatency) {}
+
+  /** Creates an estimated promise without counts of requests, as the decision log keeps it. */
   public SloStatus(
       double serviceLevel, int windowDays, double served, double budgetLeft, boolean learning) {
-    this(serviceLevel, windowDays, served, budgetLeft, learning, 0, 0);
+    this(serviceLevel, windowDays, served, budgetLeft, learning, 0, 0, 0, Optional.empty());
   }
 
   /** Returns this promise with no more than a share of its error budget left. */
@@ -38,7 +53,23 @@ public record SloStatus(
         Math.min(left, budgetLeft),
         learning,
         loadRequests,
-        unservedRequests);
+        unservedRequests,
+        windowRequests,
+        measured);
+  }
+
+  /** Returns this promise as a measured one. */
+  public SloStatus measuredAs(Measured figures) {
+    return new SloStatus(
+        serviceLevel,
+        windowDays,
+        served,
+        budgetLeft,
+        learning,
+        loadRequests,
+        unservedRequests,
+        windowRequests,
+        Optional.of(figures));
   }
 
   public SloStatus {

@@ -4,11 +4,12 @@ import io.productify.optimizer.metrics.UsageHistory.Usage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
- * The highest rate of one replica at which 95 % of the answers stay within a latency.
+ * The highest rate of one replica at which a history shows good answers: fast, and without errors.
  *
  * <p>Each point of a history has a rate per replica, and is fast or slow. The limit is the rate
  * that separates them best: above it, slow points outnumber fast ones by the most. So an hour with
@@ -43,32 +44,60 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
     double[] rates = history.column(Usage.REPLICA_RATE).orElse(none);
     double[] seconds = history.column(Usage.LATENCY_SECONDS).orElse(none);
     double usual = new Median().evaluate(seconds);
+    return separating(
+        rates,
+        point -> seconds[point] > Math.min(usual, latencySeconds) / FAILING_FAST,
+        point -> seconds[point] > latencySeconds);
+  }
+
+  /**
+   * Does the same with errors beyond the usual ones.
+   *
+   * @param serviceLevel share of the requests that must not fail, percent
+   * @param latency without one, answers are slow if they take three times as long as usual
+   */
+  public static Optional<LatencyCapacity> of(
+      UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
+    double[] none = new double[history.grid().length()];
+    double[] failed = history.column(Usage.FAILED_SHARE).orElse(none);
+    double[] seconds =
+        history
+            .column(latency.isPresent() ? Usage.LATENCY_SECONDS : Usage.RESPONSE_SECONDS)
+            .orElse(none);
+    double slow =
+        latency.map(LatencyObjective::seconds).orElseGet(() -> 3 * new Median().evaluate(seconds));
+    double tolerated = new Median().evaluate(failed) + 1 - serviceLevel / 100;
+    return separating(
+        history.column(Usage.REPLICA_RATE).orElse(none),
+        point ->
+            history.has(Usage.FAILED_SHARE)
+                && failed[point] >= 0
+                && (latency.isEmpty() || seconds[point] > 0),
+        point -> failed[point] > tolerated || seconds[point] > slow);
+  }
+
+  private static Optional<LatencyCapacity> separating(
+      double[] rates, IntPredicate counts, IntPredicate isBad) {
     List<Integer> descending =
         IntStream.range(0, rates.length)
-            .filter(
-                point ->
-                    rates[point] > 0
-                        && seconds[point] > Math.min(usual, latencySeconds) / FAILING_FAST)
+            .filter(point -> rates[point] > 0 && counts.test(point))
             .boxed()
             .sorted(
                 Comparator.<Integer>comparingDouble(point -> -rates[point])
-                    .thenComparingDouble(point -> seconds[point]))
+                    .thenComparing(isBad::test))
             .toList();
     int surplus = 0;
     int largest = FEWEST_SLOW - 1;
     int aboveLimit = 0;
     for (int i = 0; i < descending.size(); i++) {
-      surplus += seconds[descending.get(i)] > latencySeconds ? 1 : -1;
+      surplus += isBad.test(descending.get(i)) ? 1 : -1;
       if (surplus > largest) {
         largest = surplus;
         aboveLimit = i + 1;
       }
     }
     List<Integer> fast =
-        descending.stream()
-            .skip(aboveLimit)
-            .filter(point -> seconds[point] <= latencySeconds)
-            .toList();
+        descending.stream().skip(aboveLimit).filter(point -> !isBad.test(point)).toList();
     return fast.size() < FEWEST_FAST
         ? Optional.empty()
         : Optional.of(new LatencyCapacity(rates[fast.get(FEWEST_FAST - 1)], aboveLimit > 0));

@@ -16,6 +16,11 @@ public interface MetricsSource {
    */
   CompletionStage<MetricsReading> read(MetricsQuery query);
 
+  /** Tells whether the load of a target has a counter of errors, so that it has outcomes. */
+  default boolean countsErrors(ScalingTarget target) {
+    return false;
+  }
+
   /**
    * A query for the load window and the allocation of an application.
    *
@@ -25,9 +30,21 @@ public interface MetricsSource {
    * @param size whether the size of a replica must be read
    * @param signals whether the signals are wanted too, if the source gets them without a further
    *     query
+   * @param outcomes the question for the outcomes of requests, if they are wanted
    */
   public record MetricsQuery(
-      ScalingTarget target, int currentReplicas, Instant now, Size size, boolean signals) {
+      ScalingTarget target,
+      int currentReplicas,
+      Instant now,
+      Size size,
+      boolean signals,
+      Optional<Outcomes.Query> outcomes) {
+
+    /** Creates a query without outcomes. */
+    public MetricsQuery(
+        ScalingTarget target, int currentReplicas, Instant now, Size size, boolean signals) {
+      this(target, currentReplicas, now, size, signals, Optional.empty());
+    }
 
     /** Creates a query for both. */
     public MetricsQuery(ScalingTarget target, int currentReplicas, Instant now) {
@@ -62,6 +79,7 @@ public interface MetricsSource {
    * @param search empty if the load has a newest sample, or the source has no more to say
    * @param reporters whose rates the window adds up; empty for a recorded load, which is whole
    * @param signals empty if they were not wanted, or must be read from their own source
+   * @param outcomes empty if they were not wanted, or could not be read
    */
   public record MetricsReading(
       MetricsWindow window,
@@ -69,7 +87,8 @@ public interface MetricsSource {
       Optional<String> sizeDoubt,
       Optional<Search> search,
       Optional<Reporters> reporters,
-      Optional<SignalReading> signals) {
+      Optional<SignalReading> signals,
+      Optional<Outcomes> outcomes) {
 
     /** Creates a reading without remarks. */
     public MetricsReading(MetricsWindow window, Optional<Allocation> allocation) {
@@ -79,13 +98,19 @@ public interface MetricsSource {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
     /** Returns this reading with other values. */
     public MetricsReading with(MetricsWindow otherWindow, Optional<Allocation> otherAllocation) {
       return new MetricsReading(
-          otherWindow, otherAllocation, sizeDoubt, search, reporters, signals);
+          otherWindow, otherAllocation, sizeDoubt, search, reporters, signals, outcomes);
+    }
+
+    /** Returns this reading with the outcomes of its requests. */
+    public MetricsReading with(Optional<Outcomes> counted) {
+      return new MetricsReading(window, allocation, sizeDoubt, search, reporters, signals, counted);
     }
   }
 }

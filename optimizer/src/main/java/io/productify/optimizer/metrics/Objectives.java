@@ -23,8 +23,8 @@ public record Objectives(
 
     /** Has neither histograms nor budgets, like a recorded load. */
     Source NONE =
-        (target, latencySeconds, limit, now) ->
-            latencySeconds.isPresent()
+        (target, latency, limit, now) ->
+            latency.isPresent()
                 ? CompletableFuture.failedStage(
                     new MissingHistogramException("a recorded load has none: remove latency_ms"))
                 : CompletableFuture.completedStage(
@@ -38,9 +38,23 @@ public record Objectives(
      */
     CompletionStage<Objectives> read(
         ScalingTarget target,
-        OptionalDouble latencySeconds,
+        Optional<LatencyObjective> latency,
         Optional<LatencyCapacity> limit,
         Instant now);
+
+    /**
+     * Estimates a capacity from the errors and response times of the last days; empty if they show
+     * none, or are not read yet. The stage never fails.
+     *
+     * @param serviceLevel share of the requests that must not fail, percent
+     */
+    default CompletionStage<Optional<LatencyCapacity>> earlier(
+        ScalingTarget target,
+        double serviceLevel,
+        Optional<LatencyObjective> latency,
+        Instant now) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
   }
 
   /** Thrown if {@code latency_ms} is set for an application without a histogram. */

@@ -73,8 +73,10 @@ public final class UsageHistory {
     SERVING,
     /** Requests per second of one replica, mean over the step. */
     REPLICA_RATE,
-    /** Time within which 95 % of the requests of the step were answered, seconds. */
-    LATENCY_SECONDS;
+    /** Time within which most requests of the step were answered, seconds. */
+    LATENCY_SECONDS,
+    /** Share of the requests of the step that failed. */
+    FAILED_SHARE;
 
     /** Returns the name for messages. */
     public String label() {

@@ -1,16 +1,45 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.capacity.Capacity;
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.headroom.Measurement;
 import io.productify.optimizer.metrics.DataQuality;
 import java.util.Optional;
 
 /**
- * The conclusion from the response time.
+ * The conclusion from the response time, or from the outcomes of requests where they are counted.
  *
- * @param note remark for the operator; empty if the response time is as usual
+ * @param note remark for the operator; empty if answers are as usual
  * @param minReplicas 0 if the load alone decides
  * @param quality saturated if more requests may be waiting than are answered
  * @param next the state for the next request
+ * @param measured empty if no outcomes are counted
  */
 public record Overload(
-    Optional<Plan.Note> note, int minReplicas, DataQuality quality, OverloadState next) {}
+    Optional<Plan.Note> note,
+    int minReplicas,
+    DataQuality quality,
+    OverloadState next,
+    Optional<Measured> measured) {
+
+  /** Creates a conclusion without outcomes. */
+  public Overload(
+      Optional<Plan.Note> note, int minReplicas, DataQuality quality, OverloadState next) {
+    this(note, minReplicas, quality, next, Optional.empty());
+  }
+
+  /**
+   * What counted requests have shown.
+   *
+   * @param capacity empty if it is not learned, or not yet
+   * @param next the knowledge for the next request
+   */
+  public record Measured(
+      Optional<Capacity> capacity, Measurement measurement, ReplicaKnowledge next) {}
+
+  /** Returns the learned capacity of a replica. */
+  public Optional<Capacity> capacity() {
+    return measured.flatMap(Measured::capacity);
+  }
+}

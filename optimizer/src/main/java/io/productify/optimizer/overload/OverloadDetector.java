@@ -10,6 +10,7 @@ import io.productify.optimizer.request.Stage;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The stage {@code overload}: compares the response time with its baseline. Demand always follows
@@ -19,11 +20,12 @@ import java.util.Optional;
  *   answers        replicas                   cause               replicas wanted
  *   much faster    any                        requests fail       as many as the load needs
  *   much slower    few requests in progress   some slow requests  as many as the load needs
- *   much slower    idle by their processor    a slow dependency   no fewer than they use
+ *   much slower    idle by their processor    not the processor   no fewer than they use
  *   much slower    busy, or not known         overload            more, and again while that helps
  * </pre>
  *
- * <p>Replicas that helped stay for a day, as far as the load needs them.
+ * <p>Replicas that helped stay for a day, as far as the load needs them. Where the outcomes of
+ * requests are counted, {@link MeasuredOverload} decides instead.
  */
 public final class OverloadDetector {
 
@@ -75,11 +77,20 @@ public final class OverloadDetector {
       OverloadState state) {
     context.begin(Stage.OVERLOAD);
     return signals
-        .map(read -> new OverloadDetector(context, read, state))
-        .map(
-            detector ->
-                detector.mayQueue() ? detector.whileQueueing(fleet) : detector.withoutQueue(fleet))
+        .map(read -> new OverloadDetector(context, read, state).detect(fleet))
         .orElseGet(() -> new Overload(Optional.empty(), 0, DataQuality.COMPLETE, state));
+  }
+
+  private Overload detect(Fleet fleet) {
+    Supplier<Overload> byResponseTime =
+        () -> mayQueue() ? whileQueueing(fleet) : withoutQueue(fleet);
+    return signals
+        .counted()
+        .map(
+            counted ->
+                new MeasuredOverload(context, signals, counted)
+                    .detect(fleet, byResponseTime, state))
+        .orElseGet(byResponseTime);
   }
 
   private boolean isSlow() {
@@ -132,8 +143,8 @@ public final class OverloadDetector {
     return new Overload(
         Optional.of(
             next.isIneffective()
-                ? Plan.Note.noRelief(comparison() + ", and more replicas did not help")
-                : Plan.Note.responseTime(comparison() + ": more requests may be waiting")),
+                ? Plan.Note.noRelief(comparison(signals) + ", and more replicas did not help")
+                : Plan.Note.responseTime(comparison(signals) + ": more requests may be waiting")),
         Math.min(
             next.wanted(rate), next.isIneffective() ? fleet.withPending() : maxReplicas(fleet)),
         DataQuality.SATURATED,
@@ -151,7 +162,7 @@ public final class OverloadDetector {
                         : Math.max(used, attempt.kept(signals.requestsPerSecond())))
             .orElse(used);
     return new Overload(
-        plannedWithBaseline(", but replicas are idle: a dependency is slow, planned with "),
+        plannedWithBaseline(", but replicas use little of their processor: planned with "),
         Math.min(needed, fleet.withPending()),
         DataQuality.COMPLETE,
         new OverloadState(last.map(attempt -> attempt.stillSlow(now)), Optional.of(cpu)));
@@ -162,17 +173,17 @@ public final class OverloadDetector {
   }
 
   /** Returns the highest count that the ramp and the limits allow now. */
-  private static int maxReplicas(Fleet fleet) {
+  static int maxReplicas(Fleet fleet) {
     int ramped = fleet.limits().clamp(fleet.running() + fleet.ramp().maxUp());
     return Math.max(fleet.withPending(), ramped);
   }
 
   private Optional<Plan.Note> plannedWithBaseline(String cause) {
     return Optional.of(
-        Plan.Note.responseTime(comparison() + cause + millis(signals.baselineSeconds())));
+        Plan.Note.responseTime(comparison(signals) + cause + millis(signals.baselineSeconds())));
   }
 
-  private String comparison() {
+  static String comparison(OverloadSignals signals) {
     return "answers take %s instead of %s"
         .formatted(millis(signals.seconds()), millis(signals.baselineSeconds()));
   }

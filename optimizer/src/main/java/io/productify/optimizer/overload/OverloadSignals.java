@@ -2,6 +2,7 @@ package io.productify.optimizer.overload;
 
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
@@ -12,13 +13,15 @@ import java.util.OptionalDouble;
  * @param requestsPerSecond answered requests
  * @param capacity requests per second that one replica serves; infinite if the user does not say it
  * @param cpuPercent mean processor use of the replicas; empty if it was not read
+ * @param counted empty if the outcomes of requests are not counted
  */
 public record OverloadSignals(
     double seconds,
     double baselineSeconds,
     double requestsPerSecond,
     double capacity,
-    OptionalDouble cpuPercent) {
+    OptionalDouble cpuPercent,
+    Optional<CountedRequests> counted) {
 
   /** Returns the signals of a window, without the processor use. */
   public static OverloadSignals of(MetricsWindow window, double baselineSeconds, double capacity) {
@@ -27,10 +30,17 @@ public record OverloadSignals(
         baselineSeconds,
         window.level(Series.REQUEST_RATE).orElse(0.0),
         capacity,
-        OptionalDouble.empty());
+        OptionalDouble.empty(),
+        Optional.empty());
   }
 
   public OverloadSignals withCpu(OptionalDouble percent) {
-    return new OverloadSignals(seconds, baselineSeconds, requestsPerSecond, capacity, percent);
+    return new OverloadSignals(
+        seconds, baselineSeconds, requestsPerSecond, capacity, percent, counted);
+  }
+
+  public OverloadSignals with(CountedRequests requests) {
+    return new OverloadSignals(
+        seconds, baselineSeconds, requestsPerSecond, capacity, cpuPercent, Optional.of(requests));
   }
 }

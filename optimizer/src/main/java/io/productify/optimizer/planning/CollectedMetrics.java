@@ -3,9 +3,11 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.overload.OverloadSignals;
+import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Everything that was read for a request.
@@ -23,6 +25,14 @@ record CollectedMetrics(
     SignalCollector.Collected cluster,
     Optional<MetricsUnavailableException> loadError,
     DataQuality quality) {
+
+  /** Returns a context with the startup time that was learned, if requests are counted. */
+  PlanningContext learned(PlanningContext context) {
+    OptionalInt seconds = state.replicas().startup().learnedSeconds();
+    return seconds.isPresent() && overloadSignals().flatMap(OverloadSignals::counted).isPresent()
+        ? context.withLearnedStartup(seconds.getAsInt())
+        : context;
+  }
 
   Optional<OverloadSignals> overloadSignals() {
     return load.map(CollectedLoad::overloadSignals);

@@ -1,18 +1,22 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.planning.Decision.Mode;
+import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.StateChanges;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The stage {@code commit}: passes a decision to the listeners, and changes the state of its
@@ -50,7 +54,8 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
                 answer
                     .map(given -> after(given, timers.apply(before)))
                     .orElseGet(() -> timers.apply(before)),
-            answer.stream().mapToInt(given -> given.desired()[0]).findAny()));
+            answer.stream().mapToInt(given -> given.desired()[0]).findAny(),
+            overload.measured().map(measured -> after(answer.orElse(decision), measured.next()))));
     return answer.orElseThrow(error::orElseThrow);
   }
 
@@ -89,6 +94,34 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
         : state.answered(
             new ReactiveState.Acted(total, target, answer.stamp().now()),
             input.recommendation().fired());
+  }
+
+  /** Follows the first order of an answer, to learn the startup time. */
+  private static ReplicaKnowledge after(Decision answer, ReplicaKnowledge known) {
+    PlanRequest request = answer.request();
+    int running = request.counts().current();
+    int[] desired = answer.desired();
+    boolean open =
+        known
+            .startup()
+            .order()
+            .filter(
+                order -> !Instant.ofEpochSecond(order.epochSecond()).isAfter(answer.stamp().now()))
+            .isPresent();
+    if (request.reported().orderRefused() || (!open && request.counts().pending() > 0)) {
+      return known.with(known.startup().withoutOrder());
+    }
+    int step =
+        open
+            ? 0
+            : IntStream.range(0, desired.length)
+                .filter(i -> desired[i] > running)
+                .findFirst()
+                .orElse(0);
+    long orderedAt = answer.stamp().now().getEpochSecond() + (long) step * answer.stepSeconds();
+    return known.with(
+        (open ? known.startup() : known.startup().withoutOrder())
+            .answered(running, desired[step], orderedAt));
   }
 
   /** Publishes a request that has no answer. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanPrice;
@@ -169,6 +170,11 @@ public record Decision(
   /** Returns the promised service level and its error budget; empty if prices decide. */
   public Optional<SloStatus> slo() {
     return loadProblem().flatMap(posed -> posed.terms().slo());
+  }
+
+  /** Returns the capacity of a replica, if it is learned. */
+  public Optional<Capacity> capacity() {
+    return load.flatMap(expected -> expected.overload().capacity());
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */

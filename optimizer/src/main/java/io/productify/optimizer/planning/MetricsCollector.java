@@ -9,6 +9,7 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -20,11 +21,13 @@ import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.overload.CountedRequests;
 import io.productify.optimizer.overload.LatencyBaseline;
 import io.productify.optimizer.overload.OverloadDetector;
 import io.productify.optimizer.overload.OverloadSignals;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
 import io.productify.optimizer.state.StateRecord;
@@ -96,13 +99,13 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                       Optional.empty(),
                       quality));
     }
-    MetricsQuery query = query(context);
+    MetricsQuery query = query(context, state);
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<SignalCollector.Collected> signals =
         query.signals()
             ? window.thenCompose(read -> sources.signals().collect(context, state, read.signals()))
             : sources.signals().collect(context, state, Optional.empty());
-    return load(context, state, window)
+    return load(context, state, query, window)
         .thenCompose(
             read ->
                 signals.thenApply(
@@ -145,20 +148,29 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         DataQuality.ofInput(doubt).and(state.lease().quality()));
   }
 
-  private static MetricsQuery query(PlanningContext context) {
+  private MetricsQuery query(PlanningContext context, ApplicationState state) {
     PlanRequest request = context.request();
+    PlanningParameters parameters = context.parameters();
+    boolean counted =
+        parameters.serviceLevel() > 0 && sources.windows().countsErrors(request.target());
     Size size =
-        context.parameters().capacityPerReplica(1).isPresent() ? Size.OPTIONAL : Size.REQUIRED;
+        parameters.capacityPerReplica(1).isPresent() || (counted && parameters.learnsCapacity())
+            ? Size.OPTIONAL
+            : Size.REQUIRED;
     return new MetricsQuery(
         request.target(),
         request.counts().current(),
         context.now(),
         request.reported().allocation().isPresent() ? Size.REPORTED : size,
-        context.engine().needs().contains(Need.SIGNALS) && request.reported().signals().isEmpty());
+        context.engine().needs().contains(Need.SIGNALS) && request.reported().signals().isEmpty(),
+        counted ? Optional.of(CountedRequests.query(context, state.replicas())) : Optional.empty());
   }
 
   private CompletionStage<Measured> load(
-      PlanningContext context, ApplicationState state, CompletionStage<MetricsReading> window) {
+      PlanningContext context,
+      ApplicationState state,
+      MetricsQuery query,
+      CompletionStage<MetricsReading> window) {
     ScalingTarget target = context.target();
     LocalCalendar calendar = sources.calendars().apply(target.name());
     CompletionStage<ForecastTask.Past> past =
@@ -166,20 +178,32 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .histories()
             .history(target, context.now())
             .thenApply(history -> new ForecastTask.Past(history, calendar));
-    OptionalDouble latency = context.parameters().latencySeconds();
+    boolean learns = query.outcomes().isPresent() && context.parameters().learnsCapacity();
+    Optional<LatencyObjective> latency = context.parameters().latency().filter(any -> !learns);
     Optional<LatencyCapacity> limit =
         state
             .measurements()
             .latencyLimit()
-            .filter(known -> latency.equals(OptionalDouble.of(known.latencySeconds())))
+            .filter(
+                known ->
+                    latency
+                        .filter(wanted -> wanted.seconds() == known.latencySeconds())
+                        .isPresent())
             .map(known -> new LatencyCapacity(known.requestsPerSecond(), true));
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, limit, context.now());
     return window
-        .thenApply(reading -> admit(context, state.measurements(), reading))
+        .thenApply(reading -> admit(context, query, state.measurements(), reading))
         .thenCompose(
             read ->
                 overloadSignals(context, state, read)
+                    .thenCompose(
+                        signals ->
+                            query.outcomes().isPresent()
+                                ? new OutcomeCollector(sources.objectives(), context, state)
+                                    .counted(read.reading())
+                                    .thenApply(signals::with)
+                                : CompletableFuture.completedStage(signals))
                     .thenCompose(
                         slow ->
                             past.thenCombine(
@@ -193,9 +217,11 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
    * @param present the series that Prometheus has
    * @param next the measurements after it
    */
-  private record Admitted(MetricsReading reading, Set<Series> present, Measurements next) {}
+  private record Admitted(
+      MetricsQuery query, MetricsReading reading, Set<Series> present, Measurements next) {}
 
-  private Admitted admit(PlanningContext context, Measurements known, MetricsReading reading) {
+  private Admitted admit(
+      PlanningContext context, MetricsQuery query, Measurements known, MetricsReading reading) {
     PlanRequest request = context.request();
     LoadImputation.Imputed whole =
         reading
@@ -213,9 +239,9 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .joinedTo(whole.window(), request.target().identity(), rules.requestRateMetric());
     MetricsReading admitted =
         rules.admit(
-            query(context),
-            reading.with(joined, request.reported().allocation().or(reading::allocation)));
-    return new Admitted(admitted, reading.window().present(), known.after(admitted, whole.next()));
+            query, reading.with(joined, request.reported().allocation().or(reading::allocation)));
+    return new Admitted(
+        query, admitted, reading.window().present(), known.after(admitted, whole.next()));
   }
 
   /** Reads the processor use of the replicas only if requests may be waiting. */
@@ -235,7 +261,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             window,
             baseline,
             capacity.isPresent() ? capacity.getAsDouble() / work : Double.POSITIVE_INFINITY);
-    return new OverloadDetector(context, signals, state.overload()).mayQueue()
+    boolean learns = read.query().outcomes().isPresent() && context.parameters().learnsCapacity();
+    return !learns && new OverloadDetector(context, signals, state.overload()).mayQueue()
         ? sources
             .signals()
             .cpuPercent(context, read.reading().signals())
@@ -252,7 +279,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     MetricsWindow window = read.reading().window();
     double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
     // A latency is learned from the number of allocations, also where the capacity is given.
-    boolean sized = query(context).size() == Size.REQUIRED || objectives.capacity().isPresent();
+    boolean sized = read.query().size() == Size.REQUIRED || objectives.capacity().isPresent();
     Optional<String> doubt =
         window.negative().stream()
             .findFirst()
@@ -280,7 +307,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                     .map(
                         limit ->
                             new StateRecord.LatencyLimit(
-                                context.parameters().latencySeconds().orElseThrow(),
+                                context.parameters().latency().orElseThrow().seconds(),
                                 context.target(),
                                 limit.requestsPerSecond()))));
   }

@@ -42,7 +42,8 @@ public record PlanningPipeline(
         .load(context)
         .thenCompose(state -> collector.collectMetrics(context, state))
         .whenComplete((metrics, failure) -> context.timer().enter(Stage.QUEUE))
-        .thenApplyAsync(metrics -> decide(context, metrics.state(), metrics), compute);
+        .thenApplyAsync(
+            metrics -> decide(metrics.learned(context), metrics.state(), metrics), compute);
   }
 
   private Decision decide(PlanningContext context, ApplicationState state, CollectedMetrics read) {

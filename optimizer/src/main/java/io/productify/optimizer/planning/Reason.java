@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
@@ -55,6 +56,7 @@ final class Reason {
             .map(queue -> queueWork(queue, firstStep, problem.replica().capacity()))
             .orElse("")
         + replicas(safe.raw()[0], capacity(problem))
+        + expected.overload().capacity().map(learned -> learned(learned, load)).orElse("")
         + expected
             .collected()
             .objectives()
@@ -149,6 +151,28 @@ final class Reason {
         : ": %d replicas, %s each".formatted(count, capacity);
   }
 
+  /** Says what a learned capacity rests on. A release is named only if replicas were replaced. */
+  private static String learned(Capacity capacity, MeasuredLoad load) {
+    String drop =
+        capacity
+            .drop()
+            .map(
+                last ->
+                    "; %s until %s%s"
+                        .formatted(
+                            significant(last.before()),
+                            last.release() ? "the release at " : "",
+                            CLOCK.format(
+                                Instant.ofEpochSecond(last.epochSecond())
+                                    .atZone(load.past().calendar().zone()))))
+            .orElse("");
+    return switch (capacity.basis()) {
+      case TYPED -> "";
+      case LOWER_BOUND -> " (learned, and may be more" + drop + ")";
+      case LIMIT -> " (learned" + drop + ")";
+    };
+  }
+
   private static String capacity(PlanProblem problem) {
     double rate = problem.replica().requestsPerSecond();
     double capacity = problem.replica().capacity();
@@ -186,18 +210,37 @@ final class Reason {
     if (slo.loadRequests() == 0) {
       return learning;
     }
-    // Rounded down, so that a missed promise never looks kept.
-    BigDecimal served =
-        BigDecimal.valueOf(slo.served()).setScale(SERVED_DECIMALS, RoundingMode.FLOOR);
+
     String left =
         slo.budgetLeft() > 0
             ? Math.round(100 * slo.budgetLeft()) + " % of the error budget left"
             : "the error budget is spent";
     String remark = headroom.budgetRemark().isEmpty() ? "" : " (" + headroom.budgetRemark() + ")";
-    return "; %s %% served in %d days, %s"
-            .formatted(served.stripTrailingZeros().toPlainString(), slo.windowDays(), left)
+    String figures =
+        slo.measured()
+            .map(
+                measured ->
+                    "good in %d days, %s %% lost for lack of replicas%s"
+                        .formatted(
+                            slo.windowDays(),
+                            percent(measured.lost(), RoundingMode.HALF_UP),
+                            measured.latency().isEmpty()
+                                ? ""
+                                : ", %s %% within latency_ms"
+                                    .formatted(
+                                        percent(measured.withinLatency(), RoundingMode.FLOOR))))
+            .orElse("served in %d days (estimated)".formatted(slo.windowDays()));
+    // Rounded down, so that a missed promise never looks kept.
+    return "; %s %% %s, %s".formatted(percent(slo.served(), RoundingMode.FLOOR), figures, left)
         + remark
         + learning;
+  }
+
+  private static String percent(double value, RoundingMode rounding) {
+    return BigDecimal.valueOf(value)
+        .setScale(SERVED_DECIMALS, rounding)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 
   /** Names what is missing, unless a correction does. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.DemandModel.Demand;
 import io.productify.optimizer.demand.ReplicaProfile;
@@ -14,6 +15,7 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.metrics.DataQuality;
+import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
@@ -52,7 +54,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     PlanningParameters parameters = context.parameters();
     CollectedLoad collected = load.collected();
     Demand demand = demand(parameters, collected, load.forecast());
-    ReplicaProfile replica = replica(parameters, collected);
+    ReplicaProfile replica = replica(parameters, collected, load.overload().capacity());
     Optional<Headroom> headroom =
         headroomTask(context, fleet, load, replica)
             .map(task -> learners.headroom(task, collected.objectives().budgetLeft()));
@@ -76,16 +78,18 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
         fleet, mayStop ? ScaleToZero.applied(workload, load, replica) : workload, replica, terms);
   }
 
-  /** Returns a replica with its capacity: by its latency, else by the policy, else by its size. */
-  private ReplicaProfile replica(PlanningParameters parameters, CollectedLoad collected) {
+  /**
+   * Returns a replica with its capacity: learned, by its latency, by the policy, or by its size.
+   */
+  private ReplicaProfile replica(
+      PlanningParameters parameters, CollectedLoad collected, Optional<Capacity> learned) {
     double workPerRequest = demandModel.workPerRequest(collected.levels());
     ReplicaProfile sized =
         costModel.profile(collected.allocation(), parameters.capacityPerReplica(workPerRequest));
     double assumed = demandModel.requestsPerSecondPerReplica(sized.capacity(), collected.levels());
-    return collected
-        .objectives()
-        .capacity()
-        .map(measured -> measured.insteadOf(assumed))
+    return learned
+        .map(Capacity::requestsPerSecond)
+        .or(() -> collected.objectives().capacity().map(measured -> measured.insteadOf(assumed)))
         .map(rate -> new ReplicaProfile(rate * workPerRequest, sized.costPerHour(), rate))
         .orElse(sized.serving(assumed));
   }
@@ -141,7 +145,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             parameters.serviceLevel(),
             parameters.serviceLevelWindowDays(),
             offered(load, context.request().counts().current()),
-            collected.load().quality());
+            collected.load().quality(),
+            load.overload().measured().map(Overload.Measured::measurement));
     return Optional.of(task);
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * explanation all use this table.
  */
 public enum Parameter {
-  /** Share of the load that replicas must have the capacity to serve, percent; 0 for no promise. */
+  /** Share of the requests that must be served, percent; 0 for no promise. */
   SERVICE_LEVEL(zeroOr(1, 99.999), 0.0),
   /** Days over which the served share is measured. */
   SERVICE_LEVEL_WINDOW_DAYS(whole(1, 30), 7),
@@ -65,10 +65,12 @@ public enum Parameter {
   TWO_STREAM(flag(), false),
   /** Requests per second that one replica serves; overrides {@code capacity_per_replica}. */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
-  /**
-   * Time within which 95 % of the answers must come, milliseconds; sets the capacity of a replica.
-   */
+  /** Time within which most answers must come, milliseconds; sets the capacity of a replica. */
   LATENCY_MS(positive(1e6), null),
+  /** Share of the answers that must come within {@code latency_ms}, percent; by default 95. */
+  LATENCY_PERCENT(number(50, 99.999), null),
+  /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
+  LEARN_CAPACITY(flag(), null),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */

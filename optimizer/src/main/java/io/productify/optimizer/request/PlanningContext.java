@@ -32,6 +32,20 @@ public record PlanningContext(
     return stamp.now();
   }
 
+  /** Returns this context with a learned startup time, unless the policy gives one. */
+  public PlanningContext withLearnedStartup(int seconds) {
+    int step = horizon.stepSeconds();
+    PlanningParameters learned = parameters.withLearnedStartup(Horizon.ceilDivide(seconds, step));
+    return new PlanningContext(
+        request,
+        stamp,
+        engine,
+        route,
+        learned,
+        Horizon.of(request.options().cacheSeconds(), step, learned),
+        timer);
+  }
+
   /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
   public void begin(Stage stage) {
     if (timer.remainingMillis() <= 0) {

@@ -4,10 +4,12 @@ import io.productify.optimizer.demand.DemandModel.Demand.Risk;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
+import io.productify.optimizer.metrics.LatencyObjective;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -25,7 +27,9 @@ public final class PlanningParameters {
     /** The service's configuration. */
     CONFIGURATION,
     /** The request's overrides. */
-    REQUEST
+    REQUEST,
+    /** The application's own measurements. */
+    LEARNED
   }
 
   /**
@@ -38,6 +42,8 @@ public final class PlanningParameters {
 
   /** Relative error of the arithmetic on a budget that is a whole number of replica-steps. */
   private static final double ROUNDING = 1e-14;
+
+  private static final int LONGEST_STARTUP_STEPS = 120;
 
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
@@ -83,6 +89,25 @@ public final class PlanningParameters {
     fitted.raiseDefault(Parameter.MAX_SCALE_UP, replicas / 2);
     fitted.raiseDefault(Parameter.MAX_SCALE_DOWN, replicas / 10);
     return fitted;
+  }
+
+  /** Returns these parameters with a learned startup delay, unless one is set. */
+  PlanningParameters withLearnedStartup(int steps) {
+    PlanningParameters learned = new PlanningParameters(this);
+    if (isDefault(Parameter.STARTUP_DELAY)) {
+      learned.put(Parameter.STARTUP_DELAY, Math.min(LONGEST_STARTUP_STEPS, steps), Origin.LEARNED);
+    }
+    return learned;
+  }
+
+  /** Tells whether the policy or the configuration gives the startup delay. */
+  public boolean isStartupTyped() {
+    return !isDefault(Parameter.STARTUP_DELAY) && !isStartupLearned();
+  }
+
+  /** Tells whether the startup delay is a learned one. */
+  public boolean isStartupLearned() {
+    return Objects.requireNonNull(values.get(Parameter.STARTUP_DELAY)).origin() == Origin.LEARNED;
   }
 
   private void raiseDefault(Parameter parameter, int value) {
@@ -246,9 +271,17 @@ public final class PlanningParameters {
         : optionalDecimal(Parameter.CAPACITY_PER_REPLICA);
   }
 
-  /** Returns the time within which 95 % of the answers must come, seconds; empty for any time. */
-  public OptionalDouble latencySeconds() {
-    return optionalDecimal(Parameter.LATENCY_MS).stream().map(millis -> millis / 1000).findAny();
+  /** Returns the time within which a share of the answers must come; empty for any time. */
+  public Optional<LatencyObjective> latency() {
+    double percent =
+        optionalDecimal(Parameter.LATENCY_PERCENT).orElse(LatencyObjective.DEFAULT_PERCENT);
+    return value(Parameter.LATENCY_MS)
+        .map(millis -> new LatencyObjective((Double) millis / 1000, percent));
+  }
+
+  /** Returns whether the capacity of a replica is learned where requests are counted. */
+  public boolean learnsCapacity() {
+    return (Boolean) value(Parameter.LEARN_CAPACITY).orElse(true);
   }
 
   /** Returns the time limit of the solver. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.serving;
 
+import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.planning.Decision;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * @param perReplica requests per second that one replica serves; empty if unknown
  * @param unservedByDay see {@link Headroom#unservedByDay}; empty without a service level
  * @param calendar the calendar of the application
+ * @param capacity empty unless it is learned
  */
 public record ApplicationView(
     Timeline timeline,
@@ -33,7 +35,9 @@ public record ApplicationView(
     int startupSeconds,
     OptionalDouble perReplica,
     double[] unservedByDay,
-    LocalCalendar calendar) {
+    LocalCalendar calendar,
+    boolean startupLearned,
+    Optional<Capacity> capacity) {
 
   /** Adds a decision to a timeline. */
   static ApplicationView of(Decision decision, Timeline timeline) {
@@ -58,7 +62,9 @@ public record ApplicationView(
         decision
             .load()
             .map(load -> load.collected().load().past().calendar())
-            .orElse(LocalCalendar.UTC));
+            .orElse(LocalCalendar.UTC),
+        decision.parameters().isStartupLearned(),
+        decision.capacity().map(Capacity::withoutCurve));
   }
 
   /** Returns the story after a later decision. A late answer keeps what was known of the load. */
@@ -75,7 +81,9 @@ public record ApplicationView(
             startupSeconds,
             perReplica,
             unservedByDay,
-            calendar);
+            calendar,
+            startupLearned,
+            capacity);
   }
 
   /** Returns the sums of the last 24 hours; none if the capacity of a replica is unknown. */

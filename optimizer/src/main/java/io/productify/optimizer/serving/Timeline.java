@@ -2,6 +2,7 @@ package io.productify.optimizer.serving;
 
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.baseline.Comparison;
+import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.MeasuredLoad;
@@ -52,7 +53,7 @@ public final class Timeline {
    * Something that explains a change of load or replicas.
    *
    * @param epochSecond when it happened, or will happen
-   * @param kind surprise, deploy, refused or calendar
+   * @param kind surprise, deploy, refused, capacity or calendar
    * @param text a few words for an operator
    */
   public record Event(long epochSecond, String kind, String text) {}
@@ -126,6 +127,7 @@ public final class Timeline {
       noteChanges(decision, plan, now);
     }
     noteOrders(decision.request(), now);
+    decision.capacity().ifPresent(this::noteDrop);
     advance(now - 1);
     decision
         .load()
@@ -182,6 +184,29 @@ public final class Timeline {
       }
       load.set(slot, sum / samples);
     }
+  }
+
+  private void noteDrop(Capacity capacity) {
+    capacity
+        .drop()
+        .filter(
+            drop ->
+                events.stream()
+                    .noneMatch(
+                        known ->
+                            known.kind().equals("capacity")
+                                && known.epochSecond() == drop.epochSecond()))
+        .ifPresent(
+            drop ->
+                append(
+                    new Event(
+                        drop.epochSecond(),
+                        "capacity",
+                        "%s serves %d %% less"
+                            .formatted(
+                                drop.release() ? "Release: a replica" : "A replica",
+                                Math.round(
+                                    100 * (1 - capacity.requestsPerSecond() / drop.before()))))));
   }
 
   /** A caller reports a reset or a refusal in every request until it ends. */

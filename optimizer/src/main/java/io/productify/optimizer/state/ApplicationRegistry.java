@@ -1,5 +1,6 @@
 package io.productify.optimizer.state;
 
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
 import io.productify.optimizer.headroom.HeadroomEstimator;
@@ -43,6 +44,7 @@ public final class ApplicationRegistry {
     OverloadState overload = OverloadState.NONE;
     ReactiveState reactive = ReactiveState.NEW;
     OptionalInt answered = OptionalInt.empty();
+    ReplicaKnowledge replicas = ReplicaKnowledge.NONE;
   }
 
   public ApplicationRegistry(int capacity, StateStore store) {
@@ -87,7 +89,8 @@ public final class ApplicationRegistry {
             entry.latencyLimit),
         entry.overload,
         entry.reactive,
-        new Learners(entry.accuracy, entry.headroom, dryRun));
+        new Learners(entry.accuracy, entry.headroom, dryRun),
+        entry.replicas);
   }
 
   /** Applies the changes of a request, and saves those that must survive a restart. */
@@ -98,6 +101,11 @@ public final class ApplicationRegistry {
       entry.lease = changes.lease().orElse(entry.lease);
       entry.overload = changes.overload().orElse(entry.overload);
       changes.measurements().ifPresent(next -> commit(target, entry, next, save));
+      ReplicaKnowledge known = entry.replicas;
+      entry.replicas = changes.replicas().orElse(known);
+      if (changes.replicas().isPresent() && entry.replicas.revision() != known.revision()) {
+        save.accept(new StateRecord.LearnedReplica(target, entry.replicas.text()));
+      }
       ReactiveState before = entry.reactive;
       entry.reactive = changes.reactive().apply(before);
       entry
@@ -167,6 +175,12 @@ public final class ApplicationRegistry {
         entry.reactive = entry.reactive.restored(acted.change(), acted.triggers());
       } else if (record instanceof StateRecord.LatencyLimit limit) {
         entry(limit.target()).latencyLimit = Optional.of(limit);
+      } else if (record instanceof StateRecord.LearnedReplica learned) {
+        Entry entry = entry(learned.target());
+        entry.replicas =
+            ReplicaKnowledge.read(learned.state())
+                .map(entry.replicas::updatedBy)
+                .orElse(entry.replicas);
       }
     }
   }
@@ -184,6 +198,11 @@ public final class ApplicationRegistry {
     all.forEach(
         (target, entry) -> {
           if (entry.lease.synced()) {
+            if (entry.replicas.untilEpochSecond() > 0) {
+              store.save(
+                  new StateRecord.LearnedReplica(target, entry.replicas.text()),
+                  entry.lease.renewed());
+            }
             entry
                 .headroom
                 .checkpoint()

@@ -1,5 +1,6 @@
 package io.productify.optimizer.state;
 
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.overload.OverloadState;
 
@@ -8,13 +9,15 @@ import io.productify.optimizer.overload.OverloadState;
  *
  * @param lease whether the decisions of other instances are known
  * @param reactive the timers and the last count of the engine that answers
+ * @param replicas the capacity and the startup time of a replica
  */
 public record ApplicationState(
     Lease lease,
     Measurements measurements,
     OverloadState overload,
     ReactiveState reactive,
-    Learners learners) {
+    Learners learners,
+    ReplicaKnowledge replicas) {
 
   /** Returns the count of the last plan; 0 if it is not known. */
   public int lastCount() {

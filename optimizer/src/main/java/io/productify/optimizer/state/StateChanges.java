@@ -1,5 +1,6 @@
 package io.productify.optimizer.state;
 
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.overload.OverloadState;
 import java.util.Optional;
@@ -17,7 +18,8 @@ public record StateChanges(
     Optional<Measurements> measurements,
     Optional<OverloadState> overload,
     UnaryOperator<ReactiveState> reactive,
-    OptionalInt answered) {
+    OptionalInt answered,
+    Optional<ReplicaKnowledge> replicas) {
 
   /** Returns the changes of a request that was answered without a plan. */
   public static StateChanges ofAnswer(int count) {
@@ -26,6 +28,7 @@ public record StateChanges(
         Optional.empty(),
         Optional.empty(),
         timers -> timers,
-        OptionalInt.of(count));
+        OptionalInt.of(count),
+        Optional.empty());
   }
 }

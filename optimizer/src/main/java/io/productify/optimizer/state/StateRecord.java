@@ -61,6 +61,20 @@ public sealed interface StateRecord {
   }
 
   /**
+   * The learned capacity and startup time of a replica.
+   *
+   * @param target the scaled group
+   * @param state in the form of {@code ReplicaKnowledge}
+   */
+  record LearnedReplica(ScalingTarget target, String state) implements StateRecord {
+
+    @Override
+    public Object key() {
+      return List.of("replica", target);
+    }
+  }
+
+  /**
    * The rate of one replica above which its answers were slower than a latency.
    *
    * @param latencySeconds the latency

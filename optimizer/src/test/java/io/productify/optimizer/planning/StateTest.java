@@ -88,6 +88,7 @@ class StateTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(new Reporters(reporters, false, 4)),
+            Optional.empty(),
             Optional.empty()));
   }
 

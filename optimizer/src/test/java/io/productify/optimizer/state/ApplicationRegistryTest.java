@@ -57,7 +57,8 @@ class ApplicationRegistryTest {
             Optional.of(next),
             Optional.empty(),
             timers -> timers,
-            OptionalInt.empty()),
+            OptionalInt.empty(),
+            Optional.empty()),
         NOW);
   }
 

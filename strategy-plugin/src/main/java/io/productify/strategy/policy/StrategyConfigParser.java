@@ -31,6 +31,8 @@ public final class StrategyConfigParser {
           "service_level_window_days",
           "requests_per_second_per_replica",
           "latency_ms",
+          "latency_percent",
+          "learn_capacity",
           "schedule");
 
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);

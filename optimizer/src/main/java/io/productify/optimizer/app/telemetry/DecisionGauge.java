@@ -29,6 +29,13 @@ enum DecisionGauge {
   DEMAND("work to serve now, demand units", sized(problem -> problem.workload().demand()[0])),
   CAPACITY_PER_REPLICA(
       "work one replica serves, demand units", sized(problem -> problem.replica().capacity())),
+  CAPACITY_KEPT_RATIO(
+      "the learned capacity divided by that before its last fall, for a day after it",
+      decision ->
+          decision
+              .capacity()
+              .flatMap(now -> now.drop().map(drop -> now.requestsPerSecond() / drop.before()))
+              .orElse(Double.NaN)),
   DRIFT_SCORE(
       "growth of the forecast error since the fit: 0.5 is twice the error",
       load(view -> view.health().driftScore().orElse(Double.NaN)));

@@ -11,11 +11,13 @@ import java.util.function.ToDoubleFunction;
  */
 enum PromiseGauge {
   SERVICE_LEVEL_RATIO(
-      "share of the load that replicas must have the capacity to serve, as promised",
-      slo -> slo.serviceLevel() / 100),
+      "share of the requests that must be served, as promised", slo -> slo.serviceLevel() / 100),
   SERVED_RATIO(
-      "share of the load that replicas had the capacity to serve, in the days of the promise",
+      "share of the requests that was served in the days of the promise; estimated while pfy_lost_ratio is NaN",
       slo -> slo.served() / 100),
+  LOST_RATIO(
+      "share of the requests that was bad for lack of replicas; NaN unless requests are counted",
+      slo -> slo.measured().map(figures -> figures.lost() / 100).orElse(Double.NaN)),
   ERROR_BUDGET_REMAINING_RATIO(
       "share of the error budget that is left, below 0 if it was overspent", SloStatus::budgetLeft);
 

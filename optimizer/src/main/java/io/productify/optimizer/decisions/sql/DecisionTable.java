@@ -122,6 +122,7 @@ final class DecisionTable {
           slo("served_percent", slo -> Cells.finite(slo.served())),
           slo("error_budget_left", slo -> Cells.finite(slo.budgetLeft())),
           slo("service_level_learning", SloStatus::learning),
+          slo("lost_percent", slo -> slo.measured().map(SloStatus.Measured::lost).orElse(null)),
           new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
           new Column("stage_millis", d -> Cells.millis(d.method().stageMillis())));
 
@@ -336,13 +337,18 @@ final class DecisionTable {
     if (level.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
+    SloStatus slo =
         new SloStatus(
             level.getAsDouble(),
             row.getInt("service_level_days"),
             Cells.number(row, "served_percent"),
             Cells.number(row, "error_budget_left"),
-            row.getBoolean("service_level_learning")));
+            row.getBoolean("service_level_learning"));
+    OptionalDouble lost = Cells.optionalDouble(row, "lost_percent");
+    return Optional.of(
+        lost.isPresent()
+            ? slo.measuredAs(new SloStatus.Measured(lost.getAsDouble(), Optional.empty(), 100))
+            : slo);
   }
 
   /** Reads the current row of {@code decision_shadows}. */

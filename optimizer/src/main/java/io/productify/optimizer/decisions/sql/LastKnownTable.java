@@ -39,6 +39,9 @@ final class LastKnownTable {
   private static final String HEADROOM = "headroom";
   private static final String LATENCY = "latency_limit";
 
+  /** Its text is in the column of the headroom. */
+  private static final String REPLICA = "learned_replica";
+
   /** An instance that was disconnected must not overwrite newer facts of others. */
   private static final String UPSERT =
       Cells.upsert(
@@ -64,7 +67,7 @@ final class LastKnownTable {
   private static final String OF_OTHERS =
       "select * from last_known where (kind, task_group, app, task)"
           + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?),"
-          + " (?, ?, ?, ?))"
+          + " (?, ?, ?, ?), (?, ?, ?, ?))"
           + " and (written_by is null or written_by <> ?)";
 
   private static final int KEY_COLUMNS = 4;
@@ -112,6 +115,9 @@ final class LastKnownTable {
     } else if (fact instanceof StateRecord.HeadroomState headroom) {
       bindKey(statement, 1, key(HEADROOM, headroom.target()));
       bindValues(statement, null, null, null, null, null, null, null, headroom.state());
+    } else if (fact instanceof StateRecord.LearnedReplica learned) {
+      bindKey(statement, 1, key(REPLICA, learned.target()));
+      bindValues(statement, null, null, null, null, null, null, null, learned.state());
     } else if (fact instanceof StateRecord.LatencyLimit limit) {
       bindKey(statement, 1, key(LATENCY, limit.target()));
       bindValues(
@@ -158,7 +164,8 @@ final class LastKnownTable {
             key(ASKED, target),
             key(ACTED, target),
             key(HEADROOM, target),
-            key(LATENCY, target));
+            key(LATENCY, target),
+            key(REPLICA, target));
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(OF_OTHERS)) {
       int next = 1;
@@ -176,7 +183,7 @@ final class LastKnownTable {
   static List<Known> read(Connection connection, int limit) throws SQLException {
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(NEWEST)) {
-      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, HEADROOM, LATENCY)) {
+      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, HEADROOM, LATENCY, REPLICA)) {
         statement.setString(1, kind);
         statement.setInt(2, limit);
         add(statement, facts);
@@ -219,6 +226,9 @@ final class LastKnownTable {
               row.getDouble("response_seconds"),
               new ScalingTarget(group, app, task),
               row.getDouble("latency_limit"));
+      case REPLICA ->
+          new StateRecord.LearnedReplica(
+              new ScalingTarget(group, app, task), row.getString("headroom"));
       case HEADROOM ->
           new StateRecord.HeadroomState(
               new ScalingTarget(group, app, task), row.getString("headroom"));

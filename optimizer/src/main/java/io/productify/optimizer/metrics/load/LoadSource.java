@@ -32,13 +32,16 @@ public record LoadSource(String name, boolean perReplica, List<Convention> conve
    * @param requests counter of requests
    * @param errors counters of failed requests; a series that several of them select counts once
    * @param responseTime empty if the source measures none
+   * @param ready gauge whose sum is the replicas that a proxy sends requests to; empty if it has
+   *     none
    */
   public record Convention(
       List<String> nameLabels,
       List<String> scopeLabels,
       Selector requests,
       List<Selector> errors,
-      Optional<ResponseTime> responseTime) {
+      Optional<ResponseTime> responseTime,
+      Optional<Selector> ready) {
 
     public Convention {
       if (nameLabels.isEmpty()) {

@@ -122,4 +122,10 @@ public record NamedLoad(String source, String name) {
   public String text() {
     return isQuery() ? QUERY : source + ":" + name;
   }
+
+  /** Says that this load has no histogram of response times, and how to mend that. */
+  public String missingBuckets() {
+    return "Prometheus has no buckets of the load %s: export them, or name a load that has them"
+        .formatted(text());
+  }
 }

@@ -50,8 +50,23 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return Optional.empty();
   }
 
-  /** Returns the seconds within which 95 % of the answers come; empty without a histogram. */
-  default Optional<String> latency(int span) {
+  /** Returns the seconds within which a share of the answers come; empty without a histogram. */
+  default Optional<String> latency(int span, double percent) {
+    return Optional.empty();
+  }
+
+  /** Returns the rate of each bucket of a classic histogram of response times. */
+  default Optional<String> buckets(int span) {
+    return Optional.empty();
+  }
+
+  /** Returns the share of a native histogram of response times above some seconds. */
+  default Optional<String> nativeSlowShare(int span, double seconds) {
+    return Optional.empty();
+  }
+
+  /** Returns the number of replicas that take their share of the requests; empty if none tells. */
+  default Optional<String> serving(int span) {
     return Optional.empty();
   }
 

@@ -35,7 +35,8 @@ public final class LoadSourceFile {
           "errors",
           "histogram",
           "gauge",
-          "unit");
+          "unit",
+          "ready");
   private static final Map<String, Integer> UNITS = Map.of("seconds", 1, "milliseconds", 1000);
 
   /** The sources that every optimizer knows. */
@@ -113,7 +114,9 @@ public final class LoadSourceFile {
         list(fields.get("errors")).stream()
             .map(each -> within("errors", () -> errors(text(each), requests, always)))
             .toList(),
-        responseTime(fields, always));
+        responseTime(fields, always),
+        Optional.ofNullable(fields.get("ready"))
+            .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))));
   }
 
   /** Matchers without a metric select from the counter of requests. */

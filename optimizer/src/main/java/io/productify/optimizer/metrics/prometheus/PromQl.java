@@ -146,17 +146,33 @@ final class PromQl {
                 ""));
   }
 
-  /** Returns the 95th percentile of a histogram, classic or else native. */
-  static String latency(Selector buckets, int spanSeconds, Dialect dialect) {
+  /** Returns a quantile of a histogram, classic or else native. */
+  static String latency(Selector buckets, double quantile, int spanSeconds, Dialect dialect) {
     String classic =
-        "histogram_quantile(0.95, sum by (le) (%s))".formatted(rate(buckets, spanSeconds));
+        "histogram_quantile(%s, sum by (le) (%s))".formatted(quantile, rate(buckets, spanSeconds));
     String name = buckets.metric().replaceFirst("_bucket$", "");
     if (!dialect.nativeHistograms() || name.equals(buckets.metric())) {
       return classic;
     }
-    // The quantiles of a summary have this name too, and would make Prometheus warn.
-    return "%1$s or histogram_quantile(0.95, sum(%2$s and histogram_count(%2$s)))"
-        .formatted(classic, rate(new Selector(name, buckets.matchers()), spanSeconds));
+    return "%s or histogram_quantile(%s, %s)"
+        .formatted(
+            classic, quantile, nativeSum(new Selector(name, buckets.matchers()), spanSeconds));
+  }
+
+  /** Returns the share of a native histogram above a value. */
+  static String nativeShareAbove(Selector histogram, double value, int spanSeconds) {
+    return "histogram_fraction(%s, +Inf, %s)".formatted(value, nativeSum(histogram, spanSeconds));
+  }
+
+  /** The quantiles of a summary have this name too, and would make Prometheus warn. */
+  private static String nativeSum(Selector histogram, int spanSeconds) {
+    return "sum(%1$s and histogram_count(%1$s))".formatted(rate(histogram, spanSeconds));
+  }
+
+  /** Returns the number of replicas with at least half the rate of the busiest one. */
+  static String sharing(String rates) {
+    return "count(%1$s >= scalar(max(%1$s)) / 2)"
+        .formatted("sum by %s (%s)".formatted(REPORTER, rates));
   }
 
   /**

@@ -67,6 +67,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             List.of(NomadSeries.NAMESPACE),
             new Selector(settings.requestCounter(), List.of()),
             List.of(),
+            Optional.empty(),
             Optional.empty());
     all.add(Map.entry(NamedLoad.DEFAULT, configured));
     return all;

@@ -12,6 +12,7 @@ import io.productify.optimizer.metrics.Reporters;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
@@ -74,6 +75,26 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     return queue.run(() -> reading(query)).subscribeAsCompletionStage();
   }
 
+  @Override
+  public boolean countsErrors(ScalingTarget target) {
+    Optional<NamedLoad> load = target.identity().load();
+    return load.flatMap(named -> settings.series().sources().named(named.source()))
+        .filter(source -> source.conventions().stream().anyMatch(each -> !each.errors().isEmpty()))
+        .isPresent();
+  }
+
+  private Optional<OutcomeQueries> outcomes(MetricsQuery query, RateSpans spans, Dialect dialect) {
+    return query
+        .outcomes()
+        .map(
+            asked ->
+                new OutcomeQueries(
+                    LoadQueries.of(settings.series(), query.target(), dialect),
+                    asked,
+                    Math.max(asked.seconds(), spans.seconds()),
+                    settings.limits().offsetSeconds()));
+  }
+
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
     TimeGrid grid =
@@ -122,7 +143,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         Optional.of(new Reporters(scraped.reporters(), load.isCountedByProxy(), memorySteps)),
         query.signals()
             ? Optional.of(signals.reading(target, present, query.now()))
-            : Optional.empty());
+            : Optional.empty(),
+        outcomes(query, spans, client.dialect()).flatMap(queries -> queries.read(present)));
   }
 
   /** Reads all that is needed only of the present. */
@@ -157,6 +179,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     if (query.signals()) {
       queries.putAll(signals.queries(target, intervals.spans(target.app()), dialect));
     }
+    RateSpans spans = intervals.spans(target.app());
+    outcomes(query, spans, dialect).ifPresent(asked -> queries.putAll(asked.of(target, spans)));
     if (due) {
       ScrapeIntervals.query(LoadQueries.of(settings.series(), target, dialect))
           .ifPresent(text -> queries.put(ScrapeIntervals.QUERY, text));

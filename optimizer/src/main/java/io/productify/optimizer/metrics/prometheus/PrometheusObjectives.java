@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.RefreshingCache;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Reads a team's objectives from Prometheus in the background: the latencies of the last three days
@@ -32,6 +34,7 @@ public final class PrometheusObjectives implements Objectives.Source {
   private final RefreshingCache<List<Object>, Learned> latencies;
 
   private final RefreshingCache<String, OptionalDouble> budgets;
+  private final RefreshingCache<List<Object>, Optional<LatencyCapacity>> earlier;
 
   /** The capacity so far, and whether the application has requests but no histogram. */
   private record Learned(Optional<LatencyCapacity> capacity, boolean lacksHistogram) {
@@ -68,36 +71,62 @@ public final class PrometheusObjectives implements Objectives.Source {
     this.latencies =
         new RefreshingCache<>(applications, Learned::lifetimeSeconds, signals.patience());
     this.budgets = new RefreshingCache<>(applications, left -> MINUTE_SECONDS);
+    this.earlier = new RefreshingCache<>(applications, found -> HOUR_SECONDS, signals.patience());
   }
 
   @Override
   public CompletionStage<Objectives> read(
       ScalingTarget target,
-      OptionalDouble latencySeconds,
+      Optional<LatencyObjective> latency,
       Optional<LatencyCapacity> limit,
       Instant now) {
     CompletionStage<Optional<Learned>> learned =
-        latencySeconds.isPresent()
-            ? learned(target, latencySeconds.getAsDouble(), limit, now)
+        latency.isPresent()
+            ? learned(target, latency.get(), limit, now)
             : CompletableFuture.completedStage(Optional.of(Learned.NOTHING));
     return learned.thenCombine(
         budgetLeft(target.name(), now), (found, left) -> objectives(target, found, left));
   }
 
-  private CompletionStage<Optional<Learned>> learned(
-      ScalingTarget target, double seconds, Optional<LatencyCapacity> limit, Instant now) {
+  @Override
+  public CompletionStage<Optional<LatencyCapacity>> earlier(
+      ScalingTarget target, double serviceLevel, Optional<LatencyObjective> latency, Instant now) {
+    return earlier
+        .get(
+            List.of(target, serviceLevel, latency),
+            now,
+            old ->
+                signals
+                    .answers(
+                        queries -> queries.outcomes(target, LatencyCapacity.STEP_SECONDS, latency),
+                        lastDays(now))
+                    .thenApply(history -> LatencyCapacity.of(history, serviceLevel, latency)))
+        .thenApply(found -> found.flatMap(Function.identity()));
+  }
+
+  private static TimeGrid lastDays(Instant now) {
     int step = LatencyCapacity.STEP_SECONDS;
-    TimeGrid grid = new TimeGrid(now.getEpochSecond() - (POINTS - 1L) * step, step, POINTS);
+    return new TimeGrid(now.getEpochSecond() - (POINTS - 1L) * step, step, POINTS);
+  }
+
+  private CompletionStage<Optional<Learned>> learned(
+      ScalingTarget target,
+      LatencyObjective latency,
+      Optional<LatencyCapacity> limit,
+      Instant now) {
     return latencies.get(
-        List.of(target, seconds),
+        List.of(target, latency),
         now,
         old ->
             signals
-                .latencies(target, grid)
+                .answers(
+                    queries ->
+                        queries.latencies(target, LatencyCapacity.STEP_SECONDS, latency.percent()),
+                    lastDays(now))
                 .thenApply(
                     history ->
                         new Learned(limit.or(() -> old.flatMap(Learned::capacity)), false)
-                            .after(history, seconds)));
+                            .after(history, latency.seconds())));
   }
 
   private CompletionStage<OptionalDouble> budgetLeft(String app, Instant now) {

@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import static java.util.stream.Collectors.toMap;
 
+import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.NodeMemorySource;
 import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
@@ -28,6 +29,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
@@ -146,10 +148,16 @@ public final class PrometheusSignals
 
   /** Reads the rate of one replica and its latency; fails like {@link #usage}. */
   public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
+    return answers(
+        queries -> queries.latencies(target, grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT),
+        grid);
+  }
+
+  /** Reads a history of how replicas answered. */
+  CompletionStage<UsageHistory> answers(
+      Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
     return background
-        .run(
-            (slow, dialect) ->
-                history(slow, queries(dialect).latencies(target, grid.stepSeconds()), grid))
+        .run((slow, dialect) -> history(slow, asked.apply(queries(dialect)), grid))
         .onFailure()
         .invoke(
             failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))

@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
@@ -109,7 +110,7 @@ final class SignalQueries {
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
-  Map<Usage, String> latencies(ScalingTarget target, int stepSeconds) {
+  Map<Usage, String> latencies(ScalingTarget target, int stepSeconds, double percent) {
     int span = Math.max(stepSeconds, rateWindowSeconds);
     String scrapes =
         new NomadSeries(target)
@@ -129,9 +130,32 @@ final class SignalQueries {
     if (load instanceof DefaultSeriesQueries) {
       Selector buckets =
           own(settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target);
-      queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, span, dialect));
+      queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, percent / 100, span, dialect));
     }
-    load.latency(span).ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
+    load.latency(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
+    return queries;
+  }
+
+  /** Returns those queries, and the ones of the failed share and the mean response time. */
+  Map<Usage, String> outcomes(
+      ScalingTarget target, int stepSeconds, Optional<LatencyObjective> latency) {
+    int span = Math.max(stepSeconds, rateWindowSeconds);
+    LoadQueries load = load(target);
+    Map<Usage, String> queries =
+        latencies(
+            target,
+            stepSeconds,
+            latency.map(LatencyObjective::percent).orElse(LatencyObjective.DEFAULT_PERCENT));
+    load.errorRate(span)
+        .ifPresent(
+            errors ->
+                queries.put(
+                    Usage.FAILED_SHARE, "%s / %s".formatted(errors, load.requestRate(span))));
+    if (latency.isEmpty()) {
+      queries.remove(Usage.LATENCY_SECONDS);
+      load.responseTime(span)
+          .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
+    }
     return queries;
   }
 

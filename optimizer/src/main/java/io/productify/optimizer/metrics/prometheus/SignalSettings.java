@@ -32,8 +32,7 @@ public record SignalSettings(Map<String, String> names, String nodeLabel) {
   /** Says that the histogram of response times is missing, and how to mend that. */
   public String missingHistogram(NamedLoad load) {
     if (!load.source().equals(NamedLoad.DEFAULT)) {
-      return "Prometheus has no buckets of the load %s: export them, or name a load that has them"
-          .formatted(load.text());
+      return load.missingBuckets();
     }
     SignalSeries histogram = SignalSeries.RESPONSE_TIME_BUCKET;
     return "Prometheus has no %s: export it, or set optimizer.signals.%s"

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +23,9 @@ import java.util.stream.Stream;
  */
 record SourceQueries(SeriesSettings settings, LoadSource source, Identity identity, Dialect dialect)
     implements LoadQueries {
+
+  /** The label that tells the units of a bucket's bound in a second. */
+  static final String UNITS = "units";
 
   /** A convention, and the matchers that select the application by one of its name labels. */
   private record Candidate(Convention convention, List<LabelMatcher> matchers) {
@@ -113,17 +117,66 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
   }
 
   @Override
-  public Optional<String> latency(int span) {
+  public Optional<String> latency(int span, double percent) {
+    return ofHistogram(
+        (series, time) ->
+            inSeconds(PromQl.latency(series.part("_bucket"), percent / 100, span, dialect), time));
+  }
+
+  private Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
+    return firstWithData(each -> histogram(each, query));
+  }
+
+  private static Optional<String> histogram(
+      Candidate candidate, BiFunction<Selector, ResponseTime, String> query) {
+    return candidate
+        .convention()
+        .responseTime()
+        .filter(ResponseTime::histogram)
+        .map(time -> query.apply(time.series().where(candidate.matchers()), time));
+  }
+
+  /** Conventions may have other bounds, so the first with any bucket gives all of them. */
+  @Override
+  public Optional<String> buckets(int span) {
+    return candidates()
+        .flatMap(
+            each ->
+                histogram(
+                    each,
+                    (series, time) ->
+                        "label_replace(sum by (le) (%s),\"%s\",\"%d\",\"\",\"\")"
+                            .formatted(
+                                PromQl.rate(series.part("_bucket"), span, dialect),
+                                UNITS,
+                                time.unitsPerSecond()))
+                    .stream())
+        .reduce("%s or on () %s"::formatted);
+  }
+
+  @Override
+  public Optional<String> nativeSlowShare(int span, double seconds) {
+    return ofHistogram(
+            (series, time) ->
+                PromQl.nativeShareAbove(series, seconds * time.unitsPerSecond(), span))
+        .filter(any -> dialect.nativeHistograms());
+  }
+
+  /** A replica takes its share if it has half the rate of the busiest one. */
+  @Override
+  public Optional<String> serving(int span) {
+    if (source.perReplica()) {
+      return ofCounters(requests -> PromQl.sharing(PromQl.rate(requests, span, dialect)));
+    }
     return firstWithData(
         each ->
             each.convention()
-                .responseTime()
-                .filter(ResponseTime::histogram)
+                .ready()
                 .map(
-                    time -> {
-                      Selector buckets = time.series().where(each.matchers()).part("_bucket");
-                      return inSeconds(PromQl.latency(buckets, span, dialect), time);
-                    }));
+                    gauge ->
+                        "min(sum by (instance) (%s))"
+                            .formatted(
+                                PromQl.selector(gauge.where(each.matchers().subList(0, 1))))));
   }
 
   @Override

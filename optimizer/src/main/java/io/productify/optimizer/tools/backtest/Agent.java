@@ -16,6 +16,7 @@ final class Agent {
   private final Contender contender;
   private final Autoscaler autoscaler;
   private final PlayedTrace played;
+  private final PlayedService service;
   private final Limits limits;
   private final SimulatedReplicas replicas;
   private final Ledger ledger;
@@ -26,9 +27,10 @@ final class Agent {
     this.contender = contender;
     this.autoscaler = contender.autoscaler().apply(replay);
     this.played = replay.played();
+    this.service = replay.service();
     this.limits = setup.limits();
     this.replicas = new SimulatedReplicas(setup.replicasAtStart(played), setup.startupSeconds());
-    this.ledger = new Ledger(played, setup.prices(), setup.carried());
+    this.ledger = new Ledger(played, setup.prices(), setup.carried(), service);
   }
 
   /** Plays a part of a step. At its beginning the autoscaler is evaluated if that is due. */
@@ -38,6 +40,9 @@ final class Agent {
       evaluate(step, now);
     }
     ledger.served(step, replicas.ready(), share);
+    if (autoscaler instanceof SimulatedPlugin plugin) {
+      plugin.served(step, replicas.ready());
+    }
   }
 
   /** Asks the autoscaler for a count and applies it, unless a cooldown is running. */
@@ -46,7 +51,7 @@ final class Agent {
         new Snapshot(
             now,
             replicas.ready(),
-            played.demand(step - 1),
+            played.demand(step - 1) / service.speed(step - 1),
             replicas.asked(),
             ledger.waiting(),
             step - 1);

@@ -54,7 +54,8 @@ final class HindsightPlan {
   }
 
   private Ledger booked(int[] counts) {
-    Ledger ledger = new Ledger(played, setup.prices(), false);
+    Ledger ledger =
+        new Ledger(played, setup.prices(), false, new PlayedService(setup.service(), played));
     for (int i = 1; i < counts.length; i++) {
       int step = played.first() + i - 1;
       ledger.changed(counts[i] - counts[i - 1], played.grid().epochSecondAt(step));

@@ -13,12 +13,14 @@ public final class Ledger {
   private final PlayedTrace played;
   private final Prices prices;
   private final boolean carried;
+  private final PlayedService service;
   private final int[] replicas;
   private final double[] deficit;
 
   private double replicaSteps;
   private double demand;
   private double served;
+  private double bad;
   private double capacity;
   private double lackingSeconds;
   private double largestDeficit;
@@ -37,6 +39,11 @@ public final class Ledger {
    * @param carried whether unserved work waits for the next step instead of being lost
    */
   Ledger(PlayedTrace played, Prices prices, boolean carried) {
+    this(played, prices, carried, new PlayedService(Service.IDEAL, played));
+  }
+
+  Ledger(PlayedTrace played, Prices prices, boolean carried, PlayedService service) {
+    this.service = service;
     this.played = played;
     this.prices = prices;
     this.carried = carried;
@@ -84,6 +91,10 @@ public final class Ledger {
     double work = arriving + waiting / share;
     double missing = Math.max(0, work - ready);
     demand += arriving * share;
+    bad +=
+        service.service().isCounted() && arriving > 0
+            ? arriving * share * service.answers(step, ready).badShare()
+            : 0;
     capacity += ready * share;
     served += (work - missing) * share;
     deficit[step - played.first()] += missing * share;
@@ -125,9 +136,22 @@ public final class Ledger {
     return demand == 0 ? 0 : Math.max(0, 1 - served / demand);
   }
 
-  /** Tells whether at least a share of the load was served, percent. */
+  /**
+   * Returns the share of the requests that was good for their clients, 0 to 1: neither refused nor
+   * slow. The errors of a failing dependency are left out.
+   */
+  public double goodShare() {
+    return service.service().isCounted() && demand > 0 ? 1 - bad / demand : 1 - unservedShare();
+  }
+
+  /** Tells whether the replicas are other than ideal, so that served load may be bad. */
+  public boolean isCounted() {
+    return service.service().isCounted();
+  }
+
+  /** Tells whether at least a share of the requests was good, percent. */
   boolean kept(double serviceLevel) {
-    return 100 * served >= serviceLevel * demand;
+    return 100 * (isCounted() ? demand - bad : served) >= serviceLevel * demand;
   }
 
   /** Returns how closely the replicas followed the load. */

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.baseline.Snapshot;
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.ReplicaProfile.CostModel;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
@@ -12,6 +13,7 @@ import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.ReadingRules;
+import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.planning.Decision;
@@ -29,6 +31,7 @@ import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.safety.SafetyShell;
 import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.Map;
@@ -46,6 +49,9 @@ final class SimulatedOptimizer {
   private static final int STALENESS_SECONDS = 300;
   private static final long NO_LIMIT_MILLIS = 86_400_000;
 
+  /** The application of every request. */
+  static final ScalingTarget TARGET = ScalingTarget.of("", "backtest", "");
+
   private final SimulatedPrometheus source;
   private final PlanningDispatcher dispatcher;
   private Instant now = Instant.EPOCH;
@@ -55,12 +61,21 @@ final class SimulatedOptimizer {
    * @param forecasting forecasts; may be shared, because they do not depend on replicas
    * @param nanoTime measures how long planning takes
    */
-  SimulatedOptimizer(
-      PlayedTrace played,
-      Replay.Setup setup,
-      TrackingForecaster forecasting,
-      LongSupplier nanoTime) {
-    this.source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity());
+  SimulatedOptimizer(Replay replay, TrackingForecaster forecasting, LongSupplier nanoTime) {
+    PlayedTrace played = replay.played();
+    Replay.Setup setup = replay.setup();
+    this.source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity(), replay.service());
+    ApplicationRegistry states = new ApplicationRegistry(1, StateStore.NONE);
+    setup
+        .service()
+        .guess()
+        .ifPresent(
+            share ->
+                states.restore(
+                    new StateRecord.LearnedReplica(
+                        TARGET,
+                        ReplicaKnowledge.guessing(share * played.requestsPerSecondPerReplica())
+                            .text())));
     // Mistakes in a policy were reported when the options were read.
     PolicyResolver policies = new PolicyResolver(() -> PolicyCatalog.EMPTY, warning -> {});
     MetricsCollector collector =
@@ -73,7 +88,10 @@ final class SimulatedOptimizer {
                     source,
                     (policy, at) -> CompletableFuture.completedStage(Optional.empty()),
                     policies),
-                Objectives.Source.NONE),
+                setup.service().isCounted()
+                    ? (target, latency, limit, at) ->
+                        Objectives.Source.NONE.read(target, Optional.empty(), limit, at)
+                    : Objectives.Source.NONE),
             new ReadingRules(RATE, Math.max(STALENESS_SECONDS, played.stepSeconds())),
             new MetricsCollector.Defaults(
                 1, DemandModel.DEFAULT.weightOf(Series.REQUEST_RATE), new Allocation(1, 0)));
@@ -86,10 +104,7 @@ final class SimulatedOptimizer {
                 forecasting,
                 new Sizer(demandInReplicas(played), oneUnitEach()),
                 new PlanGuard(new SafetyShell(setup.engines().named("exact"))),
-                new Committer(
-                    Mode.SERVE,
-                    new DecisionListener() {},
-                    new ApplicationRegistry(1, StateStore.NONE)),
+                new Committer(Mode.SERVE, new DecisionListener() {}, states),
                 Runnable::run),
             new PlanningDispatcher.Bounds(1, NO_LIMIT_MILLIS),
             new PlanningDispatcher.Clocks(this::stamp, nanoTime),
@@ -109,6 +124,11 @@ final class SimulatedOptimizer {
   private DecisionStamp stamp() {
     decisions++;
     return new DecisionStamp("decision-" + decisions, now);
+  }
+
+  /** Tells it the replicas that served in a part of a step. */
+  void served(int step, int replicas) {
+    source.served(step, replicas);
   }
 
   /**

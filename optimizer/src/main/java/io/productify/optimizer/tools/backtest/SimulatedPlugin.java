@@ -5,7 +5,6 @@ import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
-import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanRequest.Check;
@@ -92,7 +91,7 @@ final class SimulatedPlugin implements Autoscaler {
     int running = snapshot.running();
     PlanRequest request =
         new PlanRequest(
-            ScalingTarget.of("", "backtest", ""),
+            SimulatedOptimizer.TARGET,
             check,
             new PlanRequest.Counts(running, Math.max(0, starting - running), limits),
             options);
@@ -122,6 +121,10 @@ final class SimulatedPlugin implements Autoscaler {
       startingEpochSecond = snapshot.epochSecond();
     }
     starting = answered > snapshot.running() ? answered : 0;
+  }
+
+  void served(int step, int replicas) {
+    service.served(step, replicas);
   }
 
   ReplayReport.Planning planning() {

@@ -7,19 +7,25 @@ import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.simulated.ReplicaModel;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The recorded load and the signals of simulated replicas, as Prometheus would have returned them
@@ -28,11 +34,14 @@ import java.util.concurrent.CompletionStage;
  * <p>Every request takes one second of work and every replica has 1 MHz. {@link SimulatedOptimizer}
  * sets the weights so that one unit of demand is the capacity of one replica. All replicas are
  * equally busy, none was rejected or has failed, and memory is never short. Processor use may
- * exceed 100 %.
+ * exceed 100 %. Replicas that are not ideal have their own response times, and count errors.
  */
 final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalSource {
 
   private static final int WINDOW_POINTS = 960;
+
+  /** As in the service, only the newest points have a response time of their own. */
+  private static final int TIMED_POINTS = 80;
 
   /** Memory use that triggers no default threshold. */
   private static final double QUIET_MEMORY_PERCENT = 25;
@@ -43,12 +52,22 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
   private final double cpuPercentAtCapacity;
   private final double[] sumBefore;
   private final int[] countBefore;
+  private final PlayedService service;
+
+  /** The answers of the steps that were played; empty for ideal replicas. */
+  private final TreeMap<Integer, ReplicaModel.Answers> answers = new TreeMap<>();
+
   private Optional<Snapshot> seen = Optional.empty();
 
   /**
    * @param cpuPercentAtCapacity processor use of a replica that serves its capacity, above 0
    */
   SimulatedPrometheus(PlayedTrace played, double cpuPercentAtCapacity) {
+    this(played, cpuPercentAtCapacity, new PlayedService(Service.IDEAL, played));
+  }
+
+  SimulatedPrometheus(PlayedTrace played, double cpuPercentAtCapacity, PlayedService service) {
+    this.service = service;
     this.played = played;
     this.cpuPercentAtCapacity = cpuPercentAtCapacity;
     this.sumBefore = new double[played.end() + 1];
@@ -66,6 +85,48 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
     seen = Optional.of(snapshot);
   }
 
+  /** Counts the answers of a step; the fewest replicas of its parts decide. */
+  void served(int step, int replicas) {
+    if (service.service().isCounted() && !Double.isNaN(played.rate(step))) {
+      answers.merge(
+          step,
+          service.counted(step, replicas),
+          (one, other) -> one.badShare() >= other.badShare() ? one : other);
+      answers.headMap(step - WINDOW_POINTS).clear();
+    }
+  }
+
+  @Override
+  public boolean countsErrors(ScalingTarget target) {
+    return service.service().isCounted();
+  }
+
+  private Optional<Outcomes> outcomes(Outcomes.Query asked, int newest) {
+    int steps = Math.max(1, asked.seconds() / played.stepSeconds());
+    Map<Integer, ReplicaModel.Answers> span = answers.subMap(newest + 1 - steps, newest + 1);
+    double requests = span.keySet().stream().mapToDouble(played::rate).sum();
+    ToDoubleFunction<ToDoubleFunction<ReplicaModel.Answers>> mean =
+        figure ->
+            span.entrySet().stream()
+                    .mapToDouble(
+                        step -> played.rate(step.getKey()) * figure.applyAsDouble(step.getValue()))
+                    .sum()
+                / Math.max(Double.MIN_NORMAL, requests);
+    return span.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Outcomes(
+                steps * played.stepSeconds(),
+                requests / span.size(),
+                mean.applyAsDouble(ReplicaModel.Answers::failedShare),
+                OptionalDouble.of(mean.applyAsDouble(ReplicaModel.Answers::slowShare)),
+                OptionalDouble.of(mean.applyAsDouble(ReplicaModel.Answers::responseSeconds)),
+                new Outcomes.Replicas(
+                    OptionalInt.empty(),
+                    OptionalInt.empty(),
+                    OptionalDouble.of(service.isJustReleased(newest) ? 1 : 0))));
+  }
+
   @Override
   public CompletionStage<MetricsReading> read(MetricsQuery query) {
     int newest = lastEndedBy(query.now().getEpochSecond());
@@ -74,8 +135,11 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
     double[] seconds = new double[rates.length];
     for (int i = 0; i < rates.length; i++) {
       rates[i] = played.rate(oldest + i);
-      seconds[i] = 1;
+      seconds[i] = service.service().isCounted() ? Double.NaN : 1;
     }
+    answers
+        .subMap(Math.max(oldest, newest - TIMED_POINTS), newest + 1)
+        .forEach((step, counted) -> seconds[step - oldest] = counted.responseSeconds());
     TimeGrid grid = new TimeGrid(endOf(oldest), played.stepSeconds(), rates.length);
     Map<Series, double[]> columns = new EnumMap<>(Series.class);
     columns.put(Series.REQUEST_RATE, rates);
@@ -87,7 +151,8 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
       columns.put(Series.QUEUE_WAITING, queue);
     }
     return CompletableFuture.completedFuture(
-        new MetricsReading(new MetricsWindow(grid, columns), ONE_UNIT));
+        new MetricsReading(new MetricsWindow(grid, columns), ONE_UNIT)
+            .with(query.outcomes().flatMap(asked -> outcomes(asked, newest))));
   }
 
   @Override

@@ -155,7 +155,12 @@ public final class Backtest extends Tool {
       for (PlayedTrace trace : traces) {
         int played = before;
         replays.add(
-            new Replay(trace, conditions.setup(trace.stepSeconds()), contenders, System::nanoTime)
+            new Replay(
+                    trace,
+                    conditions.setup(
+                        trace.stepSeconds(), (long) trace.steps() * trace.stepSeconds()),
+                    contenders,
+                    System::nanoTime)
                 .run(done -> bar.show(played + done)));
         before += trace.steps();
       }

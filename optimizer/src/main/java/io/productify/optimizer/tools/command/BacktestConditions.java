@@ -7,10 +7,12 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.tools.backtest.Contender;
 import io.productify.optimizer.tools.backtest.Replay;
+import io.productify.optimizer.tools.backtest.Service;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -19,8 +21,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options of {@code backtest}: the autoscalers, and the conditions under which they run. */
@@ -122,6 +126,8 @@ final class BacktestConditions {
       description = "Unserved work waits for the next step instead of being lost.")
   private boolean carried;
 
+  @Mixin private final ServiceOptions service = new ServiceOptions();
+
   private final Supplier<List<Engine>> engineList;
 
   /** Settings of the file by name and key; those of all engines have an empty name. */
@@ -163,7 +169,16 @@ final class BacktestConditions {
         "--cpu-at-capacity must be above 0 and at most %.0f %%, was %s"
             .formatted(MOST_CPU_PERCENT, cpuPercentAtCapacity));
     // The records of the setup check the other options.
-    setup(60);
+    Service checked = setup(60, Long.MAX_VALUE).service();
+    require(
+        !checked.isCounted() || !carried,
+        "--carried needs ideal replicas whose capacity is typed, without releases and failures");
+    require(
+        !checked.learned()
+            || !serviceLevels.isEmpty()
+            || Stream.of(engines, parameters, file)
+                .anyMatch(set -> set.toString().contains(Parameter.SERVICE_LEVEL.key())),
+        "--learn-capacity needs a promise to learn for: add --service-level 99.9");
     return contenders;
   }
 
@@ -222,7 +237,7 @@ final class BacktestConditions {
   }
 
   /** Returns the conditions of a replay, in which engines plan for the simulated delay. */
-  Replay.Setup setup(int stepSeconds) {
+  Replay.Setup setup(int stepSeconds, long playedSeconds) {
     int startup = startupSeconds == null ? startupSteps * stepSeconds : startupSeconds;
     long plannedSteps = (startup + stepSeconds - 1L) / stepSeconds;
     Map<Parameter, Object> configured = new EnumMap<>(Parameter.class);
@@ -244,6 +259,10 @@ final class BacktestConditions {
         carried,
         registry(),
         configured,
-        cpuPercentAtCapacity);
+        cpuPercentAtCapacity,
+        service.service(
+            playedSeconds,
+            new PlanningParameters(configured, Map.of())
+                .latency().stream().mapToDouble(LatencyObjective::seconds).findAny()));
   }
 }

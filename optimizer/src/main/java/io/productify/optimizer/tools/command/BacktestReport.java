@@ -82,6 +82,15 @@ record BacktestReport(List<ReplayReport> replays) {
                     played.stepSeconds(),
                     decimal(played.requestsPerSecondPerReplica(), 4)))
         .append(table);
+    if (replay.rows().stream().anyMatch(row -> row.ledger().isCounted())) {
+      replay
+          .rows()
+          .forEach(
+              row ->
+                  text.append(
+                      "  good requests: %s with %s\n"
+                          .formatted(percent(row.ledger().goodShare(), 3), row.name())));
+    }
     for (ForecastScore.AtHorizon at : replay.forecasts().horizons()) {
       text.append(
           "  forecast %2d steps ahead: MASE %s, bias %s, under the band %s (above zero %s)\n"
@@ -181,6 +190,7 @@ record BacktestReport(List<ReplayReport> replays) {
     json.put("relative_replica_hours", replay.relativeReplicaHours(row));
     json.put("replica_hours_over_fewest", replay.replicaHoursOverFewest(row));
     json.put("unserved_share", ledger.unservedShare());
+    json.put("good_share", ledger.goodShare());
     json.put("lacking_seconds", ledger.lackingSeconds());
     json.put("largest_deficit", ledger.largestDeficit());
     json.put("mean_utilization", ledger.meanUtilization());

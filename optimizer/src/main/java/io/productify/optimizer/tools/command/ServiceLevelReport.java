@@ -83,7 +83,7 @@ record ServiceLevelReport(List<ReplayReport> replays) {
     return "%s, %s (%s)"
         .formatted(
             decimal(replay.replicaHoursOverFewest(row), 2),
-            decimal(100 * (1 - row.ledger().unservedShare()), 3),
+            decimal(100 * row.ledger().goodShare(), 3),
             replay
                 .bestRule(row.serviceLevel())
                 .map(rule -> decimal(replay.replicaHoursOverFewest(rule), 2))
@@ -118,6 +118,7 @@ record ServiceLevelReport(List<ReplayReport> replays) {
     Map<String, Object> json = new LinkedHashMap<>();
     json.put("name", rule.name());
     json.put("unserved_share", rule.ledger().unservedShare());
+    json.put("good_share", rule.ledger().goodShare());
     json.put("replica_hours_over_fewest", replay.replicaHoursOverFewest(rule));
     return json;
   }

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.Signal;
@@ -26,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +121,8 @@ class RealSourcesTest {
         .histogram(
             "traefik_router_request_duration_seconds{service=routed@nomad,protocol=sse}", 2, 60)
         .counter("traefik_service_requests_total{service=routed@nomad,code=200}", 130)
+        .gauge("traefik_service_server_up{service=routed@nomad,url=warm}", 1)
+        .gauge("traefik_service_server_up{service=routed@nomad,url=cold}", 0)
         .counter("traefik_service_requests_total{service=api@internal,code=200}", 1)
         .counter("traefik_service_requests_total{service=plain@docker,code=200}", 90)
         .counter("traefik_service_requests_total{service=plain@docker,code=500}", 10)
@@ -328,6 +333,52 @@ class RealSourcesTest {
     } else {
       assertThat(latency.orElseThrow()[2]).isCloseTo(0.45, withinPercentage(10));
     }
+  }
+
+  @ParameterizedTest
+  @FieldSource("LOADS")
+  void theOutcomesOfRequestsComeWithTheReading(String load) {
+    assertThat(source.countsErrors(target(load))).isTrue();
+
+    Outcomes fast = outcomes(target(load), 2);
+    assertThat(fast.requestsPerSecond()).isCloseTo(100, within(1e-6));
+    assertThat(fast.failedShare()).isCloseTo(0.1, within(1e-6));
+    assertThat(fast.responseSeconds()).hasValueCloseTo(0.4, within(1e-6));
+    if (load.startsWith("haproxy")) {
+      assertThat(fast.slowShare()).isEmpty();
+    } else {
+      assertThat(fast.slowShare()).hasValueCloseTo(0.0, within(1e-6));
+      assertThat(outcomes(target(load), 0.1).slowShare()).hasValueCloseTo(1.0, within(1e-6));
+    }
+  }
+
+  @Test
+  void anOpenOrderLearnsWhichReplicasServeAndForHowLong() {
+    Outcomes.Replicas proxied = outcomes(target("traefik:routed@nomad"), 2).replicas();
+    assertThat(proxied.serving()).hasValue(1);
+    assertThat(proxied.completeSeconds().orElseThrow()).isBetween(43, 46);
+
+    Outcomes.Replicas own = outcomes(cart("prod", "cart", "server"), 2).replicas();
+    assertThat(own.serving()).hasValue(1);
+    assertThat(own.replacedShare()).as("none has ended").isEmpty();
+  }
+
+  @Test
+  void aQueryAndTheDefaultSeriesCountNoErrors() {
+    assertThat(source.countsErrors(target("query", "vector(1)", ""))).isFalse();
+    assertThat(source.countsErrors(target("default:legacy"))).isFalse();
+  }
+
+  private static Outcomes outcomes(ScalingTarget target, double latencySeconds) {
+    Outcomes.Query asked = new Outcomes.Query(60, OptionalDouble.of(latencySeconds), 1, 45, 120);
+    return source
+        .read(
+            new MetricsQuery(
+                target, 2, NOW, MetricsSource.Size.OPTIONAL, false, Optional.of(asked)))
+        .toCompletableFuture()
+        .join()
+        .outcomes()
+        .orElseThrow();
   }
 
   @ParameterizedTest

@@ -1,0 +1,7 @@
+/**
+ * Learns what one replica serves and how long it takes to start. Start at {@code CapacityLearner}.
+ */
+@NullMarked
+package io.productify.optimizer.capacity;
+
+import org.jspecify.annotations.NullMarked;

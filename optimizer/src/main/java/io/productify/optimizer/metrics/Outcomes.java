@@ -1,0 +1,54 @@
+package io.productify.optimizer.metrics;
+
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+
+/**
+ * How the requests of the last seconds ended, as the load's source has counted them.
+ *
+ * @param spanSeconds the time that they cover; at least the one that was asked for
+ * @param requestsPerSecond the requests
+ * @param failedShare share of them that failed, 0 to 1
+ * @param slowShare share of the answers that took longer than the latency; empty if none was asked
+ *     for, or there is no histogram
+ * @param responseSeconds mean response time; empty if the source measures none
+ * @param replicas what the source knows of the replicas
+ */
+public record Outcomes(
+    int spanSeconds,
+    double requestsPerSecond,
+    double failedShare,
+    OptionalDouble slowShare,
+    OptionalDouble responseSeconds,
+    Replicas replicas) {
+
+  /**
+   * The facts about replicas; each is empty if it was not asked for or is not known.
+   *
+   * @param serving replicas that take their share of the requests
+   * @param completeSeconds for how long all ordered replicas have done so
+   * @param replacedShare share of the earlier replicas that no longer run
+   */
+  public record Replicas(
+      OptionalInt serving, OptionalInt completeSeconds, OptionalDouble replacedShare) {
+    /** Nothing is known. */
+    public static final Replicas UNKNOWN =
+        new Replicas(OptionalInt.empty(), OptionalInt.empty(), OptionalDouble.empty());
+  }
+
+  /**
+   * A question for outcomes.
+   *
+   * @param seconds time since those that were read last, at least 1
+   * @param latencySeconds answers that take longer are slow
+   * @param ordered the count of an order whose replicas may still start; 0 if there is none
+   * @param orderSeconds the age of that order
+   * @param earlierSeconds age of the replicas to compare today's with; 0 for no comparison
+   */
+  public record Query(
+      int seconds,
+      OptionalDouble latencySeconds,
+      int ordered,
+      int orderSeconds,
+      int earlierSeconds) {}
+}

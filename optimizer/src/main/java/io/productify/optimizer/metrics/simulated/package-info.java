@@ -1,0 +1,5 @@
+/** Replicas that queue, for the backtest and the demo. */
+@NullMarked
+package io.productify.optimizer.metrics.simulated;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,247 @@
+package io.productify.optimizer.overload;
+
+import io.productify.optimizer.capacity.Capacity;
+import io.productify.optimizer.capacity.CapacityLearner;
+import io.productify.optimizer.capacity.Objective;
+import io.productify.optimizer.capacity.ReplicaKnowledge;
+import io.productify.optimizer.capacity.Sample;
+import io.productify.optimizer.capacity.ServingReplicas;
+import io.productify.optimizer.capacity.StartupTime;
+import io.productify.optimizer.engine.Fleet;
+import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.headroom.Measurement;
+import io.productify.optimizer.metrics.DataQuality;
+import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningParameters;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The stage {@code overload} where requests are counted: passes their outcomes to the learners of
+ * capacity and startup time, and says what follows for the count.
+ */
+final class MeasuredOverload {
+
+  /** Time in which more replicas must end a harm, beyond their startup time. */
+  private static final int PATIENCE_SECONDS = 60;
+
+  /** Outcomes may be missing for so long until no count falls. */
+  private static final int STALE_SECONDS = 120;
+
+  private static final MathContext TWO_DIGITS = new MathContext(2);
+
+  private final PlanningContext context;
+  private final OverloadSignals signals;
+  private final CountedRequests counted;
+  private final CapacityLearner.Conditions conditions;
+  private final CapacityLearner learner;
+  private final int running;
+  private final boolean learns;
+
+  MeasuredOverload(PlanningContext context, OverloadSignals signals, CountedRequests counted) {
+    PlanningParameters parameters = context.parameters();
+    this.context = context;
+    this.signals = signals;
+    this.counted = counted;
+    this.conditions =
+        new CapacityLearner.Conditions(
+            new Objective(
+                parameters.serviceLevel(),
+                parameters.latency(),
+                parameters.serviceLevelWindowDays(),
+                signals.capacity()),
+            signals.baselineSeconds(),
+            signals.seconds(),
+            PATIENCE_SECONDS + startupSeconds(),
+            counted.budgetLeft());
+    this.learner = counted.known().capacity().copy();
+    this.running = context.request().counts().current();
+    this.learns = parameters.learnsCapacity();
+  }
+
+  private int startupSeconds() {
+    return context.parameters().startupDelaySteps() * context.horizon().stepSeconds();
+  }
+
+  /**
+   * Returns the conclusion.
+   *
+   * @param byResponseTime the conclusion that holds if no capacity is learned
+   */
+  Overload detect(Fleet fleet, Supplier<Overload> byResponseTime, OverloadState state) {
+    Optional<Outcomes> outcomes =
+        counted
+            .outcomes()
+            .filter(
+                read ->
+                    counted.newSeconds() > 0
+                        && !counted.quality().has(DataQuality.Defect.UNCONFIRMED));
+    counted
+        .earlier()
+        .filter(any -> learns)
+        .ifPresent(earlier -> learner.recall(earlier, conditions.objective()));
+    ReplicaKnowledge next = next(outcomes);
+    Optional<Measurement.Shares> shares =
+        outcomes.map(
+            read ->
+                new Measurement.Shares(
+                    read.failedShare(), read.slowShare().orElse(0), lost(read, next.serving())));
+    Optional<Capacity> capacity =
+        learner.capacity(conditions, counted.grid().endEpochSecond()).filter(any -> learns);
+    Overload.Measured measured =
+        new Overload.Measured(
+            capacity,
+            new Measurement(
+                shares,
+                capacity.map(Capacity::badShare),
+                capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent(),
+                conditions.objective().latency()),
+            next);
+    Overload found = learns ? conclude(fleet, capacity, state) : byResponseTime.get();
+    return new Overload(
+        found.note(),
+        found.minReplicas(),
+        found.quality().and(quality(next)),
+        found.next(),
+        Optional.of(measured));
+  }
+
+  private ReplicaKnowledge next(Optional<Outcomes> outcomes) {
+    ReplicaKnowledge known = counted.known();
+    long end = counted.grid().endEpochSecond();
+    StartupTime startup = known.startup();
+    ServingReplicas serving = known.serving();
+    if (outcomes.isPresent()) {
+      Outcomes.Replicas replicas = outcomes.get().replicas();
+      startup =
+          startup.after(
+              running,
+              replicas,
+              context.now().getEpochSecond(),
+              context.parameters().isStartupTyped() ? startupSeconds() : 0);
+      serving =
+          serving.with(
+              startup.serving(running, replicas),
+              end,
+              Math.max(counted.newSeconds(), outcomes.get().spanSeconds()));
+    }
+    return new ReplicaKnowledge(
+        learner,
+        startup,
+        serving,
+        known.firstEpochSecond() == 0 && outcomes.isPresent() ? end : known.firstEpochSecond(),
+        outcomes.isPresent() ? end : known.untilEpochSecond(),
+        known.recalled() || counted.earlier().isPresent());
+  }
+
+  /** Returns the share of the requests that was bad for lack of replicas, and learns from it. */
+  private double lost(Outcomes outcomes, ServingReplicas serving) {
+    double load = outcomes.requestsPerSecond();
+    if (!(load > 0)) {
+      return 0;
+    }
+    if (serving.fewest() == 0) {
+      return outcomes.failedShare();
+    }
+    if (!learns || !counted.quality().measuresLoad()) {
+      double each =
+          learner
+              .capacity(conditions, 0)
+              .filter(any -> learns)
+              .map(Capacity::requestsPerSecond)
+              .orElse(signals.capacity());
+      return Math.min(outcomes.failedShare(), Math.max(0, 1 - serving.fewest() * each / load));
+    }
+    // Within one step, replicas go at its beginning and come at its end.
+    boolean oneStep = outcomes.spanSeconds() <= counted.grid().stepSeconds();
+    return learner.observe(
+        new Sample(
+            counted.grid().endEpochSecond(),
+            counted.newSeconds(),
+            load,
+            serving.fewest(),
+            oneStep ? serving.fewest() : serving.most(),
+            outcomes.failedShare(),
+            outcomes.slowShare().orElse(0),
+            outcomes.responseSeconds().orElse(0),
+            outcomes.replicas().replacedShare().orElse(0) >= 0.5),
+        conditions);
+  }
+
+  private DataQuality quality(ReplicaKnowledge next) {
+    boolean stale =
+        signals.requestsPerSecond() > 0
+            && counted.grid().endEpochSecond() - next.untilEpochSecond()
+                > Math.max(STALE_SECONDS, counted.grid().stepSeconds());
+    return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
+  }
+
+  private Overload conclude(Fleet fleet, Optional<Capacity> capacity, OverloadState state) {
+    double load = signals.requestsPerSecond();
+    int tried = learner.trialReplicas(load);
+    if (tried > 0) {
+      boolean waiting = signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
+      return new Overload(
+          Optional.of(
+              Plan.Note.responseTime(
+                  "%s: trying whether %d replicas help".formatted(harm(), tried))),
+          Math.min(tried, OverloadDetector.maxReplicas(fleet)),
+          waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
+          state);
+    }
+    boolean harmed = counted.outcomes().filter(this::isHarmed).isPresent();
+    int unproven =
+        capacity.map(known -> learner.unprovenReplicas(load, known)).orElse(load > 0 ? running : 0);
+    return new Overload(
+        Optional.of(
+                Plan.Note.noRelief(
+                    harm() + ", and more replicas did not help: the promise is out of our hands"))
+            .filter(note -> harmed && learner.beyondReach(conditions.objective()).isPresent()),
+        Math.min(unproven, fleet.withPending()),
+        DataQuality.COMPLETE,
+        state);
+  }
+
+  private boolean isHarmed(Outcomes outcomes) {
+    return fails(outcomes)
+        || isLate(outcomes)
+        || signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
+  }
+
+  private boolean fails(Outcomes outcomes) {
+    return 100 * (1 - outcomes.failedShare()) < conditions.objective().serviceLevel();
+  }
+
+  private boolean isLate(Outcomes outcomes) {
+    return conditions
+        .objective()
+        .latency()
+        .filter(latency -> 100 * (1 - outcomes.slowShare().orElse(0)) < latency.percent())
+        .isPresent();
+  }
+
+  private String harm() {
+    Optional<Outcomes> outcomes = counted.outcomes();
+    return outcomes
+        .filter(read -> fails(read) && read.failedShare() >= read.slowShare().orElse(0))
+        .map(read -> percent(read.failedShare()) + " of the requests fail")
+        .or(
+            () ->
+                outcomes
+                    .filter(this::isLate)
+                    .map(
+                        read ->
+                            percent(read.slowShare().orElse(0))
+                                + " of the answers exceed latency_ms"))
+        .or(() -> outcomes.filter(this::isHarmed).map(read -> OverloadDetector.comparison(signals)))
+        .orElse("requests were bad");
+  }
+
+  private static String percent(double share) {
+    return BigDecimal.valueOf(100 * share).round(TWO_DIGITS).stripTrailingZeros().toPlainString()
+        + " %";
+  }
+}

@@ -1,0 +1,66 @@
+// What one replica serves: bad requests and response time by its rate, with the capacity as a line.
+
+import { clock, html, number, percent, rate, seconds } from './format.js';
+
+/**
+ * @typedef {{ requests_per_second: number, requests: number, bad_share: number, response_ms: number | null }} Point
+ * @typedef {{ at: string, before: number, release: boolean }} Drop
+ * @typedef {{ requests_per_second: number, basis: 'typed' | 'lower_bound' | 'limit', drop?: Drop, points: Point[] }} Capacity
+ */
+
+const BASIS = {
+  typed: 'As typed. No lower rate has done harm, and no higher one is tried.',
+  lower_bound: 'Learned. No rate has done harm yet, so it rises in small steps.',
+  limit: 'Learned. Higher rates have broken the promise.',
+};
+
+const TOP = 12;
+const BOTTOM = 112;
+/** The scale of bad shares is logarithmic, from this one to all requests. */
+const LEAST_SHARE = 1e-5;
+
+/**
+ * Draws one figure of the points.
+ * @param {Capacity} capacity
+ * @param {string} title
+ * @param {(point: Point) => [number, string, string] | null} read the height from 0 to 1, the text and the class of a point
+ * @param {[number, string]} mark the height and the text of a line across
+ */
+function plot({ requests_per_second: capacity, points }, title, read, mark) {
+  const rates = [capacity, ...points.map((point) => point.requests_per_second)];
+  const low = 0.9 * Math.min(...rates);
+  const high = 1.1 * Math.max(...rates);
+  const x = (/** @type {number} */ value) => `${100 * (value - low) / (high - low)}%`;
+  const y = (/** @type {number} */ height) => BOTTOM - (BOTTOM - TOP) * height;
+  const dots = points.map((point) => {
+    const value = read(point);
+    return value ? html`<circle class="${value[2]}" cx="${x(point.requests_per_second)}" cy="${y(value[0])}" r="3.5">
+      <title>${rate(point.requests_per_second)}: ${value[1]}, of ${number(point.requests)} requests</title></circle>` : '';
+  });
+  return html`<figure><figcaption class="quiet">${title}</figcaption><svg class="plot" width="100%" height="134" role="img" aria-label="${title}">
+    <line class="grid" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}"/>
+    <line class="event" x2="100%" y1="${y(mark[0])}" y2="${y(mark[0])}"/><text y="${y(mark[0]) - 3}">${mark[1]}</text>
+    <line class="load" x1="${x(capacity)}" x2="${x(capacity)}" y1="${TOP}" y2="${BOTTOM}"/>${dots}
+    <text y="130">${number(low)}</text><text class="title" x="${x(capacity)}" y="130" text-anchor="middle">${number(capacity)}</text></svg></figure>`;
+}
+
+/**
+ * The card; nothing if the capacity is not learned.
+ * @param {Capacity | undefined} capacity
+ * @param {number} promised percent
+ */
+export function card(capacity, promised) {
+  if (!capacity) {
+    return '';
+  }
+  const { drop, points } = capacity;
+  const allowed = 1 - promised / 100;
+  const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);
+  const slowest = Math.max(0, ...points.map((point) => point.response_ms ?? 0));
+  return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
+    <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
+    <div class="two">${plot(capacity, 'Bad requests, by requests/s of one replica',
+      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [height(allowed), `promise: ${percent(allowed)}`])}
+    ${slowest > 0 ? plot(capacity, 'Mean response time, by requests/s of one replica',
+      ({ response_ms: ms }) => (ms === null ? null : [ms / slowest, `${number(ms)} ms`, 'day']), [1, `${number(slowest)} ms`]) : ''}</div>`;
+}
