@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad bench-learning bench-capacity picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := mvn -B -ntp
 comma := ,
@@ -55,6 +55,12 @@ bench-stores: ## plan 200 and 2,000 applications from a real Prometheus, and cou
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@$(E2E) io.productify.e2e.bench.StoreLoad 200 2000
+
+bench-learning: ## deploy a slower release and fail a dependency on a real Nomad, with a policy of two lines: ten minutes
+	@e2e/parts install || test $$? = 4
+	@e2e/parts stand
+	@$(QUICK_BUILD)
+	@$(E2E) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.stand.LearningBench
 
 bench-nomad: ## play seven short days on a real Nomad, beside target-value and fixed counts: 30 minutes (DAYS=7 SEED=1)
 	@e2e/parts install || test $$? = 4
@@ -171,6 +177,15 @@ replay: ## compare plans at three service levels with reactive rules on recorded
 	play 1 || failed=1; \
 	wait $$! || failed=1; \
 	cat $(REPLAYED)/3-steps.txt; exit $$failed
+	@$(MAKE) -s bench-capacity
+
+CAPACITY_TABLE = java -XX:+UseSerialGC -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.CapacityTable
+
+bench-capacity: ## play recorded traces on replicas that queue, with a learned and the best typed capacity (TRACES=dir)
+	@$(MVN) -q -pl bench -am package -DskipTests -Dspotless.check.skip=true
+	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,wc98_web_60s.csv nasa95_jul_web_60s.csv isp_uk_traffic_300s.csv azure_fleet_cpu_300s.csv)
+	@echo "== traces that no constant was chosen on"
+	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,azure_func21_bursty_60s.csv ms_mongo_app1_req_60s.csv)
 
 picture: ## take docs/images/console.png again, from the running demo (needs Chromium)
 	@e2e/parts install

@@ -1,4 +1,5 @@
 // What one replica serves: bad requests and response time by its rate, with the capacity as a line.
+// @ts-check
 
 import { clock, html, number, percent, rate, seconds } from './format.js';
 

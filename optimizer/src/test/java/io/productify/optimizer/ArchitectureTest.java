@@ -139,6 +139,7 @@ class ArchitectureTest {
           "metrics",
           "forecast",
           "headroom",
+          "capacity",
           "demand",
           "engine",
           "baseline",

@@ -46,20 +46,15 @@ class DemoTest {
     List<String> closing = lines.subList(lines.size() - 3, lines.size());
     assertThat(Files.readString(parts.home().resolve("docs/tutorials/demo.md"))).contains(closing);
 
-    // The optimizer has measured the same day by itself, without a sample that it took for odd.
+    // The optimizer has found the slower release by itself, and blames no replica for the database.
     String[] address = lines.get(0).split(" |/#|=", -1);
-    JsonNode measured =
+    JsonNode page =
         new ObjectMapper()
-            .readTree(Http.get(address[1] + "/applications/web/bookshop", address[3]))
-            .path("compared");
-    assertThat(measured.at("/actual/served").asDouble()).isGreaterThan(Day.SERVICE_LEVEL);
-    assertThat(lines).contains(measured.at("/reactive/name").asText());
-    assertThat(closing)
-        .zipSatisfy(
-            measured.findValues("replica_hours"),
-            (line, hours) ->
-                assertThat(Double.parseDouble(line.replaceAll(".*, +| replica-hours.*", "")))
-                    .isCloseTo(hours.asDouble(), within(1.5)));
+            .readTree(Http.get(address[1] + "/applications/web/bookshop", address[3]));
+    assertThat(page.at("/capacity/drop/release").asBoolean()).isTrue();
+    assertThat(page.at("/summary/service_level/served").asDouble()).isLessThan(99);
+    assertThat(100 - page.at("/summary/service_level/lost").asDouble())
+        .isCloseTo(Double.parseDouble(closing.get(0).split(" +", -1)[1]), within(0.05));
 
     List<ProcessHandle> started = ProcessHandle.of(demo.pid()).orElseThrow().descendants().toList();
     assertThat(started).hasSizeGreaterThanOrEqualTo(2);

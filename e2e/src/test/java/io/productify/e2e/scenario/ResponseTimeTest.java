@@ -53,7 +53,7 @@ class ResponseTimeTest {
 
       int slow = agent.log().mark();
       stage.exporter.load(shop, 150, 1);
-      awaitReason(agent, shop, slow, "a dependency is slow");
+      awaitReason(agent, shop, slow, "replicas use little of their processor");
       assertThat(agent.evaluations(shop, slow))
           .as("one step up from 2 would be 7")
           .allMatch(line -> line.to() >= 2 && line.to() < 7);

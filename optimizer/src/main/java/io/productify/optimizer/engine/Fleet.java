@@ -36,4 +36,9 @@ public record Fleet(int running, int pending, Limits limits, Ramp ramp) {
     long all = Math.min(limits.ceiling(), (long) running + pending);
     return (int) Math.max(running, all);
   }
+
+  /** Returns the highest count that the ramp and the limits allow now. */
+  public int highestNext() {
+    return Math.max(withPending(), limits.clamp(running + ramp.maxUp()));
+  }
 }

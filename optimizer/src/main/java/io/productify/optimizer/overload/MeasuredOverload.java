@@ -188,7 +188,7 @@ final class MeasuredOverload {
           Optional.of(
               Plan.Note.responseTime(
                   "%s: trying whether %d replicas help".formatted(harm(), tried))),
-          Math.min(tried, OverloadDetector.maxReplicas(fleet)),
+          Math.min(tried, fleet.highestNext()),
           waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
           state);
     }
@@ -236,7 +236,7 @@ final class MeasuredOverload {
                         read ->
                             percent(read.slowShare().orElse(0))
                                 + " of the answers exceed latency_ms"))
-        .or(() -> outcomes.filter(this::isHarmed).map(read -> OverloadDetector.comparison(signals)))
+        .or(() -> outcomes.filter(this::isHarmed).map(read -> signals.comparison()))
         .orElse("requests were bad");
   }
 

@@ -7,8 +7,6 @@ import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.Stage;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -43,9 +41,6 @@ public final class OverloadDetector {
 
   /** Time in which more replicas must help, after their startup. */
   private static final int PATIENCE_SECONDS = 300;
-
-  private static final double MILLIS_PER_SECOND = 1000;
-  private static final MathContext TWO_DIGITS = new MathContext(2);
 
   /** Age up to which a processor use stands in for one that cannot be read. */
   private static final long CPU_SECONDS = 300;
@@ -117,7 +112,7 @@ public final class OverloadDetector {
         !isSlow() && !(signals.seconds() < signals.baselineSeconds() / LatencyBaseline.FAR);
     return new Overload(
         usual ? Optional.empty() : plannedWithBaseline(": planned with "),
-        Math.min(kept, maxReplicas(fleet)),
+        Math.min(kept, fleet.highestNext()),
         DataQuality.COMPLETE,
         new OverloadState(next.or(state::attempt), state.cpu()));
   }
@@ -134,7 +129,7 @@ public final class OverloadDetector {
     if (cpu.isPresent() && !busy && !full && !open) {
       return slowDependency(fleet, cpu.get());
     }
-    ScaleUpAttempt fresh = new ScaleUpAttempt(replicas, maxReplicas(fleet), rate, now);
+    ScaleUpAttempt fresh = new ScaleUpAttempt(replicas, fleet.highestNext(), rate, now);
     int settling = CurrentResponseTime.NEWEST_POINTS * context.horizon().stepSeconds();
     ScaleUpAttempt judged =
         last.map(before -> before.then(fresh, settling, patienceSeconds(context.horizon())))
@@ -143,10 +138,10 @@ public final class OverloadDetector {
     return new Overload(
         Optional.of(
             next.isIneffective()
-                ? Plan.Note.noRelief(comparison(signals) + ", and more replicas did not help")
-                : Plan.Note.responseTime(comparison(signals) + ": more requests may be waiting")),
+                ? Plan.Note.noRelief(signals.comparison() + ", and more replicas did not help")
+                : Plan.Note.responseTime(signals.comparison() + ": more requests may be waiting")),
         Math.min(
-            next.wanted(rate), next.isIneffective() ? fleet.withPending() : maxReplicas(fleet)),
+            next.wanted(rate), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
         DataQuality.SATURATED,
         new OverloadState(Optional.of(next), cpu));
   }
@@ -172,24 +167,9 @@ public final class OverloadDetector {
     return PATIENCE_SECONDS + (horizon.firstStep() + horizon.answerSteps()) * horizon.stepSeconds();
   }
 
-  /** Returns the highest count that the ramp and the limits allow now. */
-  static int maxReplicas(Fleet fleet) {
-    int ramped = fleet.limits().clamp(fleet.running() + fleet.ramp().maxUp());
-    return Math.max(fleet.withPending(), ramped);
-  }
-
   private Optional<Plan.Note> plannedWithBaseline(String cause) {
     return Optional.of(
-        Plan.Note.responseTime(comparison(signals) + cause + millis(signals.baselineSeconds())));
-  }
-
-  static String comparison(OverloadSignals signals) {
-    return "answers take %s instead of %s"
-        .formatted(millis(signals.seconds()), millis(signals.baselineSeconds()));
-  }
-
-  private static String millis(double seconds) {
-    BigDecimal millis = BigDecimal.valueOf(MILLIS_PER_SECOND * seconds).round(TWO_DIGITS);
-    return millis.stripTrailingZeros().toPlainString() + " ms";
+        Plan.Note.responseTime(
+            signals.comparison() + cause + OverloadSignals.millis(signals.baselineSeconds())));
   }
 }

@@ -2,6 +2,8 @@ package io.productify.optimizer.overload;
 
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -42,5 +44,18 @@ public record OverloadSignals(
   public OverloadSignals with(CountedRequests requests) {
     return new OverloadSignals(
         seconds, baselineSeconds, requestsPerSecond, capacity, cpuPercent, Optional.of(requests));
+  }
+
+  /** Compares the response time with its baseline, for an operator. */
+  String comparison() {
+    return "answers take %s instead of %s".formatted(millis(seconds), millis(baselineSeconds));
+  }
+
+  static String millis(double seconds) {
+    return BigDecimal.valueOf(1000 * seconds)
+            .round(new MathContext(2))
+            .stripTrailingZeros()
+            .toPlainString()
+        + " ms";
   }
 }

@@ -1,7 +1,10 @@
 package io.productify.optimizer.headroom;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.metrics.LatencyObjective;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -95,5 +98,24 @@ class CheckpointTest {
     assertThat(Checkpoint.read(begin + "1 2 3", 2)).isEmpty();
     assertThat(Checkpoint.read(begin + "1 x", 2)).isEmpty();
     assertThat(Checkpoint.read(begin + "1 NaN", 2)).isEmpty();
+  }
+
+  @Test
+  void aBudgetKeepsItsLostAndSlowRequestsAndOneWithoutThemKeepsItsForm() {
+    ErrorBudget budget = new ErrorBudget();
+    budget.add(DAY, 1000, 10, 4);
+    int estimated = written(budget::exchange).size();
+    budget.addCounted(50, 4);
+
+    ErrorBudget restored = new ErrorBudget();
+    restored.exchange(saved(budget::exchange));
+
+    assertThat(written(budget::exchange).size()).isEqualTo(estimated + ErrorBudget.COUNTED_NUMBERS);
+    SloStatus slo =
+        restored.withCounted(
+            restored.slo(90, 7, false), Optional.of(new LatencyObjective(0.2, 90)));
+    assertThat(slo.served()).isEqualTo(99);
+    assertThat(slo.measured().orElseThrow().lost()).isEqualTo(0.4);
+    assertThat(slo.budgetLeft()).as("that of the latency").isCloseTo(0.5, within(1e-9));
   }
 }

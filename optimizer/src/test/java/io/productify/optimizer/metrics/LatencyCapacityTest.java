@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
@@ -84,5 +85,20 @@ class LatencyCapacityTest {
   @CsvSource({"40, true, 40", "40, false, 100", "140, false, 140"})
   void onlyALimitLowersTheAssumedCapacity(double rate, boolean isLimit, double planned) {
     assertThat(new LatencyCapacity(rate, isLimit).insteadOf(100)).isEqualTo(planned);
+  }
+
+  @Test
+  void errorsBeyondTheUsualOnesSetALimitToo() {
+    double[] rates = IntStream.range(0, 200).mapToDouble(point -> 20 + point / 2.0).toArray();
+    double[] failed = Arrays.stream(rates).map(rate -> rate > 100 ? 0.05 : 0.01).toArray();
+    UsageHistory history =
+        new UsageHistory(
+            new TimeGrid(0, LatencyCapacity.STEP_SECONDS, rates.length),
+            Map.of(
+                UsageHistory.Usage.REPLICA_RATE, rates, UsageHistory.Usage.FAILED_SHARE, failed));
+
+    // The twelfth highest rate without harm.
+    assertThat(LatencyCapacity.of(history, 99.9, Optional.empty()))
+        .hasValue(new LatencyCapacity(94.5, true));
   }
 }

@@ -148,7 +148,8 @@ class OverloadDetectorTest {
     answer(150, 1);
     Decision slow = ask(2, 60);
     assertThat(slow.desired()).containsOnly(2);
-    assertThat(slow.reason()).contains("1000 ms instead of 100 ms", "a dependency is slow");
+    assertThat(slow.reason())
+        .contains("1000 ms instead of 100 ms", "replicas use little of their processor");
     assertThat(lowerBound(slow)).isFalse();
     answer(20, 1);
     Decision fewer = ask(2, 120);

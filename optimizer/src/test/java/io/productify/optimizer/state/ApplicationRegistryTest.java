@@ -3,6 +3,7 @@ package io.productify.optimizer.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
@@ -132,5 +133,28 @@ class ApplicationRegistryTest {
   void holdsAtLeastOneApplication() {
     assertThatThrownBy(() -> new ApplicationRegistry(0, StateStore.NONE))
         .hasMessage("optimizer.serving-capacity must be at least 1, was 0");
+  }
+
+  @Test
+  void aLearnedCapacityIsSavedAndAnotherInstanceGoesOnWithIt() {
+    List<StateRecord> records = new ArrayList<>();
+    ReplicaKnowledge guess = ReplicaKnowledge.guessing(83);
+    new ApplicationRegistry(1, (record, since) -> records.add(record))
+        .commit(
+            SHOP,
+            new StateChanges(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                timers -> timers,
+                OptionalInt.empty(),
+                Optional.of(guess)),
+            NOW);
+
+    ApplicationRegistry other = new ApplicationRegistry(1, StateStore.NONE);
+    records.forEach(other::restore);
+
+    assertThat(other.load(SHOP, NOW, false).toCompletableFuture().join().replicas().text())
+        .isEqualTo(guess.text());
   }
 }

@@ -82,6 +82,11 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
     return 1 + asked.orderSeconds() / ORDER_POINTS;
   }
 
+  /** Tells whether an answer has requests, and no way to count their errors. */
+  static boolean lacksErrors(PrometheusAnswer answer) {
+    return answer.whole() && answer.value(REQUESTS) >= 0 && Double.isNaN(answer.value(ERRORS));
+  }
+
   /** Returns the outcomes of an answer; empty if it lacks some requests, or cannot be true. */
   Optional<Outcomes> read(PrometheusAnswer answer) {
     double requests = answer.value(REQUESTS);
@@ -108,7 +113,7 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
             new Outcomes.Replicas(
                 known(answer, SERVING).stream().mapToInt(count -> (int) count).findAny(),
                 known(answer, COMPLETE).stream()
-                    .mapToInt(points -> (int) (points - 1) * orderStep())
+                    .mapToInt(points -> (int) ((points - 1) * orderStep()))
                     .findAny(),
                 known(answer, REPLACED))));
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -16,6 +17,7 @@ import io.productify.optimizer.metrics.load.NamedLoad;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,10 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final SignalReader signals;
   private final HistoryReader histories;
   private final DoubleScrapes doubleScrapes;
+
+  /** Applications whose errors the store cannot select, until their next history is read. */
+  private final Map<String, Boolean> withoutErrors;
+
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /** Creates a source for signals with their default names. */
@@ -67,6 +73,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.windows = new WindowReader(client, background, settings);
     this.signals = new SignalReader(settings, signalNames);
     this.histories = new HistoryReader(background, settings.series());
+    this.withoutErrors =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
     this.doubleScrapes = new DoubleScrapes(client, settings);
   }
 
@@ -78,9 +86,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   @Override
   public boolean countsErrors(ScalingTarget target) {
     Optional<NamedLoad> load = target.identity().load();
-    return load.flatMap(named -> settings.series().sources().named(named.source()))
-        .filter(source -> source.conventions().stream().anyMatch(each -> !each.errors().isEmpty()))
-        .isPresent();
+    return !withoutErrors.containsKey(target.app())
+        && load.flatMap(named -> settings.series().sources().named(named.source()))
+            .filter(
+                source -> source.conventions().stream().anyMatch(each -> !each.errors().isEmpty()))
+            .isPresent();
   }
 
   private Optional<OutcomeQueries> outcomes(MetricsQuery query, RateSpans spans, Dialect dialect) {
@@ -133,6 +143,9 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     if (window.median(Series.REQUEST_RATE, 1).isEmpty()) {
       search = Optional.of(new Search(load.counterNames(), load.remedy()));
       intervals.doubt(target.app());
+    }
+    if (OutcomeQueries.lacksErrors(present)) {
+      withoutErrors.put(target.app(), true);
     }
     int memorySteps = spans.memorySteps(window.grid().stepSeconds());
     return new MetricsReading(
@@ -190,6 +203,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
+    withoutErrors.remove(target.app());
     return histories
         .read(target, grid, intervals.spans(target.app()))
         .invoke(read -> doubleScrapes.check(target, Instant.ofEpochSecond(grid.endEpochSecond())))

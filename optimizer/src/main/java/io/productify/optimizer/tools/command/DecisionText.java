@@ -156,9 +156,10 @@ final class DecisionText {
           "promise",
           String.format(
               Locale.ROOT,
-              "%.3f %% served in %d days (promised %s %%), %.0f %% of the error budget left%s",
+              "%.3f %% served in %d days (%s; promised %s %%), %.0f %% of the error budget left%s",
               promise.served(),
               promise.windowDays(),
+              promise.measured() ? "measured" : "estimated",
               promise.promised(),
               100 * promise.errorBudgetLeft(),
               promise.learning() ? ", still learning" : ""));

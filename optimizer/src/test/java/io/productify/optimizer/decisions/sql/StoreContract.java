@@ -414,4 +414,16 @@ abstract class StoreContract {
       assertThat(other.factsOfOthers(shop)).isEqualTo(known(NOW, limit));
     }
   }
+
+  @Test
+  void whatWasLearnedOfAReplicaReachesOtherInstancesBesideTheHeadroom() {
+    ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
+    StateRecord learned = new StateRecord.LearnedReplica(shop, "1 83.5");
+    try (Store one = new Store(database());
+        Store other = new Store(database())) {
+      one.write(List.of(), known(NOW, new StateRecord.HeadroomState(shop, "1 102")));
+      one.write(List.of(), known(NOW, learned));
+      assertThat(other.factsOfOthers(shop)).hasSize(2).containsAll(known(NOW, learned));
+    }
+  }
 }

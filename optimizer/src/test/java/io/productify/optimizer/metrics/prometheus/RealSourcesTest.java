@@ -365,7 +365,7 @@ class RealSourcesTest {
 
   @Test
   void aQueryAndTheDefaultSeriesCountNoErrors() {
-    assertThat(source.countsErrors(target("query", "vector(1)", ""))).isFalse();
+    assertThat(source.countsErrors(target("query", "sum(rate(a[1m]))", ""))).isFalse();
     assertThat(source.countsErrors(target("default:legacy"))).isFalse();
   }
 
@@ -416,6 +416,19 @@ class RealSourcesTest {
                 .mapToLong(Math::round)
                 .boxed())
         .isEqualTo(quotesLabels ? List.of(10L) : List.of());
+    Outcomes.Query asked = new Outcomes.Query(60, OptionalDouble.empty(), 0, 0, 0);
+    source
+        .read(
+            new MetricsQuery(
+                target("otel:dotted"),
+                2,
+                NOW,
+                MetricsSource.Size.OPTIONAL,
+                false,
+                Optional.of(asked)))
+        .toCompletableFuture()
+        .join();
+    assertThat(source.countsErrors(target("otel:dotted"))).isEqualTo(quotesLabels);
   }
 
   @Test

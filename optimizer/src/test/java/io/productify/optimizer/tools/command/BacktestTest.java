@@ -72,6 +72,47 @@ class BacktestTest {
     assertThat(hours(calm)).isLessThan(hours(keen));
   }
 
+  @Test
+  void onReplicasThatQueueALearnedCapacityKeepsMoreRequestsGoodThanTheThroughput()
+      throws IOException {
+    String play =
+        "--capacity 10 --service-level 99.9 --baseline hpa --json --replica single --release 20%:0.7 --dependency-failure 60m:10m";
+    JsonNode typed = JSON.readTree(backtest(play).out()).at("/traces/0/autoscalers");
+    JsonNode learned =
+        JSON.readTree(backtest(play + " --learn-capacity").out()).at("/traces/0/autoscalers");
+
+    assertThat(learned.at("/0/good_share").asDouble())
+        .isGreaterThan(typed.at("/0/good_share").asDouble());
+    assertThat(typed.at("/1/good_share").asDouble())
+        .as("a reactive rule's requests queue too")
+        .isLessThan(1 - typed.at("/1/unserved_share").asDouble());
+  }
+
+  @Test
+  void onIdealReplicasServedRequestsAreGood() throws IOException {
+    JsonNode engine = enginesOf("").get(0);
+
+    assertThat(engine.get("good_share").asDouble())
+        .isEqualTo(1 - engine.get("unserved_share").asDouble());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--replica queue, 'ideal, pool, single or shedding'",
+    "--release soon, a part such as 55%",
+    "--release 50%:0, the speed of --release",
+    "--release 9d, after the end of the replay",
+    "--dependency-failure 5%:1m:2, the share of --dependency-failure",
+    "--learn-capacity, add --service-level",
+    "--replica pool --carried, --carried needs ideal replicas"
+  })
+  void aWrongServiceIsRefusedWithItsRemedy(String options, String remedy) {
+    Outcome outcome = backtest(QUICK + " " + options);
+
+    assertThat(outcome.code()).isNotZero();
+    assertThat(outcome.err()).contains(remedy);
+  }
+
   private static double hours(JsonNode report) {
     return report.at("/traces/0/autoscalers/0/replica_hours").asDouble();
   }

@@ -149,7 +149,7 @@ class DecisionsTest {
             "blocked by   cooldown",
             "load, rps    250.3 measured, 260.5 expected, 310.1 upper band",
             "demand       15.50, one replica serves 5.000",
-            "promise      99.940 % served in 7 days (promised 99.9 %), 40 % of the error budget"
+            "promise      99.940 % served in 7 days (estimated; promised 99.9 %), 40 % of the error budget"
                 + " left, still learning",
             "stages, ms   metrics 12.1, forecast 0.5, solve 4.3",
             "shadow       proportional: 6 6 (planned, 0.3 ms)");
