@@ -32,9 +32,8 @@ job "cart" {
             # SOURCE:NAME. `optimizer doctor` lists the loads in your Prometheus.
             load = "traefik:cart@nomad"
 
-            # The replicas have the capacity for this share of the load, in percent.
-            service_level                   = 99.9
-            requests_per_second_per_replica = 250
+            # The share of good requests, in percent. What a replica serves is learned.
+            service_level = 99.9
 
             # A short dip of the load removes no replica: it would take a deployment and a start to return.
             scale_down_stabilization = "1m"

@@ -81,7 +81,8 @@ public final class CapacityTable {
     for (String file : files) {
       tables.add(new CapacityTable(read(Path.of(file))));
     }
-    System.out.println("replica-hours over those of the best typed capacity, and % good requests");
+    System.out.println(
+        "replica-hours over those of the best typed capacity, and the percentage of good requests");
     System.out.println("trace, replica, events: learned from 0.4 | learned from 1.5 | best typed");
     List<Cell> cells = tables.parallelStream().flatMap(table -> table.print().stream()).toList();
     System.out.printf(

@@ -27,13 +27,19 @@ public final class PolicyBlock {
 
             strategy "productify-scaler" {
       %s        service_level                   = 99.9
-              # Replace with what one replica serves:
-              requests_per_second_per_replica = 100
-            }
+      %s      }
           }
         }
       }
       """;
+
+  /** For a load without a counter of errors, from which no capacity is learned. */
+  private static final String CAPACITY =
+      """
+      # Replace with what one replica serves:
+      requests_per_second_per_replica = 100
+      """
+          .indent(8);
 
   private PolicyBlock() {}
 
@@ -58,7 +64,8 @@ public final class PolicyBlock {
             .filter(NamedLoad::isQuery)
             .map(NamedLoad::name)
             .orElse("vector(0)");
-    return SCALING.formatted(quoted(query), lines);
+    boolean typed = NamedLoad.BUILT_IN.contains(target.identity().loadOrDefault().source());
+    return SCALING.formatted(quoted(query), lines, typed ? CAPACITY : "");
   }
 
   /** Returns the keys of a strategy block that name a target, without those that it implies. */

@@ -43,7 +43,7 @@ public enum Parameter {
    * Maximum number of replicas removed in one step; by default a tenth of the count, at least 2.
    */
   MAX_SCALE_DOWN(whole(0, 10_000), 2),
-  /** Startup delay: steps until a replica ordered now serves load. */
+  /** Steps until a replica ordered now serves load; learned where errors are counted. */
   STARTUP_DELAY(whole(0, 120), 1),
   /** Lowest and highest counts by time of day. */
   SCHEDULE(Schedule.TYPE, null),
@@ -63,7 +63,7 @@ public enum Parameter {
   COST_BUDGET_PER_HOUR(positive(1e12), null),
   /** Whether queue work is planned separately from interactive work. */
   TWO_STREAM(flag(), false),
-  /** Requests per second that one replica serves; overrides {@code capacity_per_replica}. */
+  /** Requests per second that one replica serves; the ceiling where that is learned. */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
   /** Time within which most answers must come, milliseconds; sets the capacity of a replica. */
   LATENCY_MS(positive(1e6), null),

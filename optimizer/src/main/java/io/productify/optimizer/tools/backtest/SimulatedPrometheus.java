@@ -133,9 +133,9 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
     int oldest = Math.max(0, newest + 1 - WINDOW_POINTS);
     double[] rates = new double[newest + 1 - oldest];
     double[] seconds = new double[rates.length];
+    Arrays.fill(seconds, service.service().isCounted() ? Double.NaN : 1);
     for (int i = 0; i < rates.length; i++) {
       rates[i] = played.rate(oldest + i);
-      seconds[i] = service.service().isCounted() ? Double.NaN : 1;
     }
     answers
         .subMap(Math.max(oldest, newest - TIMED_POINTS), newest + 1)
