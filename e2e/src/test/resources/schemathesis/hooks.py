@@ -36,7 +36,7 @@ def before_call(context, case, kwargs):
         put_in_order(case.query, "from", "to", moment)
     if case.path == "/optimize" and isinstance(case.body, dict) and case.body.get("max_replicas"):
         put_in_order(case.body, "min_replicas", "max_replicas", lambda count: count + 0)
-    if case.path == "/optimize" and isinstance(case.body, dict) and isinstance(case.body.get("check"), dict):
+    if case.path in ("/optimize", "/events") and isinstance(case.body, dict) and isinstance(case.body.get("check"), dict):
         name_the_application(case.body["check"])
     overrides = case.body.get("overrides") if isinstance(case.body, dict) else None
     if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):

@@ -52,6 +52,7 @@ public final class ApiDocument implements OASFilter {
           ApplicationBody.class,
           DecisionsResponse.class,
           OutcomeResource.OutcomeReport.class,
+          EventsResource.EventReport.class,
           HostsResource.Response.class);
 
   /** Bodies of requests, in which only the fields with {@code @NotNull} are required. */
@@ -63,6 +64,8 @@ public final class ApiDocument implements OASFilter {
           OptimizeRequest.AllocationBody.class,
           SignalsBody.class,
           HostsResource.NodeBody.class,
+          NodeReport.class,
+          EventsResource.EventReport.class,
           OutcomeResource.OutcomeReport.class,
           HostsResource.Request.class);
 

@@ -3,7 +3,8 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import io.productify.optimizer.nodes.NodeScaleIn;
 import io.productify.optimizer.nodes.ScaleInCheck;
 import io.smallrye.mutiny.Uni;
@@ -15,6 +16,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -44,30 +46,47 @@ public final class HostsResource {
    * @param node name of the node to remove
    * @param nodes the active nodes of the pool by name; they are read from Prometheus if this is
    *     missing
+   * @param capacityOnly true asks only whether the others can carry the node's load: cooldowns and
+   *     the least number of nodes do not apply
    */
   @Schema(name = "ScaleInRequest")
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record Request(
       @Nullable String pool,
       @Nullable String node,
-      @Nullable Map<String, @Nullable NodeBody> nodes) {}
+      @Nullable Map<String, @Nullable NodeBody> nodes,
+      @Nullable Boolean capacityOnly) {}
 
-  /** The memory of a node; unknown if a value is missing. */
+  /**
+   * The memory and CPU of a node; unknown if a value is missing. If no node has a value for its
+   * CPU, only the memory is judged.
+   */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-  public record NodeBody(@Nullable Double usedBytes, @Nullable Double totalBytes) {}
+  public record NodeBody(
+      @Nullable Double usedBytes,
+      @Nullable Double totalBytes,
+      @Nullable Double usedCpus,
+      @Nullable Double totalCpus) {
 
-  private static Map<String, NodeMemory> memory(Map<String, @Nullable NodeBody> nodes) {
-    Map<String, NodeMemory> memory = new HashMap<>();
-    nodes.forEach(
-        (name, node) ->
-            memory.put(
-                name,
-                new NodeMemory(
-                    bytes(node == null ? null : node.usedBytes()),
-                    bytes(node == null ? null : node.totalBytes()))));
-    return memory;
+    NodeUsage usage() {
+      return new NodeUsage(
+          new Use(amount(usedBytes), amount(totalBytes)),
+          usedCpus == null && totalCpus == null
+              ? Optional.empty()
+              : Optional.of(new Use(amount(usedCpus), amount(totalCpus))));
+    }
   }
 
-  private static OptionalDouble bytes(@Nullable Double value) {
+  private static Map<String, NodeUsage> usage(Map<String, @Nullable NodeBody> nodes) {
+    Map<String, NodeUsage> usage = new HashMap<>();
+    nodes.forEach(
+        (name, node) ->
+            usage.put(
+                name, node == null ? new NodeUsage(Use.UNKNOWN, Optional.empty()) : node.usage()));
+    return usage;
+  }
+
+  private static OptionalDouble amount(@Nullable Double value) {
     return value != null && value >= 0 && Double.isFinite(value)
         ? OptionalDouble.of(value)
         : OptionalDouble.empty();
@@ -101,15 +120,21 @@ public final class HostsResource {
       content = @Content(schema = @Schema(implementation = Response.class)))
   public Uni<Response> mayRemove(byte[] body) {
     Request request =
-        body.length == 0 ? new Request(null, null, null) : RequestReader.parse(body, Request.class);
+        body.length == 0
+            ? new Request(null, null, null, null)
+            : RequestReader.parse(body, Request.class);
     String pool = request.pool() == null ? "default" : request.pool();
     String node = request.node();
     if (node == null || node.isBlank()) {
       return Uni.createFrom().item(new Response(false, "node is missing"));
     }
-    NodeScaleIn check = request.nodes() == null ? scaleIn : scaleIn.among(memory(request.nodes()));
+    NodeScaleIn check = request.nodes() == null ? scaleIn : scaleIn.among(usage(request.nodes()));
     return Uni.createFrom()
-        .completionStage(() -> check.answer(pool, node, clock.instant()))
+        .completionStage(
+            () ->
+                Boolean.TRUE.equals(request.capacityOnly())
+                    ? check.capacity(pool, node, clock.instant())
+                    : check.answer(pool, node, clock.instant()))
         .map(Response::of);
   }
 }

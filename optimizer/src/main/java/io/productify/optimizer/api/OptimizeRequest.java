@@ -8,6 +8,7 @@ import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.SignalReading;
@@ -102,6 +103,10 @@ public record OptimizeRequest(
         @Nullable Long orderIntervalSeconds,
     @Schema(description = "True while no replica starts for the last scale-up.")
         @Nullable Boolean orderRefused,
+    @Schema(
+            description =
+                "The nodes by name, for the engine node-share. Nomad's are read if it is missing.")
+        @Nullable Map<String, @Nullable NodeReport> nodes,
     @Schema(
             description = "The bearer token, for callers that cannot send a header.",
             deprecated = true)
@@ -245,7 +250,18 @@ public record OptimizeRequest(
             Optional.ofNullable(allocation).map(AllocationBody::size),
             Boolean.TRUE.equals(countReset),
             orElse(orderIntervalSeconds, 0),
-            Boolean.TRUE.equals(orderRefused)));
+            Boolean.TRUE.equals(orderRefused),
+            clusterNodes()));
+  }
+
+  /** An empty list is missing data, not a cluster without nodes. */
+  private Optional<List<ClusterNode>> clusterNodes() {
+    List<ClusterNode> known = new ArrayList<>();
+    if (nodes != null) {
+      nodes.forEach(
+          (name, node) -> Optional.ofNullable(node).ifPresent(sent -> known.add(sent.node(name))));
+    }
+    return known.isEmpty() ? Optional.empty() : Optional.of(known);
   }
 
   private static boolean isTooMany(Violation violation) {

@@ -35,6 +35,9 @@ public record OptimizeResponse(
     @Schema(description = "The nodes that the application needs. Missing if it needs none.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable HostsBody hosts,
+    @Schema(description = "Facts of the reactive rules. Only for a caller that sends signals.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable RulesBody rules,
     @Schema(description = "Forecast and whole plan. Only in the answer to a dry run.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable AheadBody ahead,
@@ -98,6 +101,7 @@ public record OptimizeResponse(
                         .of(decision.request().target(), pool)
                         .map(need -> new HostsBody(pool, need.replicas(), need.text())))
             .orElse(null),
+        RulesBody.of(decision),
         dryRun ? AheadBody.of(PlanProjection.of(decision)) : null,
         explanation);
   }

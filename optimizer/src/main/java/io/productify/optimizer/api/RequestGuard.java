@@ -63,7 +63,14 @@ public class RequestGuard {
   private static final Pattern USABLE_ID = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
   private static final List<String> PROTECTED =
       List.of(
-          "/optimize", "/models", "/serving", "/applications", "/decisions", "/hosts", "/loads");
+          "/optimize",
+          "/models",
+          "/serving",
+          "/applications",
+          "/decisions",
+          "/events",
+          "/hosts",
+          "/loads");
   private static final String BEARER = "Bearer ";
   private static final String JSON = "application/json";
 

@@ -12,6 +12,7 @@ import io.productify.optimizer.decisions.sql.SqlDecisionLog;
 import io.productify.optimizer.decisions.sql.SqlStateStore;
 import io.productify.optimizer.decisions.sql.WriterStatus;
 import io.productify.optimizer.planning.DecisionListener;
+import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.state.ApplicationRegistry;
@@ -105,6 +106,19 @@ class DecisionWiring {
   @Singleton
   DecisionLog.OutcomeSink outcomes(Store store) {
     return (id, outcome) -> store.writer().ifPresent(writer -> writer.add(id, outcome));
+  }
+
+  @Produces
+  @Singleton
+  DecisionLog.EventSink events(Store store, Clock clock) {
+    Supplier<DecisionStamp> stamps = stamps(clock);
+    return (target, check, counts, reason) ->
+        store
+            .writer()
+            .ifPresent(
+                writer ->
+                    writer.add(
+                        DecisionSummary.ofEvent(stamps.get(), target, check, counts, reason)));
   }
 
   @Produces

@@ -1,6 +1,8 @@
 package io.productify.optimizer.decisions;
 
+import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
+import io.productify.optimizer.request.PlanRequest;
 import java.util.Optional;
 
 /** Port: reads the decision log. Every method may take as long as a database does. */
@@ -38,6 +40,13 @@ public interface DecisionLog {
    * @throws LogUnavailableException if the log cannot be read
    */
   Optional<DecisionSummary> decision(String id);
+
+  /** Port: adds what a caller did without a plan to the log, without waiting. */
+  @FunctionalInterface
+  interface EventSink {
+    void add(
+        ScalingTarget target, PlanRequest.Check check, PlanRequest.Counts counts, String reason);
+  }
 
   /** Port: adds outcomes to the log without waiting. One for an unknown decision is ignored. */
   @FunctionalInterface

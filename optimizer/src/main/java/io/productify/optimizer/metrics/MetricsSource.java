@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public interface MetricsSource {
    * @param signals whether the signals are wanted too, if the source gets them without a further
    *     query
    * @param outcomes the question for the outcomes of requests, if they are wanted
+   * @param warmUp time after its start in which a replica gives no signal
    */
   public record MetricsQuery(
       ScalingTarget target,
@@ -38,17 +40,33 @@ public interface MetricsSource {
       Instant now,
       Size size,
       boolean signals,
-      Optional<Outcomes.Query> outcomes) {
+      Optional<Outcomes.Query> outcomes,
+      Duration warmUp) {
+
+    /** Creates a query for replicas of any age. */
+    public MetricsQuery(
+        ScalingTarget target,
+        int currentReplicas,
+        Instant now,
+        Size size,
+        boolean signals,
+        Optional<Outcomes.Query> outcomes) {
+      this(target, currentReplicas, now, size, signals, outcomes, Duration.ZERO);
+    }
 
     /** Creates a query without outcomes. */
     public MetricsQuery(
         ScalingTarget target, int currentReplicas, Instant now, Size size, boolean signals) {
-      this(target, currentReplicas, now, size, signals, Optional.empty());
+      this(target, currentReplicas, now, size, signals, Optional.empty(), Duration.ZERO);
     }
 
     /** Creates a query for both. */
     public MetricsQuery(ScalingTarget target, int currentReplicas, Instant now) {
       this(target, currentReplicas, now, Size.REQUIRED, false);
+    }
+
+    public MetricsQuery withWarmUp(Duration time) {
+      return new MetricsQuery(target, currentReplicas, now, size, signals, outcomes, time);
     }
   }
 

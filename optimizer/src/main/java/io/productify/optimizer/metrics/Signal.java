@@ -2,7 +2,10 @@ package io.productify.optimizer.metrics;
 
 import java.util.Locale;
 
-/** A measurement for the reactive rules. Any of them may be missing. */
+/**
+ * A measurement for the reactive rules. Any of them may be missing. Only warm replicas count for
+ * CPU and memory.
+ */
 public enum Signal {
   /** Mean over the allocations, percent of the processor allocated; may exceed 100. */
   AVERAGE_CPU,
@@ -40,7 +43,9 @@ public enum Signal {
   /** Seconds that the oldest of them has been waiting. */
   QUEUED_SECONDS,
   /** Further replicas for which the nodes of the pool have room. */
-  ROOM;
+  ROOM,
+  /** Replicas that run, and are too young to give a signal. Missing if there are none. */
+  WARMING_UP;
 
   /** Returns the name for messages. */
   public String label() {

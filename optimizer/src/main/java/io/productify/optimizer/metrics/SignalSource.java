@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +13,14 @@ public interface SignalSource {
    * read is missing.
    */
   CompletionStage<SignalReading> read(ScalingTarget target, Instant now);
+
+  /**
+   * Reads them without the replicas that are younger than a time, if the source knows their age.
+   */
+  default CompletionStage<SignalReading> readWarm(
+      ScalingTarget target, Duration warmUp, Instant now) {
+    return read(target, now);
+  }
 
   /** Reads one signal; empty if it cannot be read soon, or only in part. */
   default CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {

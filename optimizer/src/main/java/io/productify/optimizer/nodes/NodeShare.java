@@ -3,8 +3,10 @@ package io.productify.optimizer.nodes;
 import io.productify.optimizer.engine.PlanProblem.NodeTarget;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.NodeSource;
+import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.planning.SignalCollector;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,11 @@ public record NodeShare(NodeSource source, Consumer<String> warnings)
                     .mapToObj(count -> target(share.rule(), count))
                     .findFirst())
         .exceptionally(failure -> Optional.empty());
+  }
+
+  @Override
+  public NodeShare among(List<ClusterNode> reported) {
+    return new NodeShare(now -> CompletableFuture.completedStage(reported), warnings);
   }
 
   static NodeTarget target(NodeRule rule, int eligibleNodes) {

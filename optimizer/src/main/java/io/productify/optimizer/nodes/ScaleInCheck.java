@@ -1,6 +1,7 @@
 package io.productify.optimizer.nodes;
 
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -9,13 +10,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The question whether a node may be removed from its pool. Every check must pass. If data is
  * missing, the node stays, because one node too many costs less than an outage.
  *
  * @param node name of the node
- * @param nodes memory of the active nodes of the pool, by name
+ * @param nodes memory and CPU of the active nodes of the pool, by name
  * @param pending whether allocations of the pool wait for a node
  * @param sinceScaleOut time since the pool last needed more nodes; empty if it never did
  * @param sinceScaleIn time since a node was last removed; empty if none was
@@ -23,7 +25,7 @@ import java.util.function.Function;
  */
 public record ScaleInCheck(
     String node,
-    Map<String, NodeMemory> nodes,
+    Map<String, NodeUsage> nodes,
     boolean pending,
     Optional<Duration> sinceScaleOut,
     Optional<Duration> sinceScaleIn,
@@ -38,13 +40,19 @@ public record ScaleInCheck(
           ScaleInCheck::pendingWork,
           ScaleInCheck::othersTooFull);
 
+  private static final List<Function<ScaleInCheck, Optional<String>>> OF_CAPACITY =
+      List.of(ScaleInCheck::unknownNode, ScaleInCheck::othersTooFull);
+
+  private static final int MOST_NAMED = 5;
+
   /**
    * Rules for removing nodes from a pool.
    *
    * @param afterScaleOut cooldown after the pool needed more nodes
    * @param afterScaleIn cooldown after a node was removed
    * @param minNodes least number of nodes in the pool
-   * @param reboundPercent memory use that every remaining node must stay below, percent
+   * @param reboundPercent use of memory and of CPU that every remaining node must stay below,
+   *     percent
    */
   public record Rules(
       Duration afterScaleOut, Duration afterScaleIn, int minNodes, double reboundPercent) {
@@ -78,7 +86,16 @@ public record ScaleInCheck(
 
   /** Returns whether the node may be removed. */
   public Answer answer() {
-    return IN_ORDER.stream()
+    return answer(IN_ORDER);
+  }
+
+  /** Returns only whether the other nodes can carry the load of the node. */
+  public Answer capacity() {
+    return answer(OF_CAPACITY);
+  }
+
+  private Answer answer(List<Function<ScaleInCheck, Optional<String>>> checks) {
+    return checks.stream()
         .map(check -> check.apply(this))
         .flatMap(Optional::stream)
         .findFirst()
@@ -101,9 +118,17 @@ public record ScaleInCheck(
   }
 
   private Optional<String> unknownNode() {
-    return nodes.containsKey(node)
-        ? Optional.empty()
-        : Optional.of("the node is not among the active nodes of the pool");
+    if (nodes.containsKey(node)) {
+      return Optional.empty();
+    }
+    String known =
+        nodes.isEmpty()
+            ? "none is known; check pool, and publish_node_metrics in Nomad's telemetry"
+            : nodes.keySet().stream()
+                .sorted()
+                .limit(MOST_NAMED)
+                .collect(Collectors.joining(", ", "they have names such as ", ""));
+    return Optional.of("the node is not among the active nodes of the pool: " + known);
   }
 
   private Optional<String> tooFewNodes() {
@@ -117,36 +142,41 @@ public record ScaleInCheck(
     return pending ? Optional.of("allocations of the pool wait for a node") : Optional.empty();
   }
 
-  /** Assumes that the memory in use on the node moves evenly to the remaining nodes. */
   private Optional<String> othersTooFull() {
-    Map<String, NodeMemory> others = new TreeMap<>(nodes);
-    for (Map.Entry<String, NodeMemory> one : others.entrySet()) {
+    boolean hasCpu = nodes.values().stream().anyMatch(one -> one.cpu().isPresent());
+    return tooFull("memory", NodeUsage::memory)
+        .or(() -> hasCpu ? tooFull("CPU", one -> one.cpu().orElse(Use.UNKNOWN)) : Optional.empty());
+  }
+
+  /** Assumes that what the node uses of a resource moves evenly to the remaining nodes. */
+  private Optional<String> tooFull(String resource, Function<NodeUsage, Use> use) {
+    Map<String, Use> others = new TreeMap<>();
+    nodes.forEach((name, usage) -> others.put(name, use.apply(usage)));
+    for (Map.Entry<String, Use> one : others.entrySet()) {
       if (!one.getValue().known()) {
-        return Optional.of("the memory of node %s is not known".formatted(one.getKey()));
+        return Optional.of("the %s of node %s is not known".formatted(resource, one.getKey()));
       }
     }
-    NodeMemory removed = Objects.requireNonNull(others.remove(node));
-    double moved = used(removed) / others.size();
+    Use removed = Objects.requireNonNull(others.remove(node));
+    if (others.isEmpty()) {
+      return Optional.of("there is no other node");
+    }
+    double moved = removed.used().orElseThrow() / others.size();
     return others.entrySet().stream()
         .filter(other -> percent(other.getValue(), moved) >= rules.reboundPercent())
         .findFirst()
-        .map(other -> tooFull(other.getKey(), percent(other.getValue(), moved)));
+        .map(
+            other ->
+                String.format(
+                    Locale.ROOT,
+                    "%s of node %s would be at %.1f %%, not below %.1f %%",
+                    resource,
+                    other.getKey(),
+                    percent(other.getValue(), moved),
+                    rules.reboundPercent()));
   }
 
-  private String tooFull(String name, double percent) {
-    return String.format(
-        Locale.ROOT,
-        "memory of node %s would be at %.1f %%, not below %.1f %%",
-        name,
-        percent,
-        rules.reboundPercent());
-  }
-
-  private static double used(NodeMemory memory) {
-    return memory.usedBytes().orElseThrow();
-  }
-
-  private static double percent(NodeMemory memory, double moved) {
-    return 100 * (used(memory) + moved) / memory.totalBytes().orElseThrow();
+  private static double percent(Use use, double moved) {
+    return 100 * (use.used().orElseThrow() + moved) / use.total().orElseThrow();
   }
 }

@@ -2,6 +2,7 @@ package io.productify.optimizer.overload;
 
 import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.Plan;
+import io.productify.optimizer.engine.reactive.ScaleUpAttempt;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.request.Horizon;

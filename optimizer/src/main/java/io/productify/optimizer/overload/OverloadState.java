@@ -1,5 +1,6 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.engine.reactive.ScaleUpAttempt;
 import io.productify.optimizer.metrics.SignalReading;
 import java.util.Optional;
 

@@ -91,9 +91,7 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
     int target = count == answer.plan().desired()[0] ? count : total;
     return input.signals().running() == 0
         ? state
-        : state.answered(
-            new ReactiveState.Acted(total, target, answer.stamp().now()),
-            input.recommendation().fired());
+        : state.answered(new ReactiveState.Acted(total, target, answer.stamp().now()), input);
   }
 
   /** Follows the first order of an answer, to learn the startup time. */

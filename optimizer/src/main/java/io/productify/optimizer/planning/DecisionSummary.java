@@ -265,6 +265,28 @@ public record DecisionSummary(
         List.of());
   }
 
+  /** Returns the row of something that a caller did without a plan. Its engine is {@code none}. */
+  public static DecisionSummary ofEvent(
+      DecisionStamp stamp,
+      ScalingTarget target,
+      Check check,
+      PlanRequest.Counts counts,
+      String reason) {
+    return new DecisionSummary(
+        stamp,
+        target,
+        check,
+        counts,
+        OptionalInt.empty(),
+        new Method(new EngineRoute("none", EngineRoute.Origin.REQUEST), Mode.SERVE, "", Map.of()),
+        Optional.empty(),
+        Optional.empty(),
+        Triggers.NONE,
+        reason,
+        Optional.empty(),
+        List.of());
+  }
+
   /** Returns this summary with the previous answer for the same target. */
   public DecisionSummary withAskedBefore(OptionalInt count) {
     return new DecisionSummary(

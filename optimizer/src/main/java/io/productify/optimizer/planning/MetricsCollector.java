@@ -99,7 +99,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                       Optional.empty(),
                       quality));
     }
-    MetricsQuery query = query(context, state);
+    MetricsQuery query = sources.signals().withWarmUp(query(context, state), context.request());
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<SignalCollector.Collected> signals =
         query.signals()

@@ -8,6 +8,8 @@ import io.productify.optimizer.engine.reactive.ReactivePolicy;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.limits.PolicyResolver;
+import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
+import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
@@ -15,7 +17,9 @@ import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.ApplicationState;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -35,6 +39,11 @@ public record SignalCollector(SignalSource source, NodeTargets nodes, PolicyReso
   /** Port: finds the count that follows from the nodes; empty without nodes or a rule for them. */
   public interface NodeTargets {
     CompletionStage<Optional<NodeTarget>> target(Map<PolicyField, Object> policy, Instant now);
+
+    /** Returns the same for nodes that the caller reports. */
+    default NodeTargets among(List<ClusterNode> reported) {
+      return this;
+    }
   }
 
   /** The signals of one request, and the policy that judges them. */
@@ -97,7 +106,7 @@ public record SignalCollector(SignalSource source, NodeTargets nodes, PolicyReso
             ? reported(request, now)
                 .or(() -> known)
                 .map(CompletableFuture::completedStage)
-                .orElseGet(() -> source.read(request.target(), now))
+                .orElseGet(() -> source.readWarm(request.target(), warmUp(policy), now))
                 .exceptionally(failure -> SignalReading.NONE)
                 .thenApply(
                     read -> new ReactiveState.Seen(counts.current(), counts.pending(), read, now))
@@ -109,9 +118,18 @@ public record SignalCollector(SignalSource source, NodeTargets nodes, PolicyReso
             : CompletableFuture.completedStage(Optional.empty());
     return signals.thenCombine(
         needs.contains(Need.NODES)
-            ? nodes.target(policy, now)
+            ? request.reported().nodes().map(nodes::among).orElse(nodes).target(policy, now)
             : CompletableFuture.completedStage(Optional.<NodeTarget>empty()),
         Collected::new);
+  }
+
+  /** Returns a query that leaves out the signals of replicas in their warm-up. */
+  MetricsQuery withWarmUp(MetricsQuery query, PlanRequest request) {
+    return query.signals() ? query.withWarmUp(warmUp(policies.policy(request, 0))) : query;
+  }
+
+  private static Duration warmUp(Map<PolicyField, Object> policy) {
+    return new ReactivePolicy(policy).duration(PolicyField.WARM_UP_SECONDS);
   }
 
   /** Reads the mean processor use of the replicas, percent of their allocation. */

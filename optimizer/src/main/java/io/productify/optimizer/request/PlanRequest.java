@@ -2,6 +2,7 @@ package io.productify.optimizer.request;
 
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.SignalReading;
@@ -34,13 +35,25 @@ public record PlanRequest(
    * @param countReset whether a deploy has lowered the count since the last answer
    * @param orderIntervalSeconds time from an order until the next one can take effect, at least 0
    * @param orderRefused whether the orchestrator starts no replica for the last scale-up
+   * @param nodes the nodes of the cluster
    */
   public record Reported(
       Optional<SignalReading> signals,
       Optional<Allocation> allocation,
       boolean countReset,
       int orderIntervalSeconds,
-      boolean orderRefused) {
+      boolean orderRefused,
+      Optional<List<ClusterNode>> nodes) {
+
+    /** Creates facts without nodes. */
+    public Reported(
+        Optional<SignalReading> signals,
+        Optional<Allocation> allocation,
+        boolean countReset,
+        int orderIntervalSeconds,
+        boolean orderRefused) {
+      this(signals, allocation, countReset, orderIntervalSeconds, orderRefused, Optional.empty());
+    }
 
     /** Creates the facts of an orchestrator that takes every order. */
     public Reported(

@@ -241,6 +241,28 @@ class DecisionsHttpTest {
   }
 
   @Test
+  void theEventOfTheContractIsInTheLogOfItsApplicationAndNeedsTheToken()
+      throws IOException, InterruptedException {
+    String event = Files.readString(Path.of("../docs/contract/event.json"));
+    given().contentType(ContentType.JSON).body(event).post("/events").then().statusCode(401);
+    Map.of("{}", 422, event, 204)
+        .forEach(
+            (body, status) ->
+                given()
+                    .header("Authorization", "Bearer right")
+                    .contentType(ContentType.JSON)
+                    .body(body)
+                    .post("/events")
+                    .then()
+                    .statusCode(status));
+
+    JsonPath logged = awaited("?group=shop_web", 1).setRootPath("decisions[0]");
+    assertThat(logged.getString("app")).isEqualTo("shop@swarm");
+    assertThat(logged.getString("check.name")).isEqualTo("hold");
+    assertThat(logged.getString("reason")).isEqualTo("hold: it was scaled to 0 by hand");
+  }
+
+  @Test
   void theOutcomeOfTheContractJoinsItsDecision() throws IOException, InterruptedException {
     String path = "/decisions/" + optimize("outcome", 3) + "/outcome";
     Map.of("{}", 422, Files.readString(Path.of("../docs/contract/outcome.json")), 204)

@@ -178,6 +178,10 @@ class ReactiveHttpTest {
             + "{\"metric\":{\"host\":\"b\"},\"value\":[0,\"%1$s\"]}";
     serve("nomad_client_host_memory_total", two.formatted(1000));
     serve("nomad_client_host_memory_used", two.formatted(200));
+    serve("count without (cpu)", two.formatted(4));
+    serve("sum without (cpu)", two.formatted(3.6));
+    mayGo("a", false, "CPU of node b");
+    serve("sum without (cpu)", two.formatted(1));
     mayGo("a", true, "safe");
     mayGo("b", false, "scale-in cooldown");
   }

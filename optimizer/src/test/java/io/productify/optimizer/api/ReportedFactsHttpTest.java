@@ -123,6 +123,67 @@ class ReportedFactsHttpTest {
         .isEqualTo(approved);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false, true", "3, false, false", "3, true, false", "null, true, false"})
+  void aNodeMayGoByTheCpuThatTheCallerReports(String used, boolean capacityOnly, boolean approved) {
+    String body =
+        """
+        {"pool": "cpu%1$s", "node": "a", "capacity_only": %2$s, "nodes": {
+          "a": {"used_bytes": 1, "total_bytes": 100, "used_cpus": %1$s, "total_cpus": 4},
+          "b": {"used_bytes": 1, "total_bytes": 100, "used_cpus": 1, "total_cpus": 4}}}
+        """
+            .formatted(used, capacityOnly);
+
+    assertThat(
+            given()
+                .header("Authorization", "Bearer right")
+                .contentType(ContentType.JSON)
+                .body(body)
+                .post("/hosts/scale-in-request")
+                .jsonPath()
+                .getBoolean("approved"))
+        .isEqualTo(approved);
+  }
+
+  /** Half of the four schedulable nodes of rack r1. */
+  @ParameterizedTest
+  @CsvSource({"1, 2", "3, 0"})
+  void theShareOfNodesFollowsTheNodesThatTheCallerReports(int fewest, int count)
+      throws IOException {
+    ObjectNode request =
+        request("share-" + fewest)
+            .put("engine", "node-share")
+            .put("min_replicas", 0)
+            .put("current_replicas", 1);
+    request
+        .withObject("/overrides")
+        .put("node_percentage", 50)
+        .put("node_min_servers", fewest)
+        .put("node_meta", "rack=r1");
+    for (int node = 0; node < 8; node++) {
+      request
+          .withObject("/nodes/n" + node)
+          .put("schedulable", node > 1)
+          .withObject("/meta")
+          .put("rack", node < 6 ? "r1" : "r2");
+    }
+
+    assertThat(count(request)).isEqualTo(count);
+  }
+
+  @Test
+  void theAnswerHasTheWarmUpAndWhatBlocksAScaleDown() throws IOException {
+    ObjectNode request = request("rules");
+    request.withObject("/overrides").put("warm_up_seconds", 200);
+
+    JsonNode rules = ask(request).path("rules");
+
+    assertThat(rules.path("warm_up_seconds").asInt()).isEqualTo(200);
+    assertThat(rules.path("scale_down_blockers").toString())
+        .isEqualTo(
+            "[{\"reason\":\"there is no average limit memory: no removal\",\"missing\":true}]");
+  }
+
   @Test
   void theConsoleCanRepeatTheRequestWithItsFacts() throws IOException {
     ObjectNode request = request("repeated");

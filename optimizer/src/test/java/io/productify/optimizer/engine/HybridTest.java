@@ -90,6 +90,7 @@ class HybridTest {
     }
     measured.put(Signal.MEASURED, (double) problem.fleet().running());
     measured.put(Signal.FAILED, 0.0);
+    measured.remove(Signal.WARMING_UP);
     measured.put(Signal.REJECTED, 0.0);
     measured.put(Signal.QUEUED, 0.0);
     Fleet fleet = problem.fleet();

@@ -3,8 +3,8 @@ package io.productify.optimizer.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.metrics.NodeMemorySource;
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
+import io.productify.optimizer.metrics.NodeUsageSource;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.nodes.ScaleInCheck.Answer;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,15 +18,15 @@ class NodeScaleInTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
   private static final ScaleInCheck.Rules RULES =
       new ScaleInCheck.Rules(Duration.ofMinutes(10), Duration.ofMinutes(5), 1, 65);
-  private static final NodeMemorySource THREE =
+  private static final NodeUsageSource THREE =
       (pool, now) ->
           CompletableFuture.completedFuture(
               Map.of(
-                  "a", NodeMemory.of(30, 100),
-                  "b", NodeMemory.of(30, 100),
-                  "c", NodeMemory.of(30, 100)));
+                  "a", NodeUsage.of(30, 100),
+                  "b", NodeUsage.of(30, 100),
+                  "c", NodeUsage.of(30, 100)));
 
-  private static NodeScaleIn of(NodeMemorySource source) {
+  private static NodeScaleIn of(NodeUsageSource source) {
     return new NodeScaleIn(new NodeDemand(PoolRules.DEFAULT, (book, pool) -> {}), source, RULES);
   }
 
@@ -52,7 +52,7 @@ class NodeScaleInTest {
 
   @Test
   void memoryThatCannotBeReadIsANo() {
-    NodeMemorySource down =
+    NodeUsageSource down =
         (pool, now) ->
             CompletableFuture.failedFuture(
                 new MetricsUnavailableException("down", List.of("nomad_client_host_memory_used")));

@@ -3,12 +3,14 @@ package io.productify.optimizer.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import io.productify.optimizer.nodes.ScaleInCheck.Answer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** The checks in their order, each for a node that may be removed and for one that may not. */
@@ -18,10 +20,10 @@ class ScaleInCheckTest {
       new ScaleInCheck.Rules(Duration.ofMinutes(10), Duration.ofMinutes(5), 2, 65);
 
   /** Three nodes use 30 of 100 each: without one of them the others use 45. */
-  private static final Map<String, NodeMemory> NODES =
-      Map.of("a", NodeMemory.of(30, 100), "b", NodeMemory.of(30, 100), "c", NodeMemory.of(30, 100));
+  private static final Map<String, NodeUsage> NODES =
+      Map.of("a", NodeUsage.of(30, 100), "b", NodeUsage.of(30, 100), "c", NodeUsage.of(30, 100));
 
-  private static Answer ask(String node, Map<String, NodeMemory> nodes) {
+  private static Answer ask(String node, Map<String, NodeUsage> nodes) {
     return new ScaleInCheck(node, nodes, false, Optional.empty(), Optional.empty(), RULES).answer();
   }
 
@@ -59,16 +61,19 @@ class ScaleInCheckTest {
 
   @Test
   void anUnknownNodeIsNotApproved() {
-    assertDenied(ask("z", NODES), "the node is not among the active nodes of the pool");
+    assertDenied(
+        ask("z", NODES),
+        "the node is not among the active nodes of the pool: they have names such as a, b, c");
+    assertThat(ask("z", Map.of()).reason()).contains("publish_node_metrics");
   }
 
   @Test
   void theMinimumOfNodesIsKept() {
     assertDenied(
-        ask("a", Map.of("a", NodeMemory.of(1, 100), "b", NodeMemory.of(1, 100))),
+        ask("a", Map.of("a", NodeUsage.of(1, 100), "b", NodeUsage.of(1, 100))),
         "at minimum node count: 2 of at least 2");
     ScaleInCheck.Rules one = new ScaleInCheck.Rules(Duration.ZERO, Duration.ZERO, 1, 65);
-    Map<String, NodeMemory> single = Map.of("a", NodeMemory.of(0, 100));
+    Map<String, NodeUsage> single = Map.of("a", NodeUsage.of(0, 100));
     assertThat(
             new ScaleInCheck("a", single, false, Optional.empty(), Optional.empty(), one)
                 .answer()
@@ -86,35 +91,62 @@ class ScaleInCheckTest {
   @Test
   void everyOtherNodeMustStayBelowTheThreshold() {
     // 30 spread over two nodes is 15 each: 49 becomes 64, 50 becomes 65.
-    Map<String, NodeMemory> below =
-        Map.of(
-            "a", NodeMemory.of(30, 100), "b", NodeMemory.of(49, 100), "c", NodeMemory.of(0, 100));
+    Map<String, NodeUsage> below =
+        Map.of("a", NodeUsage.of(30, 100), "b", NodeUsage.of(49, 100), "c", NodeUsage.of(0, 100));
     assertThat(ask("a", below).approved()).isTrue();
-    Map<String, NodeMemory> at =
-        Map.of(
-            "a", NodeMemory.of(30, 100), "b", NodeMemory.of(50, 100), "c", NodeMemory.of(0, 100));
+    Map<String, NodeUsage> at =
+        Map.of("a", NodeUsage.of(30, 100), "b", NodeUsage.of(50, 100), "c", NodeUsage.of(0, 100));
     assertDenied(ask("a", at), "memory of node b would be at 65.0 %, not below 65.0 %");
   }
 
   @Test
   void theThresholdIsAPercentageOfEachNode() {
     // 40 spread over two nodes is 20 each: 10 % of 200, and 66.7 % of 30.
-    Map<String, NodeMemory> small =
-        Map.of("a", NodeMemory.of(40, 100), "b", NodeMemory.of(10, 200), "c", NodeMemory.of(0, 30));
+    Map<String, NodeUsage> small =
+        Map.of("a", NodeUsage.of(40, 100), "b", NodeUsage.of(10, 200), "c", NodeUsage.of(0, 30));
     assertDenied(ask("a", small), "memory of node c would be at 66.7 %, not below 65.0 %");
   }
 
   @Test
   void noNodeIsRemovedIfAMemoryIsUnknown() {
-    Map<String, NodeMemory> unknown =
+    Map<String, NodeUsage> unknown =
         Map.of(
             "a",
-            NodeMemory.of(30, 100),
+            NodeUsage.of(30, 100),
             "b",
-            NodeMemory.of(30, 100),
+            NodeUsage.of(30, 100),
             "c",
-            new NodeMemory(OptionalDouble.empty(), OptionalDouble.of(100)));
+            new NodeUsage(
+                new Use(OptionalDouble.empty(), OptionalDouble.of(100)), Optional.empty()));
     assertDenied(ask("a", unknown), "the memory of node c is not known");
+  }
+
+  private static Map<String, NodeUsage> cores(Use a, Use b) {
+    NodeUsage empty = NodeUsage.of(1, 100);
+    return Map.of("a", empty.withCpu(a), "b", empty.withCpu(b), "c", empty.withCpu(Use.of(0, 4)));
+  }
+
+  @Test
+  void theOthersMustCarryTheCpuToo() {
+    assertThat(ask("a", cores(Use.of(1, 4), Use.of(2, 4))).approved()).isTrue();
+    assertDenied(
+        ask("a", cores(Use.of(3.6, 4), Use.of(3.6, 4))),
+        "CPU of node b would be at 135.0 %, not below 65.0 %");
+    assertDenied(ask("a", cores(Use.of(1, 4), Use.UNKNOWN)), "the CPU of node b is not known");
+  }
+
+  @Test
+  void theCapacityAloneKnowsNoCooldownAndNoMinimum() {
+    Function<Map<String, NodeUsage>, Answer> capacity =
+        nodes ->
+            new ScaleInCheck(
+                    "a", nodes, true, Optional.of(Duration.ZERO), Optional.of(Duration.ZERO), RULES)
+                .capacity();
+    NodeUsage third = NodeUsage.of(32, 100);
+
+    assertThat(capacity.apply(Map.of("a", third, "b", third)).approved()).isTrue();
+    assertThat(capacity.apply(Map.of("a", third, "b", NodeUsage.of(33, 100))).approved()).isFalse();
+    assertDenied(capacity.apply(Map.of("a", third)), "there is no other node");
   }
 
   @Test

@@ -20,6 +20,10 @@ public enum Block {
   COOLDOWN_DOWN,
   /** Every trigger that fires is in its own cooldown. */
   TRIGGER_COOLDOWN,
+  /** The replicas of the last scale-up have not shown yet that they help. */
+  LAST_SCALE_UP,
+  /** More replicas did not lower the signals of the triggers that fire. */
+  INEFFECTIVE,
   /** The load has not been high for long enough. */
   UP_NOT_SUSTAINED,
   /** The count is the highest allowed. */

@@ -4,6 +4,7 @@ import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.Signal;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -12,6 +13,15 @@ import java.util.function.BiFunction;
 
 /** Conditions for a scale-down. All must hold, and a condition with a missing signal does not. */
 enum DownCondition {
+  /** It comes first, because these replicas give no signal. */
+  NOTHING_WARMS_UP(
+      (signals, policy) ->
+          signals.warm() < signals.running()
+              ? Optional.of(
+                  unmet(
+                      "%d of %d replicas warm up"
+                          .formatted(signals.running() - signals.warm(), signals.running())))
+              : Optional.empty()),
   AVERAGE_CPU_LOW(
       (signals, policy) ->
           below(signals, Signal.AVERAGE_CPU, policy.threshold(PolicyField.SCALE_DOWN_CPU))),
@@ -115,6 +125,15 @@ enum DownCondition {
   static boolean runningOnesIdle(Signals signals, ReactivePolicy policy) {
     return EnumSet.complementOf(EnumSet.of(ABOVE_THE_LOWEST, NOTHING_PENDING)).stream()
         .allMatch(condition -> condition.check.apply(signals, policy).isEmpty());
+  }
+
+  /** Returns the answers of all conditions that do not hold, except some. */
+  static List<Recommendation> unmetBut(
+      Set<DownCondition> others, Signals signals, ReactivePolicy policy) {
+    return Arrays.stream(values())
+        .filter(condition -> !others.contains(condition))
+        .flatMap(condition -> condition.check.apply(signals, policy).stream())
+        .toList();
   }
 
   /** Returns the answer for the first condition that does not hold; empty if all hold. */

@@ -2,6 +2,7 @@ package io.productify.optimizer.engine.reactive;
 
 import io.productify.optimizer.metrics.Signal;
 import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,16 +28,35 @@ final class Emergency {
             .needing(Optional.of(new NodeNeed(NodeNeed.Kind.REJECTED, replicas))));
   }
 
+  static boolean exceeds(Trigger trigger, Signals signals, ReactivePolicy policy) {
+    return switch (trigger) {
+      case MAX_CPU -> signals.exceeds(Signal.MAX_CPU, CPU_PERCENT);
+      case MAX_MEMORY -> signals.exceeds(policy.maxMemory(), MEMORY_PERCENT);
+      default -> false;
+    };
+  }
+
+  /** Tells whether the replicas of an emergency wait for a node, start or warm up. */
+  static boolean isUnderWay(RuleInput ruleInput) {
+    return ruleInput.timers().attempts().values().stream()
+        .filter(TriggerAttempt::emergency)
+        .map(TriggerAttempt::scaleUp)
+        .anyMatch(last -> last.isOpen() && ruleInput.signals().warm() < last.to());
+  }
+
+  /** One emergency follows another only after the replicas of the first have helped. */
   static Optional<Recommendation> overCeiling(RuleInput ruleInput) {
-    Set<Trigger> over = EnumSet.noneOf(Trigger.class);
     Signals signals = ruleInput.signals();
-    if (signals.exceeds(Signal.MAX_CPU, CPU_PERCENT)) {
-      over.add(Trigger.MAX_CPU);
-    }
-    if (signals.exceeds(ruleInput.policy().maxMemory(), MEMORY_PERCENT)) {
-      over.add(Trigger.MAX_MEMORY);
-    }
-    if (over.isEmpty()) {
+    Map<Trigger, TriggerAttempt> attempts = ruleInput.timers().attempts();
+    Set<Trigger> over = EnumSet.allOf(Trigger.class);
+    over.removeIf(trigger -> !exceeds(trigger, signals, ruleInput.policy()));
+    attempts.forEach(
+        (trigger, attempt) -> {
+          if (attempt.emergency() || attempt.scaleUp().isIneffective()) {
+            over.remove(trigger);
+          }
+        });
+    if (over.isEmpty() || isUnderWay(ruleInput)) {
       return Optional.empty();
     }
     // These triggers count here even during their own cooldown.

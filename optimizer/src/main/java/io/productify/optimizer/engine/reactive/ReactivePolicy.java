@@ -118,7 +118,7 @@ public record ReactivePolicy(Map<PolicyField, Object> values) {
       case AVERAGE_LIMIT_MEMORY, MAX_LIMIT_MEMORY -> ofLimit();
       // It is missing whenever there are no requests; a condition of its own checks it.
       case RESPONSE_MS -> false;
-      case ERROR_RATE, ROOM -> false;
+      case ERROR_RATE, ROOM, WARMING_UP -> false;
       default -> true;
     };
   }

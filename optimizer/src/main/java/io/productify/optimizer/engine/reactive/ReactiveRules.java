@@ -1,7 +1,12 @@
 package io.productify.optimizer.engine.reactive;
 
+import io.productify.optimizer.metrics.Signal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,6 +26,7 @@ public final class ReactiveRules {
           ScaleDown::waitingInVain,
           Cooldown::afterUp,
           Cooldown::afterDown,
+          ScaleDown::addedInVain,
           ScaleUp::triggered,
           ScaleDown::idle);
 
@@ -35,9 +41,13 @@ public final class ReactiveRules {
         .orElseThrow();
   }
 
-  /** Tells whether any trigger asks for replicas, so that the load counts as high. */
-  public static boolean upConditionsMet(Signals signals, ReactivePolicy policy) {
-    return ScaleUpScore.of(new RuleInput(signals, policy, Timers.FRESH)).any();
+  /** Tells whether a trigger that may help asks for replicas, so that the load counts as high. */
+  static boolean upConditionsMet(Signals signals, ReactivePolicy policy, Timers timers) {
+    return Arrays.stream(Trigger.values())
+        .anyMatch(
+            trigger ->
+                timers.ineffective(trigger).isEmpty()
+                    && trigger.overage(signals, policy).isPresent());
   }
 
   /** Tells whether every condition for a scale-down holds, so that the load counts as low. */
@@ -53,6 +63,36 @@ public final class ReactiveRules {
    */
   public static int lowestSafeCount(RuleInput ruleInput) {
     return ScaleDownFloor.of(ruleInput);
+  }
+
+  /**
+   * Returns all that prevents a scale-down even if the CPU is idle. While replicas warm up, it is
+   * not known.
+   *
+   * @param planned whether another engine plans the scale-down
+   */
+  public static List<Recommendation> scaleDownBlockers(RuleInput ruleInput, boolean planned) {
+    Signals signals = ruleInput.signals();
+    if (signals.warm() < signals.running()) {
+      return List.of();
+    }
+    Signals idle = signals;
+    for (Signal cpu : List.of(Signal.AVERAGE_CPU, Signal.MAX_CPU)) {
+      idle = signals.of(cpu).isPresent() ? idle.with(cpu, 0) : idle;
+    }
+    List<Recommendation> blockers = new ArrayList<>();
+    Guards.incoherent(ruleInput).or(() -> Guards.disabled(ruleInput)).ifPresent(blockers::add);
+    Set<DownCondition> others = EnumSet.of(DownCondition.ABOVE_THE_LOWEST);
+    if (planned && signals.of(ruleInput.policy().averageMemory()).isPresent()) {
+      others.add(DownCondition.AVERAGE_MEMORY_LOW);
+      ScaleDown.memoryTooFull(ruleInput).ifPresent(blockers::add);
+    }
+    if (planned && signals.of(Signal.RESPONSE_MS).isPresent()) {
+      others.add(DownCondition.RESPONSES_FAST);
+      ScaleDown.responsesTooSlow(ruleInput).ifPresent(blockers::add);
+    }
+    blockers.addAll(DownCondition.unmetBut(others, idle, ruleInput.policy()));
+    return blockers.stream().distinct().toList();
   }
 
   /** Returns the need of replicas that have waited for a node too long, also during a cooldown. */

@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -20,9 +21,14 @@ import java.util.stream.Collectors;
  * @param target the last count that was answered or adopted
  * @param since when the current conditions began, and the last signals
  * @param triggered when each trigger last scaled up
+ * @param attempts the scale-ups that are not known to have helped, by their trigger
  */
 public record ReactiveState(
-    Optional<Acted> acted, Optional<Integer> target, Since since, Map<Trigger, Instant> triggered) {
+    Optional<Acted> acted,
+    Optional<Integer> target,
+    Since since,
+    Map<Trigger, Instant> triggered,
+    Map<Trigger, TriggerAttempt> attempts) {
 
   /** After this time a missing signal counts as no longer in use. */
   private static final Duration LOST_FOR = Duration.ofHours(1);
@@ -34,7 +40,7 @@ public record ReactiveState(
 
   /** The state of an application that is seen for the first time. */
   public static final ReactiveState NEW =
-      new ReactiveState(Optional.empty(), Optional.empty(), Since.NEVER, Map.of());
+      new ReactiveState(Optional.empty(), Optional.empty(), Since.NEVER, Map.of(), Map.of());
 
   /**
    * A change of the count.
@@ -94,6 +100,7 @@ public record ReactiveState(
 
   public ReactiveState {
     triggered = Map.copyOf(triggered);
+    attempts = Map.copyOf(attempts);
   }
 
   /**
@@ -135,7 +142,35 @@ public record ReactiveState(
 
   /** Returns the state after measurements were taken, before the request is answered. */
   public ReactiveState after(Seen seen, ReactivePolicy policy) {
-    return new ReactiveState(acted, target, since.at(seen.now()), triggered).judged(seen, policy);
+    Signals signals = signals(seen);
+    Map<Trigger, TriggerAttempt> open = new EnumMap<>(Trigger.class);
+    attempts.forEach(
+        (trigger, attempt) ->
+            attempt
+                .after(trigger, signals, policy, seen.now())
+                .ifPresent(next -> open.put(trigger, next)));
+    boolean heldBack = wasHeldBack(signals.total());
+    return new ReactiveState(
+            heldBack ? Optional.empty() : acted,
+            heldBack ? Optional.of(signals.total()) : target,
+            since.at(seen.now()),
+            triggered,
+            open)
+        .judged(seen, policy);
+  }
+
+  /**
+   * Tells whether the last answer was a scale-down that the caller did not apply. It must start no
+   * cooldown, or it could never outlast the caller's stabilization window.
+   */
+  private boolean wasHeldBack(int total) {
+    return acted
+        .filter(
+            last ->
+                last.to() < last.from()
+                    && last.from() == total
+                    && since.last().equals(Optional.of(last.at())))
+        .isPresent();
   }
 
   private ReactiveState judged(Seen seen, ReactivePolicy policy) {
@@ -143,13 +178,17 @@ public record ReactiveState(
     boolean coherent = policy.incoherence().isEmpty();
     Since next =
         new Since(
-            held(coherent && ReactiveRules.upConditionsMet(signals, policy), since.up(), seen),
+            held(
+                coherent
+                    && ReactiveRules.upConditionsMet(signals, policy, timers(policy, seen.now())),
+                since.up(),
+                seen),
             held(coherent && ReactiveRules.downConditionsMet(signals, policy), since.down(), seen),
             queuedSince(signals, seen.now()),
             seen.samples().after(since.samples()).over(since.samples()),
             since.last(),
             since.interval());
-    return new ReactiveState(acted, target, next, triggered);
+    return new ReactiveState(acted, target, next, triggered, attempts);
   }
 
   private static Optional<Instant> held(boolean met, Optional<Instant> before, Seen seen) {
@@ -171,7 +210,8 @@ public record ReactiveState(
         length(since.down(), now),
         acted.filter(last -> last.to() > last.from()).map(last -> Duration.between(last.at(), now)),
         acted.filter(last -> last.to() < last.from()).map(last -> Duration.between(last.at(), now)),
-        muted);
+        muted,
+        attempts);
   }
 
   /** Returns the input of the reactive rules. */
@@ -197,7 +237,7 @@ public record ReactiveState(
     Map<Trigger, Instant> others = new EnumMap<>(Trigger.class);
     others.putAll(triggered);
     others.values().removeIf(lost.get().at()::equals);
-    return new ReactiveState(Optional.empty(), target, since, others);
+    return new ReactiveState(Optional.empty(), target, since, others, attempts);
   }
 
   /** A change takes a while to show. Until then the old count is not a change by hand. */
@@ -227,12 +267,12 @@ public record ReactiveState(
   public ReactiveState restored(Acted change, Set<Trigger> fired) {
     return acted.filter(own -> !own.at().isBefore(change.at())).isPresent()
         ? this
-        : new ReactiveState(Optional.of(change), target, since, times(change, fired));
+        : new ReactiveState(Optional.of(change), target, since, times(change, fired), attempts);
   }
 
   /** Returns the state with the target from before a restart, or from another instance. */
   public ReactiveState restored(int count) {
-    return new ReactiveState(acted, Optional.of(count), since, triggered);
+    return new ReactiveState(acted, Optional.of(count), since, triggered, attempts);
   }
 
   /** Only scale-ups start trigger cooldowns. */
@@ -255,9 +295,29 @@ public record ReactiveState(
   /** Returns the state after a count was answered. */
   public ReactiveState answered(Acted change, Set<Trigger> fired) {
     if (change.from() == change.to()) {
-      return new ReactiveState(acted, Optional.of(change.to()), since, triggered);
+      return new ReactiveState(acted, Optional.of(change.to()), since, triggered, attempts);
     }
     return new ReactiveState(
-        Optional.of(change), Optional.of(change.to()), since, times(change, fired));
+        Optional.of(change), Optional.of(change.to()), since, times(change, fired), attempts);
+  }
+
+  /** Returns the state after a count was answered. A scale-up by the rules now has to help. */
+  public ReactiveState answered(Acted change, RuleInput input) {
+    Recommendation recommendation = input.recommendation();
+    Map<Trigger, TriggerAttempt> begun = new EnumMap<>(Trigger.class);
+    begun.putAll(attempts);
+    if (recommendation.change() > 0 && change.to() > change.from()) {
+      Arrays.stream(Trigger.values())
+          .filter(trigger -> trigger.fires(input.signals(), input.policy()))
+          .filter(trigger -> input.timers().ineffective(trigger).isEmpty())
+          .forEach(
+              trigger ->
+                  begun.merge(
+                      trigger,
+                      TriggerAttempt.of(trigger, input, change),
+                      (open, next) -> next.emergency() ? next : open));
+    }
+    return new ReactiveState(acted, target, since, triggered, begun)
+        .answered(change, recommendation.fired());
   }
 }

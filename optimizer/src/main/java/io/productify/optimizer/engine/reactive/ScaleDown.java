@@ -3,9 +3,14 @@ package io.productify.optimizer.engine.reactive;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.Signal;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Removes replicas when every condition has held for long enough and the other replicas can take
@@ -22,6 +27,13 @@ final class ScaleDown {
 
   /** A load that is exactly the work of n replicas can be slightly more as a double. */
   private static final double ROUNDING = 1e-9;
+
+  /** The conditions that fail while a trigger's signal is high. */
+  private static final Map<Trigger, DownCondition> KEPT_BY =
+      Map.of(
+          Trigger.AVERAGE_MEMORY, DownCondition.AVERAGE_MEMORY_LOW,
+          Trigger.MAX_MEMORY, DownCondition.AVERAGE_MEMORY_LOW,
+          Trigger.RESPONSE_TIME, DownCondition.RESPONSES_FAST);
 
   private ScaleDown() {}
 
@@ -51,6 +63,39 @@ final class ScaleDown {
         spare > 0 && signals.exceeds(Signal.QUEUED_SECONDS, patience.getAsDouble())
             ? Recommendation.change(-spare, ScaleUpScore.NONE, text)
             : Recommendation.change(0, ScaleUpScore.NONE, text).needing(ScaleUp.stuck(ruleInput)));
+  }
+
+  /**
+   * Gives back the replicas that lowered neither memory nor response time, once the CPU is idle.
+   * The signal that asked for them would keep them for ever.
+   */
+  static Optional<Recommendation> addedInVain(RuleInput ruleInput) {
+    Signals signals = ruleInput.signals();
+    ReactivePolicy policy = ruleInput.policy();
+    Map<Trigger, DownCondition> inVain = new EnumMap<>(KEPT_BY);
+    inVain.keySet().removeIf(trigger -> ruleInput.timers().ineffective(trigger).isEmpty());
+    int kept =
+        inVain.keySet().stream()
+            .flatMap(trigger -> ruleInput.timers().ineffective(trigger).stream())
+            .mapToInt(ScaleUpAttempt::from)
+            .reduce(policy.min(), Math::max);
+    int step = Math.min(signals.total() - kept, policy.whole(PolicyField.SCALE_DOWN_MAX_STEP));
+    if (inVain.isEmpty()
+        || step < 1
+        || Arrays.stream(Trigger.values())
+            .anyMatch(trigger -> !inVain.containsKey(trigger) && trigger.fires(signals, policy))
+        || !DownCondition.unmetBut(Set.copyOf(inVain.values()), signals, policy).isEmpty()) {
+      return Optional.empty();
+    }
+    return IntStream.iterate(step, fewer -> fewer > 0, fewer -> fewer - 1)
+        .filter(fewer -> othersTooBusy(ruleInput, fewer).isEmpty())
+        .mapToObj(
+            fewer ->
+                Recommendation.change(
+                    -fewer,
+                    ScaleUpScore.NONE,
+                    "more replicas did not lower " + ScaleUpScore.names(inVain.keySet())))
+        .findFirst();
   }
 
   private static Optional<Recommendation> notSustained(RuleInput ruleInput) {

@@ -17,21 +17,30 @@ final class ScaleUp {
       return Optional.empty();
     }
     Recommendation decided =
-        muted(score)
+        muted(ruleInput, score)
             .or(() -> notSustained(ruleInput, score))
             .orElseGet(() -> bounded(ruleInput, score, score.step(), "load"));
     return Optional.of(decided.needing(stuck(ruleInput).or(decided::nodeNeed)));
   }
 
-  /** A trigger in its own cooldown cannot scale up alone. */
-  private static Optional<Recommendation> muted(ScaleUpScore score) {
-    return score.fired().isEmpty()
-        ? Optional.of(
-            Recommendation.blocked(
-                Block.TRIGGER_COOLDOWN,
-                score,
-                "in their own cooldown: " + ScaleUpScore.names(score.muted())))
-        : Optional.empty();
+  /** A muted trigger cannot scale up alone. */
+  private static Optional<Recommendation> muted(RuleInput ruleInput, ScaleUpScore score) {
+    if (!score.fired().isEmpty()) {
+      return Optional.empty();
+    }
+    Timers timers = ruleInput.timers();
+    String names = ScaleUpScore.names(score.muted());
+    if (score.muted().stream().allMatch(trigger -> timers.ineffective(trigger).isPresent())) {
+      return Optional.of(
+          Recommendation.blocked(Block.INEFFECTIVE, score, "more replicas did not lower " + names));
+    }
+    return Optional.of(
+        score.muted().stream().anyMatch(timers.attempts()::containsKey)
+                || Emergency.isUnderWay(ruleInput)
+            ? Recommendation.blocked(
+                Block.LAST_SCALE_UP, score, names + ": the last scale-up has not helped yet")
+            : Recommendation.blocked(
+                Block.TRIGGER_COOLDOWN, score, "in their own cooldown: " + names));
   }
 
   /** A short spike does not scale up. Allocations that wait for a node do so at once. */
@@ -67,15 +76,18 @@ final class ScaleUp {
             score.value());
     String limit = room < wanted ? ", at the highest count of " + max : "";
     if (room <= 0) {
-      return Recommendation.blocked(Block.AT_MAX, score, why + limit).needing(atMax(wanted));
+      return Recommendation.blocked(Block.AT_MAX, score, why + limit).needing(atMax(score, wanted));
     }
     int step = Math.min(wanted, room);
     return Recommendation.change(step, score, why + limit)
-        .needing(step == room ? atMax(Math.max(1, wanted - step)) : Optional.empty());
+        .needing(step == room ? atMax(score, Math.max(1, wanted - step)) : Optional.empty());
   }
 
-  private static Optional<NodeNeed> atMax(int replicas) {
-    return Optional.of(new NodeNeed(NodeNeed.Kind.AT_MAX, replicas));
+  /** Memory alone asks for no node: many runtimes fill it at any load. */
+  private static Optional<NodeNeed> atMax(ScaleUpScore score, int replicas) {
+    return score.fired().stream().allMatch(Trigger::isMemory)
+        ? Optional.empty()
+        : Optional.of(new NodeNeed(NodeNeed.Kind.AT_MAX, replicas));
   }
 
   /** Returns the need for nodes of allocations that have waited for one too long. */

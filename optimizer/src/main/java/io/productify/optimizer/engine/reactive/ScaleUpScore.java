@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
  *
  * @param value 0 if no trigger counts, else 0.30 to 1
  * @param fired triggers that fire and count
- * @param muted triggers that fire during their own cooldown, and do not count
+ * @param muted triggers that fire and do not count: in their own cooldown, or until their last
+ *     scale-up has helped
  */
 record ScaleUpScore(double value, Set<Trigger> fired, Set<Trigger> muted) {
 
@@ -45,9 +46,12 @@ record ScaleUpScore(double value, Set<Trigger> fired, Set<Trigger> muted) {
     return new ScaleUpScore(fired.isEmpty() ? 0 : Math.min(1, BASE + sum), fired, muted);
   }
 
-  /** Waiting allocations always count: no other trigger reports them. */
+  /** Waiting allocations have no cooldown: no other trigger reports them. */
   private static boolean isMuted(Trigger trigger, RuleInput ruleInput) {
-    return trigger != Trigger.PENDING_STUCK && ruleInput.timers().muted().contains(trigger);
+    Timers timers = ruleInput.timers();
+    return timers.attempts().containsKey(trigger)
+        || Emergency.isUnderWay(ruleInput)
+        || (trigger != Trigger.PENDING_STUCK && timers.muted().contains(trigger));
   }
 
   /** Tells whether any trigger fires, muted or not. */

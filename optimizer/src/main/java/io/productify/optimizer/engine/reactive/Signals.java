@@ -54,6 +54,11 @@ public record Signals(int running, int pending, Map<Signal, Double> measured, Se
     return Math.addExact(running, pending);
   }
 
+  /** Returns the number of running replicas that are past their warm-up. */
+  int warm() {
+    return (int) Math.max(0, running - of(Signal.WARMING_UP).orElse(0));
+  }
+
   /** Returns these signals with one value changed. */
   public Signals with(Signal signal, double value) {
     Map<Signal, Double> changed = new EnumMap<>(Signal.class);

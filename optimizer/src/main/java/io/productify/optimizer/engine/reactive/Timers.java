@@ -1,6 +1,7 @@
 package io.productify.optimizer.engine.reactive;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -12,13 +13,15 @@ import java.util.Set;
  * @param sinceUp time since the last change of the count, if it was a scale-up
  * @param sinceDown time since the last change of the count, if it was a scale-down
  * @param muted triggers in their own cooldown
+ * @param attempts the scale-ups that are not known to have helped, by their trigger
  */
 public record Timers(
     Duration highFor,
     Duration lowFor,
     Optional<Duration> sinceUp,
     Optional<Duration> sinceDown,
-    Set<Trigger> muted) {
+    Set<Trigger> muted,
+    Map<Trigger, TriggerAttempt> attempts) {
 
   /** The timers of an application that is seen for the first time. */
   public static final Timers FRESH =
@@ -26,5 +29,23 @@ public record Timers(
 
   public Timers {
     muted = Set.copyOf(muted);
+    attempts = Map.copyOf(attempts);
+  }
+
+  /** Creates timers without an attempt. */
+  public Timers(
+      Duration highFor,
+      Duration lowFor,
+      Optional<Duration> sinceUp,
+      Optional<Duration> sinceDown,
+      Set<Trigger> muted) {
+    this(highFor, lowFor, sinceUp, sinceDown, muted, Map.of());
+  }
+
+  /** Returns the scale-up of a trigger if it did not help. */
+  Optional<ScaleUpAttempt> ineffective(Trigger trigger) {
+    return Optional.ofNullable(attempts.get(trigger))
+        .map(TriggerAttempt::scaleUp)
+        .filter(ScaleUpAttempt::isIneffective);
   }
 }

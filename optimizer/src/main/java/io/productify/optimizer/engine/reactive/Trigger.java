@@ -54,12 +54,14 @@ public enum Trigger {
       (signals, policy) ->
           timesOver(
               signals, Signal.REQUEST_RATE, policy.optional(PolicyField.SCALE_UP_REQUEST_RATE))),
-  /** Mean response time. */
+  /** Mean response time. It includes replicas that warm up, so it counts only without them. */
   RESPONSE_TIME(
       0.20,
       (signals, policy) ->
-          timesOver(
-              signals, Signal.RESPONSE_MS, policy.optional(PolicyField.SCALE_UP_RESPONSE_MS))),
+          signals.exceeds(Signal.WARMING_UP, 0)
+              ? OptionalDouble.empty()
+              : timesOver(
+                  signals, Signal.RESPONSE_MS, policy.optional(PolicyField.SCALE_UP_RESPONSE_MS))),
   /** Allocations that have waited for a node too long. The overage is always 1. */
   PENDING_STUCK(
       0.30,
@@ -86,6 +88,29 @@ public enum Trigger {
    */
   OptionalDouble overage(Signals signals, ReactivePolicy policy) {
     return overage.apply(signals, policy);
+  }
+
+  /** Tells whether the signal exceeds the threshold, or the ceiling of an emergency. */
+  boolean fires(Signals signals, ReactivePolicy policy) {
+    return overage(signals, policy).isPresent() || Emergency.exceeds(this, signals, policy);
+  }
+
+  Signal signal(ReactivePolicy policy) {
+    return switch (this) {
+      case AVERAGE_CPU -> Signal.AVERAGE_CPU;
+      case MAX_CPU -> Signal.MAX_CPU;
+      case AVERAGE_MEMORY -> policy.averageMemory();
+      case MAX_MEMORY -> policy.maxMemory();
+      case THROTTLE -> Signal.THROTTLE;
+      case CONNECTIONS -> Signal.CONNECTIONS;
+      case REQUEST_RATE -> Signal.REQUEST_RATE;
+      case RESPONSE_TIME -> Signal.RESPONSE_MS;
+      case PENDING_STUCK -> Signal.QUEUED_SECONDS;
+    };
+  }
+
+  boolean isMemory() {
+    return this == AVERAGE_MEMORY || this == MAX_MEMORY;
   }
 
   /** Returns the weight of the overage in the score. */

@@ -190,7 +190,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
       queries.putAll(ReplicaSizes.queries(target));
     }
     if (query.signals()) {
-      queries.putAll(signals.queries(target, intervals.spans(target.app()), dialect));
+      queries.putAll(
+          signals.queries(target, intervals.spans(target.app()), dialect, query.warmUp()));
     }
     RateSpans spans = intervals.spans(target.app());
     outcomes(query, spans, dialect).ifPresent(asked -> queries.putAll(asked.of(target, spans)));

@@ -4,10 +4,10 @@ import static java.util.stream.Collectors.toMap;
 
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.metrics.NodeMemorySource;
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
 import io.productify.optimizer.metrics.NodeSource;
 import io.productify.optimizer.metrics.NodeSource.ClusterNode;
+import io.productify.optimizer.metrics.NodeUsageSource;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
@@ -20,13 +20,10 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -38,18 +35,17 @@ import org.jboss.logging.Logger;
  * answer is a failure. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusSignals
-    implements SignalSource, NodeSource, NodeMemorySource, AutoCloseable {
+    implements SignalSource, NodeSource, NodeUsageSource, AutoCloseable {
 
   private static final double SECONDS_PER_MILLI = 1e-3;
   private static final double SHARE_PER_PERCENT = 1e-2;
-
-  static final String ACTIVE = "node_status=\"ready\",node_scheduling_eligibility=\"eligible\"";
 
   private final SignalSettings settings;
   private final PrometheusSettings prometheus;
   private final PrometheusClient client;
   private final BackgroundClient background;
   private final SignalReader signals;
+  private final NodeReader nodes;
   private final ScrapeIntervals intervals;
   private final Duration soon;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
@@ -62,6 +58,7 @@ public final class PrometheusSignals
     this.client = new PrometheusClient(vertx, prometheus.endpoint(), onAnswer);
     this.background = new BackgroundClient(vertx, prometheus, onAnswer);
     this.signals = new SignalReader(prometheus, settings);
+    this.nodes = new NodeReader(client, settings);
     this.intervals = new ScrapeIntervals(prometheus);
     this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
@@ -76,12 +73,18 @@ public final class PrometheusSignals
 
   @Override
   public CompletionStage<SignalReading> read(ScalingTarget target, Instant now) {
+    return readWarm(target, Duration.ZERO, now);
+  }
+
+  @Override
+  public CompletionStage<SignalReading> readWarm(
+      ScalingTarget target, Duration warmUp, Instant now) {
     boolean due = intervals.isDue(target.app(), now);
     Uni<PrometheusAnswer> all =
         client.inDialect(
             dialect -> {
               Map<String, String> queries =
-                  signals.queries(target, intervals.spans(target.app()), dialect);
+                  signals.queries(target, intervals.spans(target.app()), dialect, warmUp);
               ScrapeIntervals.query(LoadQueries.of(prometheus.series(), target, dialect))
                   .filter(query -> due)
                   .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
@@ -207,80 +210,12 @@ public final class PrometheusSignals
 
   @Override
   public CompletionStage<List<ClusterNode>> nodes(Instant now) {
-    String total = hostMemory(SignalSeries.HOST_MEMORY_TOTAL);
-    return client
-        .instant(List.of(total), total, now)
-        .map(answer -> answer.requireWhole().stream().map(this::node).toList())
-        .map(nodes -> nonEmpty(nodes, total))
-        .subscribeAsCompletionStage();
-  }
-
-  /** An answer without nodes means that the metric is missing. */
-  private static List<ClusterNode> nonEmpty(List<ClusterNode> nodes, String series) {
-    if (nodes.isEmpty()) {
-      throw new MetricsUnavailableException("no series of any node", List.of(series));
-    }
-    return nodes;
-  }
-
-  private ClusterNode node(SampleSeries series) {
-    boolean schedulable =
-        series.label("node_status").equals("ready")
-            && series.label("node_scheduling_eligibility").equals("eligible");
-    return new ClusterNode(
-        series.label(settings.nodeLabel()),
-        schedulable,
-        new ClusterNode.Place(
-            series.label("node_class"), series.label("node_pool"), series.label("datacenter")),
-        Optional.empty());
+    return nodes.nodes(now).subscribeAsCompletionStage();
   }
 
   @Override
-  public CompletionStage<Map<String, NodeMemory>> memory(String pool, Instant now) {
-    String labels = "{" + ACTIVE + ",node_pool=" + PromQl.quoted(pool) + "}";
-    Uni<Map<String, Double>> used = byNode(SignalSeries.HOST_MEMORY_USED, labels, now);
-    Uni<Map<String, Double>> total = byNode(SignalSeries.HOST_MEMORY_TOTAL, labels, now);
-    return Uni.combine()
-        .all()
-        .unis(used, total)
-        .collectFailures()
-        .with(PrometheusSignals::memory)
-        .onFailure()
-        .transform(PrometheusClient::joined)
-        .subscribeAsCompletionStage();
-  }
-
-  private Uni<Map<String, Double>> byNode(SignalSeries series, String labels, Instant now) {
-    String name = hostMemory(series);
-    return client
-        .instant(List.of(name), name + labels, now)
-        .map(
-            answer -> {
-              Map<String, Double> byNode = new HashMap<>();
-              for (SampleSeries one : answer.requireWhole()) {
-                PrometheusAnswer.finite(List.of(one))
-                    .forEach(value -> byNode.put(one.label(settings.nodeLabel()), value));
-              }
-              return byNode;
-            });
-  }
-
-  private static Map<String, NodeMemory> memory(
-      Map<String, Double> used, Map<String, Double> total) {
-    Map<String, NodeMemory> memory = new HashMap<>();
-    Set<String> nodes = new HashSet<>(total.keySet());
-    nodes.addAll(used.keySet());
-    nodes.forEach(node -> memory.put(node, new NodeMemory(known(used, node), known(total, node))));
-    return memory;
-  }
-
-  private static OptionalDouble known(Map<String, Double> values, String node) {
-    Double value = values.get(node);
-    return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
-  }
-
-  private String hostMemory(SignalSeries series) {
-    return settings.nameOf(series).orElseThrow();
+  public CompletionStage<Map<String, NodeUsage>> usage(String pool, Instant now) {
+    return nodes.usage(pool, now).subscribeAsCompletionStage();
   }
 
   @Override

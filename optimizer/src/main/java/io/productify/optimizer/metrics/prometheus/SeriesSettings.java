@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -64,11 +65,26 @@ public record SeriesSettings(
     return nameOf(Series.REQUEST_RATE.metrics().get(0));
   }
 
-  /** Returns the condition that a label holds a name, or one of its aliases. */
-  LabelMatcher named(String label, String name) {
+  /**
+   * Returns the condition that a label holds one of the names in a list with commas, or an alias.
+   * Traefik 2 calls the provider of a Swarm service {@code docker}.
+   */
+  LabelMatcher named(String label, String names) {
     Set<String> values = new LinkedHashSet<>();
-    values.add(name);
-    values.addAll(appAliases.getOrDefault(name, List.of()));
+    for (String name :
+        Pattern.compile(",")
+            .splitAsStream(names)
+            .map(String::strip)
+            .filter(one -> !one.isEmpty())
+            .toList()) {
+      values.add(name);
+      values.add(name.replaceFirst("@swarm$", "@docker"));
+      values.addAll(appAliases.getOrDefault(name, List.of()));
+    }
+    // An empty expression would match every series without the label.
+    if (values.isEmpty()) {
+      values.add(names);
+    }
     return new LabelMatcher(
         label, "=~", values.stream().map(PromQl::literal).collect(Collectors.joining("|")));
   }

@@ -6,6 +6,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.metrics.load.Selector;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,24 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * Writes the query for each signal, and for each column of a usage history.
- *
- * <p>Metrics of allocations are joined by allocation id and task. The memory of their node is
- * joined by scrape target, since the same Nomad client exports both.
- */
+/** Writes the query for each signal, and for each column of a usage history. */
 final class SignalQueries {
-
-  /** Largest real memory limit, 128 GiB: kernels report a higher one if there is none. */
-  private static final long MOST_BYTES_OF_A_LIMIT = 128L << 30;
-
-  /** A scheduling period takes 100 ms, which is 10 % of a second. */
-  private static final int PERCENT_OF_A_PERIOD = 10;
 
   /** Time for which a failed allocation counts. */
   private static final String RECENTLY = "[5m]";
-
-  private static final String SAME_ALLOCATION = " / on (alloc_id, task) ";
 
   /** Columns of a usage history that are signals. */
   private static final Map<Usage, Signal> USAGE_SIGNALS =
@@ -52,25 +40,30 @@ final class SignalQueries {
     this.rateWindowSeconds = prometheus.window().rateWindowSeconds();
   }
 
-  /** Returns the query of every signal that can be read of a target. */
-  Map<Signal, String> of(ScalingTarget target) {
-    return of(target, rateWindowSeconds);
-  }
-
-  /** Returns them with another range for the rates of the application's own counters. */
-  Map<Signal, String> of(ScalingTarget target, int span) {
+  /**
+   * Returns the query of every signal that can be read of a target.
+   *
+   * @param span range for the rates of the application's own counters
+   * @param warmUp time after its start in which a replica gives no signal
+   */
+  Map<Signal, String> of(ScalingTarget target, int span, Duration warmUp) {
     Map<Signal, String> queries = new EnumMap<>(Signal.class);
-    cpu(queries, target);
-    memory(queries, target);
+    queries.putAll(new AllocationQueries(settings, target, rateWindowSeconds).ofWarm(warmUp));
     group(queries, target);
     room(target).ifPresent(query -> queries.put(Signal.ROOM, query));
     application(queries, target, span);
     return queries;
   }
 
+  /** Returns them for replicas of any age. */
+  Map<Signal, String> of(ScalingTarget target) {
+    return of(target, rateWindowSeconds, Duration.ZERO);
+  }
+
   /** Returns the query of every column of a usage history that can be read of a target. */
   Map<Usage, String> usage(ScalingTarget target) {
     Map<Signal, String> signals = of(target);
+    signals.putAll(new AllocationQueries(settings, target, rateWindowSeconds).cpuOfAll());
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
     USAGE_SIGNALS.forEach(
         (usage, signal) ->
@@ -177,62 +170,11 @@ final class SignalQueries {
     return selector(SignalSeries.CPU_TICKS, target).map("max(timestamp(%s))"::formatted);
   }
 
-  private void cpu(Map<Signal, String> queries, ScalingTarget target) {
-    String allocated = new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED);
-    selector(SignalSeries.CPU_TICKS, target)
-        .map(ticks -> "100 * %s%s(%s > 0)".formatted(ticks, SAME_ALLOCATION, allocated))
-        .ifPresent(
-            percent -> {
-              both(queries, percent, Signal.AVERAGE_CPU, Signal.MAX_CPU);
-              String measured =
-                  target.task().isEmpty() ? "max by (alloc_id) (%s)".formatted(percent) : percent;
-              queries.put(Signal.MEASURED, "count(%s)".formatted(measured));
-            });
-    settings
-        .nameOf(SignalSeries.THROTTLED_PERIODS)
-        .map(
-            name ->
-                new NomadSeries(target)
-                    .ofTask(name, periods -> "rate(%s[%ds])".formatted(periods, rateWindowSeconds)))
-        .map(rate -> "avg(clamp_max(%d * %s, 100))".formatted(PERCENT_OF_A_PERIOD, rate))
-        .ifPresent(query -> queries.put(Signal.THROTTLE, query));
-  }
-
-  private void memory(Map<Signal, String> queries, ScalingTarget target) {
-    Optional<String> usage = selector(SignalSeries.MEMORY_USAGE, target);
-    String limit = new NomadSeries(target).ofTask(MetricNames.ALLOCS_MEMORY_ALLOCATED);
-    usage
-        .map(
-            used ->
-                "100 * %s%s(%s > 0 <= %d)"
-                    .formatted(used, SAME_ALLOCATION, limit, MOST_BYTES_OF_A_LIMIT))
-        .ifPresent(
-            percent ->
-                both(queries, percent, Signal.AVERAGE_LIMIT_MEMORY, Signal.MAX_LIMIT_MEMORY));
-    usage
-        .flatMap(
-            used ->
-                settings
-                    .nameOf(SignalSeries.HOST_MEMORY_TOTAL)
-                    .map(
-                        total ->
-                            "100 * %s / on (instance) group_left () (max by (instance) (%s) > 0)"
-                                .formatted(used, total)))
-        .ifPresent(
-            percent -> both(queries, percent, Signal.AVERAGE_NODE_MEMORY, Signal.MAX_NODE_MEMORY));
-  }
-
-  private static void both(
-      Map<Signal, String> queries, String percent, Signal average, Signal max) {
-    queries.put(average, "avg(%s)".formatted(percent));
-    queries.put(max, "max(%s)".formatted(percent));
-  }
-
   /** Counts the replicas that fit on the active nodes of the pools in which the group runs. */
   private Optional<String> room(ScalingTarget target) {
     NomadSeries nomad = new NomadSeries(target);
     String cpu = nomad.ofGroup(MetricNames.ALLOCS_CPU_ALLOCATED);
-    String fitting = "(%s{" + PrometheusSignals.ACTIVE + "} / scalar(max(sum by (alloc_id) (%s))))";
+    String fitting = "(%s{" + NodeReader.ACTIVE + "} / scalar(max(sum by (alloc_id) (%s))))";
     return settings
         .nameOf(SignalSeries.FREE_CPU)
         .filter(name -> nomad.knowsGroup())
@@ -259,12 +201,17 @@ final class SignalQueries {
             SignalSeries.FAILED,
             target,
             failed -> "%1$s - min_over_time(%1$s%2$s)".formatted(failed, RECENTLY))
-        .map("sum(%s)"::formatted)
+        .map(SignalQueries::ofOneServer)
         .ifPresent(query -> queries.put(Signal.FAILED, query));
   }
 
   private Optional<String> summary(SignalSeries metric, ScalingTarget target) {
-    return ofGroup(metric, target, UnaryOperator.identity()).map("sum(%s)"::formatted);
+    return ofGroup(metric, target, UnaryOperator.identity()).map(SignalQueries::ofOneServer);
+  }
+
+  /** After an election, the old leader exports its job summaries for another minute. */
+  private static String ofOneServer(String summaries) {
+    return "sum(max by (namespace, job, exported_job, task_group) (%s))".formatted(summaries);
   }
 
   /** Without a known group these metrics would cover all groups, so they are not read. */

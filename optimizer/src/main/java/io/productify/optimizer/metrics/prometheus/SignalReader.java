@@ -4,6 +4,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
 import io.smallrye.mutiny.Uni;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -26,7 +27,8 @@ final class SignalReader {
           Signal.AVERAGE_NODE_MEMORY,
           Signal.MAX_NODE_MEMORY,
           Signal.AVERAGE_LIMIT_MEMORY,
-          Signal.MAX_LIMIT_MEMORY);
+          Signal.MAX_LIMIT_MEMORY,
+          Signal.WARMING_UP);
 
   private static final String MEASURED_AT = "measured_at";
   private static final String JOBS = "jobs";
@@ -41,11 +43,12 @@ final class SignalReader {
   }
 
   /** Returns the queries by their names. */
-  Map<String, String> queries(ScalingTarget target, RateSpans spans, Dialect dialect) {
+  Map<String, String> queries(
+      ScalingTarget target, RateSpans spans, Dialect dialect, Duration warmUp) {
     SignalQueries written = new SignalQueries(prometheus, settings, dialect);
     Map<String, String> queries = new LinkedHashMap<>();
     written
-        .of(target, spans.seconds())
+        .of(target, spans.seconds(), warmUp)
         .forEach((signal, text) -> queries.put(signal.label(), text));
     written.newestSample(target).ifPresent(query -> queries.put(MEASURED_AT, query));
     queries.put(JOBS, written.jobs(target));

@@ -37,7 +37,7 @@ class ReactivePropertiesTest {
         measured.put(signal, level * 100 * random.nextDouble());
       }
     }
-    for (Signal count : List.of(Signal.FAILED, Signal.REJECTED, Signal.QUEUED)) {
+    for (Signal count : List.of(Signal.FAILED, Signal.REJECTED, Signal.QUEUED, Signal.WARMING_UP)) {
       measured.computeIfPresent(count, (signal, v) -> random.nextInt(5) == 0 ? 1.0 : 0.0);
     }
     int running = random.nextInt(12);

@@ -10,8 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
 import io.productify.optimizer.metrics.NodeSource.ClusterNode;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SignalReading;
@@ -108,7 +109,7 @@ class PrometheusSignalsTest {
 
   @Test
   void oneSignalTakesOneQuery() {
-    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(42));
+    answer("avg(100 * (avg_over_time(nomad_client_allocs_cpu_total_ticks", value(42));
     assertThat(signals.read(SHOP, Signal.AVERAGE_CPU, NOW).toCompletableFuture().join())
         .hasValue(42);
     assertThat(fake.requests()).hasSize(1);
@@ -117,8 +118,11 @@ class PrometheusSignalsTest {
   @Test
   void aSignalThatTheStoreCannotEvaluateIsTheOnlyMissingOne() {
     answerAll(FakePrometheus.status(422));
-    answer("avg(100 * nomad_client_allocs_cpu_total_ticks", value(Signal.AVERAGE_CPU, 42));
-    answer("max(100 * nomad_client_allocs_cpu_total_ticks", FakePrometheus.status(422));
+    answer(
+        "avg(100 * (avg_over_time(nomad_client_allocs_cpu_total_ticks",
+        value(Signal.AVERAGE_CPU, 42));
+    answer(
+        "max(100 * (avg_over_time(nomad_client_allocs_cpu_total_ticks", FakePrometheus.status(422));
     assertThat(read(SHOP).newest()).containsOnlyKeys(Signal.AVERAGE_CPU);
   }
 
@@ -163,13 +167,16 @@ class PrometheusSignalsTest {
     String b = "{\"metric\":{\"host\":\"b\"},\"value\":[0,\"%s\"]}";
     answer("nomad_client_host_memory_total", a.formatted(100), b.formatted(200));
     answer("nomad_client_host_memory_used", a.formatted(30));
-    assertThat(signals.memory("default", NOW).toCompletableFuture().join())
+    answer("nomad_client_host_cpu_idle");
+    assertThat(signals.usage("default", NOW).toCompletableFuture().join())
         .isEqualTo(
             Map.of(
                 "a",
-                NodeMemory.of(30, 100),
+                NodeUsage.of(30, 100).withCpu(Use.UNKNOWN),
                 "b",
-                new NodeMemory(OptionalDouble.empty(), OptionalDouble.of(200))));
+                new NodeUsage(
+                    new Use(OptionalDouble.empty(), OptionalDouble.of(200)),
+                    Optional.of(Use.UNKNOWN))));
   }
 
   private static ResponseDefinitionBuilder inPart(String series) {
@@ -191,7 +198,7 @@ class PrometheusSignalsTest {
     answer("nomad_client_host_memory", inPart("{\"metric\":{\"host\":\"a\"},\"value\":[0,\"1\"]}"));
     assertThatThrownBy(() -> signals.nodes(NOW).toCompletableFuture().join())
         .hasCauseInstanceOf(MetricsUnavailableException.class);
-    assertThatThrownBy(() -> signals.memory("default", NOW).toCompletableFuture().join())
+    assertThatThrownBy(() -> signals.usage("default", NOW).toCompletableFuture().join())
         .hasCauseInstanceOf(MetricsUnavailableException.class);
   }
 }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.sun.net.httpserver.HttpServer;
-import io.productify.optimizer.metrics.NodeMemorySource.NodeMemory;
+import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.vertx.mutiny.core.Vertx;
@@ -140,8 +141,8 @@ class RealSignalsTest {
       assertThat(values(signals, "none")).doesNotContainKey(Signal.ROOM);
       // Nobody was answered in the window: a mean of nothing is no mean.
       assertThat(values).doesNotContainKey(Signal.RESPONSE_MS);
-      assertThat(signals.memory("default", Instant.now()).toCompletableFuture().join())
-          .isEqualTo(Map.of("n1", NodeMemory.of(300, 1000)));
+      assertThat(signals.usage("default", Instant.now()).toCompletableFuture().join())
+          .isEqualTo(Map.of("n1", NodeUsage.of(300, 1000).withCpu(Use.UNKNOWN)));
       assertThat(signals.nodes(Instant.now()).toCompletableFuture().join()).hasSize(1);
     }
   }

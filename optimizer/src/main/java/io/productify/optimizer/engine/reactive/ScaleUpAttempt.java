@@ -1,12 +1,15 @@
-package io.productify.optimizer.overload;
+package io.productify.optimizer.engine.reactive;
 
 /**
  * A scale-up because answers were slow. It helped if answers are as usual with more replicas. If
  * more requests are answered and answers are still slow, another one follows.
  *
+ * <p>The reactive rules judge their scale-ups by it too: for a {@link TriggerAttempt}, "slow" means
+ * that its trigger fires.
+ *
  * @param from replicas before, at least 1
  * @param to replicas that were asked for
- * @param requestsPerSecond most requests that were answered before, above 0
+ * @param throughput most work per second before, above 0: answered requests, or CPU in use
  * @param askedEpochSecond when it was asked for
  * @param completeEpochSecond since when all of these replicas run
  * @param slowEpochSecond when answers were slow last
@@ -15,7 +18,7 @@ package io.productify.optimizer.overload;
 public record ScaleUpAttempt(
     int from,
     int to,
-    double requestsPerSecond,
+    double throughput,
     long askedEpochSecond,
     long completeEpochSecond,
     long slowEpochSecond,
@@ -46,8 +49,8 @@ public record ScaleUpAttempt(
   private static final double OVERLOADED_SHARE = 0.9;
 
   /** Creates a scale-up that is asked for now. */
-  public ScaleUpAttempt(int from, int to, double requestsPerSecond, long epochSecond) {
-    this(from, to, requestsPerSecond, epochSecond, epochSecond, epochSecond, Outcome.OPEN);
+  public ScaleUpAttempt(int from, int to, double throughput, long epochSecond) {
+    this(from, to, throughput, epochSecond, epochSecond, epochSecond, Outcome.OPEN);
   }
 
   /** Tells whether replicas were added and it is not known yet whether they help. */
@@ -95,7 +98,7 @@ public record ScaleUpAttempt(
     return new ScaleUpAttempt(
         from,
         to,
-        before ? Math.max(requestsPerSecond, next.requestsPerSecond) : requestsPerSecond,
+        before ? Math.max(throughput, next.throughput) : throughput,
         askedEpochSecond,
         since,
         now,
@@ -104,11 +107,9 @@ public record ScaleUpAttempt(
 
   private boolean isFollowedBy(ScaleUpAttempt next, boolean due) {
     return switch (outcome) {
-      case OPEN ->
-          to == from || (due && next.from > from && next.requestsPerSecond >= enough(next));
-      case EFFECTIVE ->
-          next.requestsPerSecond / next.from > OVERLOADED_SHARE * requestsPerSecond / from;
-      case INEFFECTIVE -> next.requestsPerSecond >= MORE * requestsPerSecond;
+      case OPEN -> to == from || (due && next.from > from && next.throughput >= enough(next));
+      case EFFECTIVE -> next.throughput / next.from > OVERLOADED_SHARE * throughput / from;
+      case INEFFECTIVE -> next.throughput >= MORE * throughput;
     };
   }
 
@@ -119,13 +120,13 @@ public record ScaleUpAttempt(
    */
   private double enough(ScaleUpAttempt next) {
     double added = (double) Math.min(next.from, to) / from - 1;
-    return requestsPerSecond * (1 + Math.min(1, added) / 2);
+    return throughput * (1 + Math.min(1, added) / 2);
   }
 
   /** Returns this scale-up while answers are slow for another reason. */
   public ScaleUpAttempt stillSlow(long epochSecond) {
     return new ScaleUpAttempt(
-        from, to, requestsPerSecond, askedEpochSecond, completeEpochSecond, epochSecond, outcome);
+        from, to, throughput, askedEpochSecond, completeEpochSecond, epochSecond, outcome);
   }
 
   /** Returns this scale-up in vain, with its replicas given back. */
@@ -140,13 +141,7 @@ public record ScaleUpAttempt(
 
   private ScaleUpAttempt judged(int left, Outcome judgement) {
     return new ScaleUpAttempt(
-        from,
-        left,
-        requestsPerSecond,
-        askedEpochSecond,
-        completeEpochSecond,
-        slowEpochSecond,
-        judgement);
+        from, left, throughput, askedEpochSecond, completeEpochSecond, slowEpochSecond, judgement);
   }
 
   /**
@@ -156,7 +151,7 @@ public record ScaleUpAttempt(
    * @param requestsNow answered requests per second
    */
   public int wanted(double requestsNow) {
-    double each = KEPT_SHARE * requestsPerSecond / from;
+    double each = KEPT_SHARE * throughput / from;
     return outcome == Outcome.EFFECTIVE ? (int) Math.min(to, Math.ceil(requestsNow / each)) : to;
   }
 

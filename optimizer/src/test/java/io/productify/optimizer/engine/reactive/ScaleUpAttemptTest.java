@@ -1,4 +1,4 @@
-package io.productify.optimizer.overload;
+package io.productify.optimizer.engine.reactive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
