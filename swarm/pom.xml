@@ -60,6 +60,18 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <!-- The plugin's stabilizer. As a source it needs neither the plugin's build nor its libraries. -->
+                <root>${project.basedir}/../strategy-plugin/src/main/java/io/productify/strategy/stabilizer</root>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -45,10 +45,11 @@ class ArchitectureTest {
   static final ArchRule PLANS_ARE_PURE =
       classes()
           .that()
-          .resideInAPackage("..strategy.plan..")
+          .resideInAnyPackage("..strategy.plan..", "..strategy.stabilizer..")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
+              "io.productify.strategy.stabilizer..",
               "io.productify.strategy.plan..",
               "java.lang..",
               "java.util..",

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /** Something could not be done. The message is one line for an operator. */
-public final class Failure extends RuntimeException {
+public class Failure extends RuntimeException {
 
   public Failure(String message) {
     super(message);

@@ -9,6 +9,7 @@ import io.productify.e2e.process.FreePorts;
 import io.productify.e2e.process.Launch;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
+import io.productify.swarm.docker.EngineApi;
 import io.productify.swarm.docker.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class Swarm {
     scene.own(() -> run(List.of("rm", "-r", sockets.toString())));
     networkSwitch = scene.start("switch", machine("switch " + network), Map.of());
     networkSwitch.awaitLine(0, "^ready$", LIMIT);
-    manager = new Docker(host(1), LIMIT);
+    manager = new EngineApi(host(1), LIMIT);
     IntStream.range(0, 3).forEach(i -> boot("first=true"));
     machine(1).awaitLine(0, "^ready$", LIMIT);
     docker("swarm init --advertise-addr " + address(1));
@@ -144,6 +145,22 @@ final class Swarm {
             .formatted(name, (" " + options).replace(" +", " --label swarmctl.")));
   }
 
+  /** Starts Traefik on the manager and the network {@code web}, with its metrics on port 8082. */
+  void traefik(String options) throws IOException {
+    docker("network create -d overlay web");
+    docker(
+        """
+        service create -d --no-resolve-image --name traefik
+        --constraint node.role==manager --network web --endpoint-mode dnsrr --entrypoint /traefik
+        -p mode=host,published=80,target=80 -p mode=host,published=8082,target=8080
+        --mount type=bind,src=/run/docker.sock,dst=/var/run/docker.sock --mount type=bind,src=%s,dst=/traefik
+        --mount type=bind,src=/lib,dst=/lib,ro=1 --mount type=bind,src=/lib64,dst=/lib64,ro=1
+        -e TRAEFIK_PROVIDERS_SWARM_EXPOSEDBYDEFAULT=false %s
+        -e TRAEFIK_METRICS_PROMETHEUS=true -e TRAEFIK_GLOBAL_CHECKNEWVERSION=false shop
+        """
+            .formatted(scene.parts().home().resolve("e2e/.parts/traefik").toRealPath(), options));
+  }
+
   Cluster cluster() {
     return manager.cluster();
   }
@@ -216,7 +233,12 @@ final class Swarm {
   /** Starts the daemon with a cycle each second. It prints each cycle as JSON. */
   ChildProcess watch(OptimizerService optimizer, String options) {
     ChildProcess daemon =
-        start(optimizer, "watch --json --interval 1 --port " + port + " " + options);
+        start(
+            optimizer,
+            "watch --json --interval 1 --settle 1 --address 127.0.0.1 --port "
+                + port
+                + " "
+                + options);
     daemon.awaitLine(0, " watching ", LIMIT);
     return daemon;
   }
@@ -238,6 +260,7 @@ final class Swarm {
                 """
         defaults:
           max_replicas: 10
+          warm_up_seconds: 0
           scale_up_duration: 0
           cooldown_after_up: 3
           cooldown_after_down: 1

@@ -2,6 +2,7 @@ package io.productify.strategy.plan;
 
 import io.productify.strategy.plan.Evaluation.Moment;
 import io.productify.strategy.plan.Evaluation.Situation;
+import io.productify.strategy.stabilizer.Stabilizer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.productify.strategy.plan;
 import io.productify.strategy.plan.Evaluation.Situation;
 import io.productify.strategy.plan.Histories.Asked;
 import io.productify.strategy.plan.StepPlan.PlanStep;
+import io.productify.strategy.stabilizer.Stabilizer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;

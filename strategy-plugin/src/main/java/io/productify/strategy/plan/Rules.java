@@ -7,7 +7,8 @@ import io.productify.strategy.plan.Histories.Asked;
 import io.productify.strategy.plan.Histories.Decision;
 import io.productify.strategy.plan.Histories.History;
 import io.productify.strategy.plan.Proposal.Candidate;
-import io.productify.strategy.plan.Stabilizer.Stabilization;
+import io.productify.strategy.stabilizer.Stabilizer;
+import io.productify.strategy.stabilizer.Stabilizer.Stabilization;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +79,7 @@ public record Rules(
             ? stabilized(history, planned, situation, Proposal.fallbackCount(situation, asked))
             : new Stable(
                 Proposal.ofFallback(situation, asked, ((Candidate.Unplanned) candidate).failure()),
-                history.stabilizer().map(state -> state.unseen(situation.now())));
+                history.stabilizer().map(state -> state.unseen(situation.now().nanos())));
     Answer answer = Answer.within(limits, stable.proposal(), situation.running());
     Optional<Asked> next = Asked.after(asked, answer.count(), situation);
     int pending = next.map(a -> a.pending(situation.running())).orElse(0);
@@ -111,12 +112,16 @@ public record Rules(
     Optional<Stabilizer.State> state =
         stabilization.equals(Stabilization.OFF)
             ? Optional.empty()
-            : Optional.of(
-                new Stabilizer(this).observe(history.stabilizer(), running, situation).state());
+            : Optional.of(verdict(history, running, situation).state());
     Optional<Asked> asked = history.asked().filter(order -> history.resetFrom().isEmpty());
     return new Decision(
         Answer.left(Proposal.ofStep(planned.source(), planned.step()), running),
         new History(asked, state, answered(history, running, situation)));
+  }
+
+  private Stabilizer.Verdict verdict(History history, int count, Situation situation) {
+    return new Stabilizer(stabilization, this)
+        .observe(history.stabilizer(), count, situation.running(), situation.now().nanos());
   }
 
   private record Stable(Proposal proposal, Optional<Stabilizer.State> state) {}
@@ -128,8 +133,7 @@ public record Rules(
     if (stabilization.equals(Stabilization.OFF)) {
       return new Stable(raw, Optional.empty());
     }
-    Stabilizer.Verdict verdict =
-        new Stabilizer(this).observe(history.stabilizer(), raw.count(), situation);
+    Stabilizer.Verdict verdict = verdict(history, raw.count(), situation);
     Proposal proposal =
         verdict.hold().map(hold -> raw.heldAt(standing, hold, situation.now().time())).orElse(raw);
     return new Stable(proposal, Optional.of(verdict.state()));

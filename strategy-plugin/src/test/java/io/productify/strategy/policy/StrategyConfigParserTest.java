@@ -4,9 +4,9 @@ import static io.productify.strategy.testing.Checks.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.strategy.plan.Stabilizer.Side;
-import io.productify.strategy.plan.Stabilizer.Stabilization;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
+import io.productify.strategy.stabilizer.Stabilizer.Side;
+import io.productify.strategy.stabilizer.Stabilizer.Stabilization;
 import io.productify.strategy.testing.Pipes;
 import java.math.BigDecimal;
 import java.net.URI;

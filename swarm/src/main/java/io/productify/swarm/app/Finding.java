@@ -1,5 +1,6 @@
 package io.productify.swarm.app;
 
+import io.productify.swarm.Json;
 import io.productify.swarm.Log;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
@@ -38,7 +39,29 @@ record Finding(String part, String state, String text) {
                     + service.cpus()
                     + " CPUs: set deploy.resources.limits.cpus"));
     row.ifPresent(seen -> all.addAll(measurements(seen, labels.app())));
+    if (labels.losesRequestsAtAStop()) {
+      all.add(
+          new Finding(
+              "Traefik",
+              HINT,
+              "until its next refresh it sends requests to a replica that has stopped: add a retry middleware, or set traefik.swarm.lbswarm=true"));
+    }
+    row.flatMap(Row::decision).ifPresent(decision -> all.addAll(blockers(decision.rules())));
     return all;
+  }
+
+  private static List<Finding> blockers(Json rules) {
+    return rules.list("scale_down_blockers").stream()
+        .map(
+            one ->
+                new Finding(
+                    "removal",
+                    one.is("missing") ? MISSING : HINT,
+                    "even with an idle CPU no replica is removed: "
+                        + one.text("reason")
+                            .replace(": no removal", "")
+                            .replace("no removal: ", "")))
+        .toList();
   }
 
   private static List<Finding> measurements(Row row, String app) {

@@ -5,11 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.productify.swarm.Failure;
 import io.productify.swarm.Json;
 import io.productify.swarm.docker.Cluster;
-import io.productify.swarm.docker.Node;
-import io.productify.swarm.docker.Task;
 import io.productify.swarm.drain.Move;
-import io.productify.swarm.drain.Mover;
-import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
@@ -49,6 +45,7 @@ final class Hooks {
   private volatile long cycledNanos = System.nanoTime();
   private volatile Duration cycle = Duration.ZERO;
   private volatile boolean dockerUp;
+  private volatile long moves;
 
   /** Prepares the routes. With an empty secret both hooks refuse. */
   Hooks(WatchLoop loop, Machines machines, Settings settings, String secret) {
@@ -58,25 +55,33 @@ final class Hooks {
     this.secret = secret;
   }
 
-  void cycled(boolean read, Duration time) {
-    dockerUp = read;
+  void cycled(Optional<Cluster> read, Duration time) {
+    dockerUp = read.isPresent();
+    read.ifPresent(
+        cluster ->
+            moves = cluster.nodes().stream().flatMap(node -> Move.notedOn(node).stream()).count());
     cycle = time;
     cycledNanos = System.nanoTime();
   }
 
-  HttpServer listen(int port, Duration interval) {
+  HttpServer listen(InetSocketAddress socket, Duration interval) {
     // Callers that send slowly or never can hold neither many threads nor much memory.
     System.setProperty("sun.net.httpserver.maxReqTime", "5");
     System.setProperty("jdk.httpserver.maxConnections", "64");
     try {
-      HttpServer server = HttpServer.create(new InetSocketAddress(port), 0);
+      HttpServer server = HttpServer.create(socket, 0);
       server.setExecutor(Executors.newCachedThreadPool());
       server.createContext("/", exchange -> route(exchange, interval));
       server.start();
       return server;
     } catch (IOException e) {
       throw new Failure(
-          "port " + port + " cannot be opened; beside a running daemon use --dry-run", e);
+          "port "
+              + socket.getPort()
+              + " cannot be opened on "
+              + socket.getHostString()
+              + "; check --address, and beside a running daemon use --dry-run",
+          e);
     }
   }
 
@@ -142,7 +147,7 @@ final class Hooks {
       throw new Failure("another scale-in is under way");
     }
     try {
-      return machines.scaleIn(pool, loop.measured(), settings.moveLimit())
+      return machines.scaleIn(pool, loop.measured(), Instant.now())
           + " is drained, and Heat is told to remove it";
     } finally {
       oneScaleIn.release();
@@ -153,22 +158,7 @@ final class Hooks {
     if (name.isEmpty()) {
       throw new Failure("the body must be {\"node_name\": \"NAME\"}");
     }
-    Cluster cluster = machines.docker().cluster();
-    Node node = cluster.requireNode(name);
-    if (node.isManager()) {
-      throw new Failure(name + " is a manager: demote it first");
-    }
-    Signals measured = loop.measured();
-    Move move = Move.drain(node, cluster, measured, Instant.now());
-    if (!settings.cadvisor.isEmpty()
-        && cluster
-            .tasksOn(node)
-            .filter(Task::serves)
-            .mapToDouble(measured::memoryBytes)
-            .anyMatch(Double::isNaN)) {
-      throw new Failure("the memory of the replicas on " + name + " is not measured");
-    }
-    new Mover(machines.docker(), move, settings.moveLimit(), machines.log()).run();
+    machines.release(name, loop.measured(), Instant.now());
     return name + " is drained";
   }
 
@@ -202,6 +192,10 @@ final class Hooks {
         + head("cycle_seconds", "duration of the last cycle")
         + "swarmctl_cycle_seconds "
         + cycle.toMillis() / 1000.0
+        + "\n"
+        + head("moves", "drains and rebalances whose counts are not restored yet")
+        + "swarmctl_moves "
+        + moves
         + "\n"
         + gauge("running_replicas", "replicas that serve", Row::running)
         + gauge("wanted_replicas", "count after the last decision", Row::count)

@@ -12,6 +12,7 @@ import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -63,7 +64,13 @@ public final class Main {
     commands
         .getCommandSpec()
         .version("swarmctl " + Main.class.getPackage().getImplementationVersion());
-    System.exit(commands.execute(arguments));
+    System.exit(commands.execute(withoutProgram(arguments)));
+  }
+
+  /** A stack's {@code command:} may name the program, which is the image's entrypoint already. */
+  static String[] withoutProgram(String... arguments) {
+    boolean named = arguments.length > 0 && arguments[0].equals("swarmctl");
+    return Arrays.copyOfRange(arguments, named ? 1 : 0, arguments.length);
   }
 
   private static int fail(int code, String message) {
@@ -82,7 +89,8 @@ public final class Main {
   }
 
   @Command(
-      description = "Say which of labels, limits, cAdvisor, Traefik and forecast a service lacks.")
+      description =
+          "Say which of labels, limits, cAdvisor, Traefik and forecast a service lacks, and what blocks its scale-down.")
   int doctor(
       @Mixin Settings settings,
       @Parameters(paramLabel = "SERVICE", description = "Its name or id.") String name,
@@ -122,17 +130,19 @@ public final class Main {
       @Mixin Settings settings,
       @Parameters(paramLabel = "NODE", description = "Its name or id.") String name) {
     WatchLoop.Setup setup = settings.setup(INTERVAL, log);
-    Cluster cluster = recovered(setup.docker(), settings);
+    Mover mover = settings.mover(setup, log);
+    Cluster cluster = recovered(setup.docker(), mover, settings);
     run(
         Move.drain(cluster.requireNode(name), cluster, setup.metrics().get(), Instant.now()),
-        setup.docker(),
+        cluster,
+        mover,
         settings);
   }
 
   @Command(
       description =
           "Spread replicas evenly over the nodes. The replacements run before a replica stops.")
-  void rebalance(
+  int rebalance(
       @Mixin Settings settings,
       @Parameters(
               paramLabel = "SERVICE",
@@ -140,32 +150,41 @@ public final class Main {
               defaultValue = "",
               description = "One service; else all.")
           String name) {
-    Docker docker = settings.setup(INTERVAL, log).docker();
-    Cluster first = recovered(docker, settings);
+    WatchLoop.Setup setup = settings.setup(INTERVAL, log);
+    Mover mover = settings.mover(setup, log);
+    Cluster first = recovered(setup.docker(), mover, settings);
+    int code = 0;
     for (Service service :
         name.isEmpty() ? first.services() : List.of(first.requireService(name))) {
-      Cluster cluster = docker.cluster();
-      cluster
-          .service(service.id())
-          .filter(Service::isReplicated)
-          .flatMap(current -> Move.rebalance(current, cluster, Instant.now()))
-          .ifPresentOrElse(
-              move -> run(move, docker, settings),
-              () -> System.out.println(service.name() + ": nothing to move"));
+      Cluster cluster = setup.docker().cluster();
+      String why =
+          service.hasPlacementPreference() ? ", because it has a placement preference" : "";
+      try {
+        cluster
+            .service(service.id())
+            .filter(Service::isReplicated)
+            .flatMap(current -> Move.rebalance(current, cluster, Instant.now()))
+            .ifPresentOrElse(
+                move -> run(move, cluster, mover, settings),
+                () -> System.out.println(service.name() + ": nothing to move" + why));
+      } catch (Failure e) {
+        code = fail(1, Failure.explain(e));
+      }
     }
+    return code;
   }
 
   /** Ends a move that an earlier command has left, because no daemon may be there to do it. */
-  private Cluster recovered(Docker docker, Settings settings) {
+  private Cluster recovered(Docker docker, Mover mover, Settings settings) {
     if (!settings.dryRun) {
-      Mover.recover(docker, docker.cluster(), settings.moveLimit(), log);
+      mover.recover(docker.cluster());
     }
     return docker.cluster();
   }
 
-  private void run(Move move, Docker docker, Settings settings) {
+  private void run(Move move, Cluster cluster, Mover mover, Settings settings) {
     if (!settings.dryRun) {
-      new Mover(docker, move, settings.moveLimit(), log).run();
+      mover.run(move, cluster.requireNode(move.node()).name());
     }
     System.out.println((settings.dryRun ? "would do: " : "done: ") + move.text());
   }

@@ -3,7 +3,9 @@ package io.productify.swarm.app;
 import io.productify.swarm.Failure;
 import io.productify.swarm.Http;
 import io.productify.swarm.Log;
-import io.productify.swarm.docker.Docker;
+import io.productify.swarm.Time;
+import io.productify.swarm.docker.EngineApi;
+import io.productify.swarm.drain.Mover;
 import io.productify.swarm.metrics.Scraper;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Optimizer;
@@ -63,6 +65,13 @@ final class Settings {
       description = "Time for moved replicas to start (120).")
   int moveSeconds = 120;
 
+  @Option(
+      names = "--settle",
+      paramLabel = "SECONDS",
+      description =
+          "Time in which your proxy finds a moved replica, before another stops (20). Traefik polls every 15 s.")
+  int settleSeconds = 20;
+
   @Option(names = "--dry-run", description = "Show what would be done, and change nothing.")
   boolean dryRun;
 
@@ -85,8 +94,16 @@ final class Settings {
     }
   }
 
-  Duration moveLimit() {
-    return Duration.ofSeconds(within("--move-timeout", moveSeconds, 3600));
+  /** Returns the mover of this process, which ends a running move when the process is stopped. */
+  Mover mover(WatchLoop.Setup setup, Log log) {
+    Mover.Timing timing =
+        new Mover.Timing(
+            Duration.ofSeconds(within("--move-timeout", moveSeconds, 3600)),
+            Duration.ofSeconds(within("--settle", settleSeconds, 3600)),
+            setup.time());
+    Mover mover = new Mover(setup.docker(), timing, log, setup.optimizer()::record);
+    Runtime.getRuntime().addShutdownHook(new Thread(mover::stop));
+    return mover;
   }
 
   String token() {
@@ -102,11 +119,12 @@ final class Settings {
     Scraper containers = new Scraper(urls("--cadvisor", cadvisor), log);
     Scraper proxies = new Scraper(urls("--traefik", traefik), log);
     return new WatchLoop.Setup(
-        new Docker(host, DOCKER_LIMIT),
+        new EngineApi(host, DOCKER_LIMIT),
         () -> Signals.read(containers, Instant.now().minus(interval.multipliedBy(2)), proxies),
         new Optimizer(Http.url("--optimizer", optimizer.replaceAll("/+$", "")), this::token, log),
         interval,
-        dryRun);
+        dryRun,
+        Time.SYSTEM);
   }
 
   private static List<URI> urls(String option, CharSequence list) {

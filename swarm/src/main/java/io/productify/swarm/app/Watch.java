@@ -8,12 +8,14 @@ import io.productify.swarm.pools.Pool;
 import io.productify.swarm.watch.NodeReconciler;
 import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +44,11 @@ final class Watch implements Runnable {
       names = "--port",
       description = "Port of the hooks, /metrics and /healthz (8889). A dry run opens none.")
   int port = 8889;
+
+  @Option(
+      names = "--address",
+      description = "Address on which that port is opened (all addresses).")
+  String address = "";
 
   @Option(
       names = "--pools-file",
@@ -77,16 +84,14 @@ final class Watch implements Runnable {
             poolsFile.isEmpty() ? Map.of() : Pool.parse(Settings.read(poolsFile)),
             setup.docker(),
             setup.optimizer(),
+            settings.mover(setup, log),
             log);
     NodeReconciler nodes =
-        new NodeReconciler(
-            machines,
-            settings.moveLimit(),
-            Settings.within("--dead-cycles", deadCycles, 1_000_000));
+        new NodeReconciler(machines, Settings.within("--dead-cycles", deadCycles, 1_000_000));
     Hooks hooks =
         new Hooks(loop, machines, settings, secretFile.isEmpty() ? "" : Settings.read(secretFile));
     if (!settings.dryRun) {
-      hooks.listen(Settings.within("--port", port, 65_535), interval);
+      hooks.listen(socket(), interval);
     }
     log.info(
         "watching "
@@ -97,26 +102,31 @@ final class Watch implements Runnable {
             + (settings.dryRun ? ", and changing nothing" : ""));
     while (true) {
       long start = System.nanoTime();
-      boolean read = cycle(loop, nodes);
+      Optional<Cluster> read = cycle(loop, nodes);
       hooks.cycled(read, Duration.ofNanos(System.nanoTime() - start));
-      show(loop.rows(), read);
+      show(loop.rows(), read.isPresent());
       for (long left = 1; left > 0; left = start + interval.toNanos() - System.nanoTime()) {
         LockSupport.parkNanos(left);
       }
     }
   }
 
-  private boolean cycle(WatchLoop loop, NodeReconciler nodes) {
+  InetSocketAddress socket() {
+    Settings.within("--port", port, 65_535);
+    return address.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(address, port);
+  }
+
+  private Optional<Cluster> cycle(WatchLoop loop, NodeReconciler nodes) {
     try {
       Cluster cluster = loop.cycle();
       log.mended("cycle");
       if (!settings.dryRun) {
-        nodes.after(cluster, loop.rows());
+        nodes.after(cluster, loop.rows(), loop.measured());
       }
-      return true;
+      return Optional.of(cluster);
     } catch (RuntimeException e) {
       log.warn("cycle", "all counts stay: " + Failure.explain(e));
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -1,12 +1,18 @@
 package io.productify.swarm.docker;
 
 import io.productify.swarm.Failure;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The swarm at one moment. */
 public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes) {
+
+  /** Of up to so many tasks, Swarm's sorting keeps the order of equal ones. */
+  private static final int STABLY_SORTED = 6;
 
   /** Returns the service with a name or an id. */
   public Optional<Service> service(String name) {
@@ -59,18 +65,55 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
     return tasksOf(service).anyMatch(task -> task.wanted() && !task.serves() && !task.waits());
   }
 
+  /**
+   * Tells whether a lower count would leave as many replicas serving as it can. Swarm keeps the
+   * first task of each node, then the second, and so on, and only among these prefers the running
+   * ones.
+   */
+  public boolean keepsServing(Service service, int count) {
+    List<Task> wanted =
+        tasksOf(service)
+            .filter(Task::wanted)
+            .sorted(Comparator.comparing(task -> !task.serves()))
+            .toList();
+    Map<String, Integer> onNode = new HashMap<>();
+    Map<Task, Integer> place = new HashMap<>();
+    for (Task task : wanted) {
+      place.put(
+          task,
+          task.nodeId().isEmpty()
+              ? Integer.MAX_VALUE
+              : onNode.merge(task.nodeId(), 1, Integer::sum));
+    }
+    boolean stable = wanted.size() <= STABLY_SORTED;
+    long kept =
+        wanted.stream()
+            .sorted(
+                Comparator.<Task>comparingInt(task -> place.getOrDefault(task, 0))
+                    .thenComparing(task -> task.serves() != stable))
+            .limit(count)
+            .filter(Task::serves)
+            .count();
+    // Swarm also counts a task that it has given up, and has yet to replace those of a drained
+    // node.
+    return wanted.size() == service.replicas()
+        && nodes.stream().noneMatch(node -> node.isDrained() && onNode.containsKey(node.id()))
+        && kept >= Math.min(count, running(service));
+  }
+
   /** Returns the reason of a task that no node can take. */
   public Optional<String> waiting(Service service) {
     return tasksOf(service).filter(Task::waits).map(Task::error).findAny();
   }
 
-  /** Returns the nodes that take tasks and meet the constraints of a service. */
+  /** Returns the nodes that take tasks and can run those of a service. */
   public List<Node> nodesFor(Service service) {
     List<Constraint> constraints = service.constraints();
     return nodes.stream()
         .filter(
             node ->
                 node.takesTasks()
+                    && service.runsOn(node)
                     && constraints.stream().allMatch(constraint -> constraint.allows(node)))
         .toList();
   }
@@ -100,6 +143,7 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
     List<Constraint> constraints = service.constraints();
     return (members.isEmpty() ? nodes : members)
         .stream()
+            .filter(service::runsOn)
             .filter(node -> members.isEmpty() || node.size().roomFor(service.reservation()) > 0)
             .anyMatch(
                 node ->

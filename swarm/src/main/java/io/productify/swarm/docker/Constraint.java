@@ -1,15 +1,34 @@
 package io.productify.swarm.docker;
 
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A placement constraint, such as {@code node.labels.pool==gpu}. */
 public record Constraint(String key, boolean equal, String value) {
 
   private static final Pattern OPERATOR = Pattern.compile("[=!]=");
+  private static final Pattern LABEL = Pattern.compile("(?i)((?:node|engine)\\.labels\\.)(.*)");
 
+  /** Only what Java reads without a name server. */
+  private static final Pattern ADDRESS =
+      Pattern.compile(
+          "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|\\p{XDigit}*:[\\p{XDigit}:]+");
+
+  /** Swarm ignores the case of a key, except in the name of a label. */
   static Constraint parse(String text) {
     String[] sides = OPERATOR.split(text, 2);
-    return new Constraint(sides[0].strip(), !text.contains("!="), sides[sides.length - 1].strip());
+    String key = sides[0].strip();
+    Matcher label = LABEL.matcher(key);
+    return new Constraint(
+        label.matches()
+            ? label.group(1).toLowerCase(Locale.ROOT) + label.group(2)
+            : key.toLowerCase(Locale.ROOT),
+        !text.contains("!="),
+        sides[sides.length - 1].strip());
   }
 
   public boolean namesPool() {
@@ -17,13 +36,39 @@ public record Constraint(String key, boolean equal, String value) {
   }
 
   boolean allows(Node node) {
-    return equal == value.equalsIgnoreCase(node.facts().getOrDefault(key, ""));
+    String fact = node.facts().getOrDefault(key, "");
+    if (!key.equals("node.ip")) {
+      return equal == value.equalsIgnoreCase(fact);
+    }
+    try {
+      return equal == covers(address(fact));
+    } catch (UnknownHostException | NumberFormatException e) {
+      return false;
+    }
+  }
+
+  /** The value is an address, or a subnet such as {@code 10.0.0.0/24}. */
+  private boolean covers(byte[] node) throws UnknownHostException {
+    String[] parts = value.split("/", 2);
+    byte[] subnet = address(parts[0]);
+    int hostBits = parts.length == 1 ? 0 : Byte.SIZE * subnet.length - Integer.parseInt(parts[1]);
+    return subnet.length == node.length
+        && new BigInteger(1, subnet).xor(new BigInteger(1, node)).bitLength() <= hostBits;
+  }
+
+  private static byte[] address(String text) throws UnknownHostException {
+    if (!ADDRESS.matcher(text).matches()) {
+      throw new UnknownHostException(text);
+    }
+    return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : text).getAddress();
   }
 
   /** Tells whether a new worker that is like a node would be allowed. */
   boolean allowsTwinOf(Node node) {
     return switch (key) {
-      case "node.id", "node.hostname", "node.ip" -> !equal;
+      case "node.id", "node.hostname" -> !equal;
+      // A new machine has another address in the same subnet.
+      case "node.ip" -> value.contains("/") ? allows(node) : !equal;
       case "node.role" -> equal == value.equalsIgnoreCase("worker");
       // A manager sets node labels by hand, so a new machine has none.
       default ->

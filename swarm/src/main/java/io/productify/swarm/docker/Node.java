@@ -4,12 +4,16 @@ import io.productify.swarm.Json;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A node as it was read.
  *
  * @param state ready, down, unknown or disconnected
  * @param facts the values that constraints ask for, by their key
+ * @param plugins those of its engine, each as {@code TYPE/NAME}
  */
 public record Node(
     String id,
@@ -18,7 +22,8 @@ public record Node(
     String state,
     Instant joinedAt,
     Resources size,
-    Map<String, String> facts) {
+    Map<String, String> facts,
+    Set<String> plugins) {
 
   public static Node of(Json json) {
     Map<String, String> facts = new HashMap<>();
@@ -28,17 +33,32 @@ public record Node(
     facts.put("node.role", json.text("Spec/Role"));
     facts.put("node.platform.os", json.text("Description/Platform/OS"));
     facts.put("node.platform.arch", json.text("Description/Platform/Architecture"));
-    json.texts("Spec/Labels").forEach((key, value) -> facts.put("node.labels." + key, value));
+
     json.texts("Description/Engine/Labels")
         .forEach((key, value) -> facts.put("engine.labels." + key, value));
     return new Node(
-        json.text("ID"),
-        json.number("Version/Index"),
-        json.at("Spec"),
-        json.text("Status/State"),
-        Instant.parse(json.text("CreatedAt")),
-        Resources.of(json.at("Description/Resources")),
-        facts);
+            json.text("ID"),
+            json.number("Version/Index"),
+            json.at("Spec"),
+            json.text("Status/State"),
+            Instant.parse(json.text("CreatedAt")),
+            Resources.of(json.at("Description/Resources")),
+            facts,
+            json.list("Description/Engine/Plugins").stream()
+                .map(plugin -> plugin(plugin.text("Type"), plugin.text("Name")))
+                .collect(Collectors.toSet()))
+        .withSpec(json.at("Spec"));
+  }
+
+  static String plugin(String type, String name) {
+    return type + "/" + name.replaceFirst(":latest$", "");
+  }
+
+  private Node withSpec(Json other) {
+    Map<String, String> all = new HashMap<>(facts);
+    all.keySet().removeIf(key -> key.startsWith("node.labels."));
+    other.texts("Labels").forEach((key, value) -> all.put("node.labels." + key, value));
+    return new Node(id, version, other, state, joinedAt, size, all, plugins);
   }
 
   public String name() {
@@ -76,10 +96,27 @@ public record Node(
     return label(key).isEmpty() ? facts.getOrDefault("engine.labels." + key, "") : label(key);
   }
 
-  /** Returns the specification with a label; an empty value removes it. */
-  public Json withLabel(String key, CharSequence value) {
+  /** Returns the labels of its engine, and above them those that a manager has set. */
+  public Map<String, String> labels() {
+    Map<String, String> labels = new TreeMap<>();
+    facts.forEach(
+        (key, value) -> {
+          if (key.startsWith("engine.labels.")) {
+            labels.put(key.substring("engine.labels.".length()), value);
+          }
+        });
+    labels.putAll(spec.texts("Labels"));
+    return labels;
+  }
+
+  public Node withAvailability(String availability) {
+    return withSpec(spec.with("Availability", availability));
+  }
+
+  /** Returns the node with a label; an empty value removes it. */
+  public Node withLabel(String key, CharSequence value) {
     Map<String, String> labels = spec.texts("Labels");
     labels.compute(key, (same, old) -> value.isEmpty() ? null : value.toString());
-    return spec.with("Labels", labels);
+    return withSpec(spec.with("Labels", labels));
   }
 }

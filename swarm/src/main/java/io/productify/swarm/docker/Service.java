@@ -3,8 +3,12 @@ package io.productify.swarm.docker;
 import io.productify.swarm.Json;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A service as it was read.
@@ -20,6 +24,9 @@ public record Service(
 
   private static final String REPLICAS = "Mode/Replicated/Replicas";
   private static final String TEMPLATE = "TaskTemplate";
+  private static final Set<String> NO_PLUGIN =
+      Set.of("Volume/", "Volume/local", "Log/", "Log/none");
+  private static final Set<String> NO_DATA = Set.of("tmpfs", "npipe", "image");
 
   /** Swarm marks an update only when it begins with it, which is within this time. */
   private static final Duration UNMARKED = Duration.ofSeconds(5);
@@ -91,6 +98,63 @@ public record Service(
     return spec.list("TaskTemplate/Placement/Constraints").stream()
         .map(text -> Constraint.parse(text.text()))
         .toList();
+  }
+
+  /** Tells whether a node has the platform and the plugins that a replica needs. */
+  boolean runsOn(Node node) {
+    List<Json> platforms = spec.list("TaskTemplate/Placement/Platforms");
+    boolean listsLogDrivers = node.plugins().stream().anyMatch(name -> name.startsWith("Log/"));
+    return (platforms.isEmpty() || platforms.stream().anyMatch(platform -> matches(platform, node)))
+        && Stream.concat(
+                mounts()
+                    .map(
+                        mount ->
+                            Node.plugin("Volume", mount.text("VolumeOptions/DriverConfig/Name"))),
+                Stream.of(Node.plugin("Log", spec.text("TaskTemplate/LogDriver/Name")))
+                    .filter(driver -> listsLogDrivers))
+            .allMatch(plugin -> NO_PLUGIN.contains(plugin) || node.plugins().contains(plugin));
+  }
+
+  private static boolean matches(Json platform, Node node) {
+    String architecture = architecture(platform.text("Architecture"));
+    String system = platform.text("OS");
+    return (system.isEmpty() || system.equals(node.facts().get("node.platform.os")))
+        && (architecture.isEmpty()
+            || architecture.equals(
+                architecture(node.facts().getOrDefault("node.platform.arch", ""))));
+  }
+
+  /** Images have Go's name of an architecture, and nodes that of the kernel. */
+  private static String architecture(String name) {
+    return name.replace("x86_64", "amd64").replace("aarch64", "arm64");
+  }
+
+  private Stream<Json> mounts() {
+    return spec.list("TaskTemplate/ContainerSpec/Mounts").stream();
+  }
+
+  /** Returns the path of a volume or a bind mount to which a replica can write. */
+  public Optional<String> writableMount() {
+    return mounts()
+        .filter(mount -> !mount.is("ReadOnly") && !NO_DATA.contains(mount.text("Type")))
+        .map(mount -> mount.text("Target"))
+        .findFirst();
+  }
+
+  /** Tells whether Swarm replaces a task that has stopped. */
+  public boolean restarts() {
+    return !spec.text("TaskTemplate/RestartPolicy/Condition").equals("none");
+  }
+
+  public boolean hasPlacementPreference() {
+    return !spec.list("TaskTemplate/Placement/Preferences").isEmpty();
+  }
+
+  /** Returns the service without some labels. */
+  public Service withoutLabels(Collection<String> names) {
+    Map<String, String> labels = spec.texts("Labels");
+    labels.keySet().removeAll(names);
+    return new Service(id, version, spec.with("Labels", labels), previous, updateState, updatedAt);
   }
 
   /** Returns the most replicas on one node. A fixed port on the host allows one. */

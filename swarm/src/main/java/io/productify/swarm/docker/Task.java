@@ -59,11 +59,9 @@ public record Task(
     return state.equals("failed") || state.equals("rejected");
   }
 
+  /** Swarm joins the reasons of all nodes, so one odd node may add any other. */
   boolean lacksRoom() {
-    return waits()
-        && !error.contains("missing plugin")
-        && !error.contains("unsupported platform")
-        && LACK_OF_ROOM.stream().anyMatch(error::contains);
+    return waits() && LACK_OF_ROOM.stream().anyMatch(error::contains);
   }
 
   /** Returns the task on a node, as if it had reserved at least some memory. */

@@ -6,6 +6,7 @@ import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;
+import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -70,7 +71,9 @@ public record Move(String node, boolean drains, String availability, List<Surge>
         node.id(),
         true,
         node.availability(),
-        moved.stream().map(service -> surge(service, cluster.count(service, node), now)).toList());
+        moved.stream()
+            .map(service -> surge(service, cluster.count(service, node), cluster, now))
+            .toList());
   }
 
   /**
@@ -94,9 +97,13 @@ public record Move(String node, boolean drains, String availability, List<Surge>
 
   /**
    * Plans a rebalance; empty if the replicas are spread as evenly as the room allows. Swarm puts
-   * new replicas on the nodes with the fewest, and removes them from those with the most.
+   * new replicas on the nodes with the fewest, and removes them from those with the most. A
+   * placement preference asks for another spread, so such a service is left alone.
    */
   public static Optional<Move> rebalance(Service service, Cluster cluster, Instant now) {
+    if (service.hasPlacementPreference()) {
+      return Optional.empty();
+    }
     Map<Node, Integer> counts = new HashMap<>();
     cluster.nodesFor(service).forEach(node -> counts.put(node, cluster.count(service, node)));
     List<Node> receivers = new ArrayList<>();
@@ -119,7 +126,7 @@ public record Move(String node, boolean drains, String availability, List<Surge>
                         node.id(),
                         false,
                         node.availability(),
-                        List.of(surge(service, receivers.size(), now))));
+                        List.of(surge(service, receivers.size(), cluster, now))));
       }
       counts.merge(fullest.get().getKey(), -1, Integer::sum);
       counts.merge(emptiest.get().getKey(), 1, Integer::sum);
@@ -127,7 +134,24 @@ public record Move(String node, boolean drains, String availability, List<Surge>
     }
   }
 
-  private static Surge surge(Service service, int more, Instant now) {
+  private static Surge surge(Service service, int more, Cluster cluster, Instant now) {
+    Optional<String> mount = service.writableMount();
+    if (mount.isPresent() && !new Labels(service).has("movable")) {
+      throw new Failure(
+          service.name()
+              + " can write to "
+              + mount.get()
+              + ", and its data would stay behind: if it needs none, add the label swarmctl.movable=true");
+    }
+    if (!service.restarts()) {
+      throw new Failure(
+          service.name() + " has the restart condition none, so Swarm would not replace a replica");
+    }
+    if (service.rollout(now).isEmpty() && cluster.running(service) < service.replicas()) {
+      throw new Failure(
+          "only %d of %d replicas of %s run: see docker service ps"
+              .formatted(cluster.running(service), service.replicas(), service.name()));
+    }
     if (service.rollout(now).isPresent()) {
       throw new Failure(service.name() + " has an unfinished update");
     }
@@ -135,7 +159,7 @@ public record Move(String node, boolean drains, String availability, List<Surge>
   }
 
   /** Returns the move that is noted on a node. */
-  static Optional<Move> notedOn(Node node) {
+  public static Optional<Move> notedOn(Node node) {
     Json note = Json.parse(node.label(LABEL));
     List<Surge> surges =
         note.list("surges").stream()
@@ -160,6 +184,10 @@ public record Move(String node, boolean drains, String availability, List<Surge>
 
   /** Returns the counts in words. */
   public String text() {
+    return text(surges);
+  }
+
+  static String text(List<Surge> surges) {
     return surges.isEmpty()
         ? "no replica has to move"
         : surges.stream()

@@ -3,6 +3,8 @@ package io.productify.swarm.labels;
 import io.productify.swarm.docker.Constraint;
 import io.productify.swarm.docker.Service;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +20,20 @@ public final class Labels {
 
   private static final String PREFIX = "swarmctl.";
   private static final Set<String> OWN =
-      Set.of("enable", "policy", "engine", "app", "rebalance", "load", "load_matchers", "query");
+      Set.of(
+          "enable",
+          "policy",
+          "engine",
+          "app",
+          "rebalance",
+          "load",
+          "load_matchers",
+          "query",
+          "movable",
+          "scale_up_tolerance_percent",
+          "scale_down_tolerance_percent",
+          "scale_up_stabilization",
+          "scale_down_stabilization");
   private static final Pattern TRAEFIK_SERVICE =
       Pattern.compile("traefik\\.http\\.services\\.([^.]+)\\..*");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,12}(\\.\\d{1,12})?");
@@ -79,15 +94,42 @@ public final class Labels {
    * own.
    */
   public String app() {
+    return apps().get(0);
+  }
+
+  /** Returns all names in the load series: Traefik may have several services for one of Docker. */
+  public List<String> apps() {
+    List<String> ofTraefik =
+        all.keySet().stream()
+            .map(TRAEFIK_SERVICE::matcher)
+            .filter(Matcher::matches)
+            .map(key -> key.group(1) + "@swarm")
+            .distinct()
+            .toList();
     return get("app")
-        .or(
-            () ->
-                all.keySet().stream()
-                    .map(TRAEFIK_SERVICE::matcher)
-                    .filter(Matcher::matches)
-                    .map(key -> key.group(1) + "@swarm")
-                    .findFirst())
-        .orElse(service.name());
+        .map(List::of)
+        .orElse(ofTraefik.isEmpty() ? List.of(service.name()) : ofTraefik);
+  }
+
+  /**
+   * Tells whether Traefik may send requests to a replica that has stopped: it polls Docker, and no
+   * label has it use Swarm's own balancer or try again.
+   */
+  public boolean losesRequestsAtAStop() {
+    return all.keySet().stream().anyMatch(TRAEFIK_SERVICE.asMatchPredicate())
+        && all.entrySet().stream()
+            .map(label -> label.toString().toLowerCase(Locale.ROOT))
+            .noneMatch(label -> label.matches("traefik\\..*(lbswarm=true|retry.*)"));
+  }
+
+  /** Returns the name of the engine. */
+  public String engine() {
+    return get("engine").orElse("hybrid");
+  }
+
+  /** Tells whether the count follows the nodes, which may also make it 0. */
+  public boolean followsNodes() {
+    return engine().equals("node-share");
   }
 
   private Optional<String> namedPool() {

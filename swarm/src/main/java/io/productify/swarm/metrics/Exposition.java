@@ -2,7 +2,11 @@ package io.productify.swarm.metrics;
 
 import io.productify.swarm.Failure;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,35 +23,54 @@ record Exposition(Map<Key, Sum> series, long readAt) {
   private static final long STALE_MILLIS = 120_000;
 
   private static final int MOST_SERIES = 100_000;
+  private static final Set<String> STREAMS = Set.of("websocket", "sse");
+  private static final Map<String, List<Metric>> BY_SERIES =
+      Stream.of(Metric.values()).collect(Collectors.groupingBy(metric -> metric.series));
 
   /** The metrics that are read. */
   enum Metric {
-    CPU_SECONDS("container_cpu_usage_seconds_total{", ""),
-    THROTTLED_PERIODS("container_cpu_cfs_throttled_periods_total{", ""),
-    MEMORY_BYTES("container_memory_working_set_bytes{", ""),
-    REQUESTS("traefik_service_requests_total{", ""),
-    ERRORS("traefik_service_requests_total{", "code=\"5"),
-    RESPONSE_SECONDS("traefik_service_request_duration_seconds_sum{", "");
+    CPU_SECONDS("container_cpu_usage_seconds_total"),
+    THROTTLED_PERIODS("container_cpu_cfs_throttled_periods_total"),
+    MEMORY_BYTES("container_memory_working_set_bytes"),
+    REQUESTS("traefik_service_requests_total"),
+    ERRORS("traefik_service_requests_total"),
+    RESPONSE_SECONDS("traefik_service_request_duration_seconds_sum"),
+    /** Only Traefik 2 has it. */
+    CONNECTIONS("traefik_service_open_connections");
 
-    private final String start;
-    private final String part;
-    private final String ownerLabel;
+    private final String series;
 
-    Metric(String start, String part) {
-      this.start = start;
-      this.part = part;
-      this.ownerLabel =
-          start.startsWith("traefik")
-              ? "service=\""
-              : "container_label_com_docker_swarm_task_id=\"";
+    Metric(String series) {
+      this.series = series;
     }
 
-    /** Returns the task or service of a line of this metric; empty for any other line. */
-    private String ownerIn(String line) {
-      int label = line.startsWith(start) && line.contains(part) ? line.lastIndexOf(ownerLabel) : -1;
-      int from = label + ownerLabel.length();
-      return label < 0 ? "" : line.substring(from, Math.max(from, line.indexOf('"', from)));
+    /** A WebSocket or a stream of events is no request: its duration is its lifetime. */
+    private boolean counts(Sample sample) {
+      boolean stream = STREAMS.contains(sample.label("protocol"));
+      return switch (this) {
+        case REQUESTS, RESPONSE_SECONDS -> !stream;
+        case ERRORS -> sample.label("code").startsWith("5");
+        default -> true;
+      };
     }
+
+    /**
+     * Returns the task or service of a sample; empty if it has none. Traefik 2 calls Swarm's
+     * provider docker.
+     */
+    private String ownerOf(Sample sample) {
+      String service = sample.label("service");
+      return series.startsWith("traefik")
+          ? inTraefik3(service)
+          : sample.label("container_label_com_docker_swarm_task_id");
+    }
+  }
+
+  /** Returns the name of a service in Traefik 3. */
+  static String inTraefik3(String service) {
+    return service.endsWith("@docker")
+        ? service.substring(0, service.lastIndexOf('@')) + "@swarm"
+        : service;
   }
 
   record Key(Metric metric, String owner) {}
@@ -89,12 +112,7 @@ record Exposition(Map<Key, Sum> series, long readAt) {
     Map<Key, Sum> sums = new HashMap<>();
     lines.forEach(
         line -> {
-          for (Metric metric : Metric.values()) {
-            String owner = metric.ownerIn(line);
-            if (!owner.isEmpty()) {
-              sums.merge(new Key(metric, owner), sample(line, now), Sum::plus);
-            }
-          }
+          add(line, now, sums);
           if (sums.size() > MOST_SERIES) {
             throw new Failure("it has more than " + MOST_SERIES + " series");
           }
@@ -103,13 +121,23 @@ record Exposition(Map<Key, Sum> series, long readAt) {
     return new Exposition(sums, now);
   }
 
-  private static Sum sample(String line, long now) {
-    String[] numbers = line.substring(line.lastIndexOf('}') + 1).strip().split(" ", -1);
-    try {
-      double millis = numbers.length > 1 ? Double.parseDouble(numbers[1]) : (double) now;
-      return new Sum(Double.parseDouble(numbers[0]), millis, now, Double.NaN);
-    } catch (NumberFormatException e) {
-      return new Sum(Double.NaN, (double) now, now, Double.NaN);
+  private static void add(String line, long now, Map<Key, Sum> sums) {
+    int brace = Math.max(0, line.indexOf('{'));
+    List<Metric> metrics = BY_SERIES.getOrDefault(line.substring(0, brace), List.of());
+    Optional<Sample> parsed = metrics.isEmpty() ? Optional.empty() : Sample.parse(line, brace, now);
+    for (Metric metric : metrics) {
+      parsed
+          .filter(sample -> !metric.ownerOf(sample).isEmpty())
+          .ifPresent(
+              sample ->
+                  sums.merge(
+                      new Key(metric, metric.ownerOf(sample)),
+                      new Sum(
+                          metric.counts(sample) ? sample.value() : 0,
+                          sample.millis(),
+                          now,
+                          Double.NaN),
+                      Sum::plus));
     }
   }
 }

@@ -51,12 +51,25 @@ public final class Signals {
     return new Signals(cadvisor.answers(since), traefik.answers(since));
   }
 
-  /** Returns the signals of a service by their names in the optimizer's API. */
-  public Map<String, Double> of(Service service, Cluster cluster, Instant now) {
+  /**
+   * Returns the signals of a service by their names in the optimizer's API.
+   *
+   * @param warmUp age below which a replica gives no signal
+   */
+  public Map<String, Double> of(Service service, Cluster cluster, Instant now, Duration warmUp) {
     Map<String, Double> signals = new TreeMap<>();
     Labels labels = new Labels(service);
-    addUse(signals, service, cluster);
-    addTraffic(signals, labels.app());
+    List<Task> serving = cluster.tasksOf(service).filter(Task::serves).toList();
+    List<Task> warm =
+        serving.stream()
+            .filter(task -> warmUp.isZero() || !task.since().plus(warmUp).isAfter(now))
+            .toList();
+    signals.put("measured", (double) over(serving, this::cpus).getCount());
+    if (warm.size() < serving.size()) {
+      signals.put("warming_up", (double) (serving.size() - warm.size()));
+    }
+    addUse(signals, service, cluster, warm);
+    addTraffic(signals, labels.apps());
     long failed =
         cluster
             .tasksOf(service)
@@ -71,13 +84,11 @@ public final class Signals {
     return signals;
   }
 
-  private void addUse(Map<String, Double> signals, Service service, Cluster cluster) {
-    List<Task> serving = cluster.tasksOf(service).filter(Task::serves).toList();
+  private void addUse(
+      Map<String, Double> signals, Service service, Cluster cluster, List<Task> serving) {
     ToDoubleFunction<Task> ofNode = task -> 100 * memoryBytes(task) / nodeBytes(task, cluster);
     double limit = (double) service.limit().memoryBytes();
-    DoubleSummaryStatistics cpu =
-        over(serving, task -> 100 * rate(Metric.CPU_SECONDS, task) / service.cpus());
-    signals.put("measured", (double) cpu.getCount());
+    DoubleSummaryStatistics cpu = over(serving, task -> 100 * cpus(task) / service.cpus());
     put(signals, "cpu", cpu);
     put(signals, "node_memory", over(serving, ofNode));
     // Without a limit, the memory of the node is the limit.
@@ -95,22 +106,51 @@ public final class Signals {
   }
 
   /** While one instance of Traefik is silent, the sum of the others would be too low. */
-  private void addTraffic(Map<String, Double> signals, String app) {
-    OptionalDouble requests = rates(Metric.REQUESTS, app).reduce(Double::sum);
-    if (requests.isPresent() && proxies.stream().allMatch(answer -> answer.readAt() > 0)) {
+  private void addTraffic(Map<String, Double> signals, List<String> apps) {
+    if (!allProxiesAnswer()) {
+      return;
+    }
+    sums(Metric.CONNECTIONS, apps)
+        .mapToDouble(Exposition.Sum::value)
+        .reduce(Double::sum)
+        .ifPresent(open -> signals.put("connections", open));
+    OptionalDouble requests = rates(Metric.REQUESTS, apps).reduce(Double::sum);
+    if (requests.isPresent()) {
       signals.put("request_rate", requests.getAsDouble());
-      signals.put("error_rate", rates(Metric.ERRORS, app).sum());
-      rates(Metric.RESPONSE_SECONDS, app)
+      signals.put("error_rate", rates(Metric.ERRORS, apps).sum());
+      rates(Metric.RESPONSE_SECONDS, apps)
           .reduce(Double::sum)
           .ifPresent(
               seconds -> signals.put("response_ms", 1000 * seconds / requests.getAsDouble()));
     }
   }
 
-  private DoubleStream rates(Metric metric, String app) {
-    return proxies.stream()
-        .flatMap(answer -> Stream.ofNullable(answer.series().get(new Exposition.Key(metric, app))))
-        .mapToDouble(Exposition.Sum::rate);
+  private boolean allProxiesAnswer() {
+    return proxies.stream().allMatch(answer -> answer.readAt() > 0);
+  }
+
+  /** Tells whether it is known that no proxy counts the connections of a service. */
+  public boolean lacksConnections() {
+    return allProxiesAnswer()
+        && proxies.stream()
+            .flatMap(answer -> answer.series().keySet().stream())
+            .noneMatch(key -> key.metric() == Metric.CONNECTIONS);
+  }
+
+  private Stream<Exposition.Sum> sums(Metric metric, List<String> apps) {
+    return apps.stream()
+        .map(app -> new Exposition.Key(metric, Exposition.inTraefik3(app)))
+        .flatMap(
+            key -> proxies.stream().flatMap(answer -> Stream.ofNullable(answer.series().get(key))));
+  }
+
+  private DoubleStream rates(Metric metric, List<String> apps) {
+    return sums(metric, apps).mapToDouble(Exposition.Sum::rate);
+  }
+
+  /** Returns the cores that a task uses; {@code NaN} if it is not measured. */
+  public double cpus(Task task) {
+    return rate(Metric.CPU_SECONDS, task);
   }
 
   private double rate(Metric metric, Task task) {

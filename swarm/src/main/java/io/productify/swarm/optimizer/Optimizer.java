@@ -4,6 +4,8 @@ import io.productify.swarm.Failure;
 import io.productify.swarm.Http;
 import io.productify.swarm.Json;
 import io.productify.swarm.Log;
+import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
 import java.io.IOException;
@@ -19,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
 public final class Optimizer {
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
-  private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,5}");
+  private static final Pattern COUNT = Pattern.compile("0|[1-9]\\d{0,5}");
 
   /** The optimizer names wrong fields first, and an unknown engine after them. */
   private static final int TRIES = 3;
@@ -45,40 +46,68 @@ public final class Optimizer {
   /**
    * A request for the count of a service.
    *
-   * @param running replicas that serve
    * @param countReset whether a deploy has lowered the count
    * @param dryRun whether the optimizer must not record it
    */
   public record Question(
       Service service,
-      int running,
+      Cluster cluster,
       Map<String, Double> signals,
       boolean countReset,
       Duration interval,
       boolean dryRun) {
 
     Json body(Labels labels) {
-      int current = Math.min(running, service.replicas());
+      int current = Math.min(cluster.running(service), service.replicas());
       long memory = Math.max(service.limit().memoryBytes(), service.reservation().memoryBytes());
       Map<String, Object> body = new LinkedHashMap<>();
-      body.put("check", check(labels));
+      Map<String, String> check = subject(service, labels);
+      check.putAll(Map.of("name", "swarmctl", "source", "swarm"));
+      body.put("check", check);
       body.put("current_replicas", current);
       body.put("pending_replicas", service.replicas() - current);
       // Labels and the policy file narrow these limits.
-      body.put("min_replicas", 1);
+      body.put("min_replicas", labels.followsNodes() ? 0 : 1);
       body.put("max_replicas", 0);
       body.put("cache_size", interval.toSeconds());
-      body.put("engine", labels.get("engine").orElse("hybrid"));
+      body.put("engine", labels.engine());
       body.put("overrides", labels.overrides());
       body.put("signals", Map.of("values", signals));
       body.put("allocation", Map.of("cpus", service.cpus(), "memory_bytes", memory));
       body.put("count_reset", countReset);
+      if (labels.followsNodes()) {
+        body.put("nodes", nodes());
+      }
       return Json.of(body);
     }
 
-    private Map<String, String> check(Labels labels) {
-      Map<String, String> check = new TreeMap<>(Map.of("name", "swarmctl", "source", "swarm"));
-      check.put("group", service.name());
+    private Map<String, Object> nodes() {
+      List<Node> allowed = cluster.nodesFor(service);
+      Map<String, Object> nodes = new TreeMap<>();
+      for (Node node : cluster.nodes()) {
+        nodes.put(
+            node.id(),
+            Map.of(
+                "schedulable",
+                allowed.contains(node),
+                "node_class",
+                node.anyLabel("class"),
+                "node_pool",
+                node.labels().getOrDefault("pool", "default"),
+                "datacenter",
+                node.anyLabel("datacenter"),
+                "meta",
+                node.labels()));
+      }
+      return nodes;
+    }
+
+    /** Returns the fields of a check that name a service and its load. */
+    static Map<String, String> subject(Service service, Labels labels) {
+      Map<String, String> check = new TreeMap<>(Map.of("group", service.name()));
+      if (labels.apps().size() > 1) {
+        check.put("load", "traefik:" + String.join(",", labels.apps()));
+      }
       check.put("metric_app_name", labels.app());
       for (String name : List.of("load", "load_matchers", "query")) {
         labels.get(name).ifPresent(value -> check.put(name, value));
@@ -94,11 +123,23 @@ public final class Optimizer {
    * @param count the count to apply
    * @param forecast whether it was planned from the load in Prometheus
    * @param machinesFor the pool that needs another machine for this service, if any
+   * @param rules the warm-up of a replica, and what blocks a scale-down; missing for an engine
+   *     without signals
    */
   public record Decision(
-      String id, int count, String reason, boolean forecast, Optional<String> machinesFor) {
+      String id,
+      int count,
+      String reason,
+      boolean forecast,
+      Optional<String> machinesFor,
+      Json rules) {
 
-    static Decision of(Json answer, int wanted) {
+    /** Returns the decision with the count kept, and why. */
+    public Decision heldAt(int kept, String why) {
+      return new Decision(id, kept, reason + "; " + why, forecast, machinesFor, rules);
+    }
+
+    static Decision of(Json answer, int wanted, boolean mayBeZero) {
       if (answer.is("no_change")) {
         return of(wanted, answer);
       }
@@ -108,6 +149,7 @@ public final class Optimizer {
               .map(Json::text)
               .filter(COUNT.asMatchPredicate())
               .map(Integer::valueOf)
+              .filter(found -> mayBeZero || found > 0)
               .orElseThrow(() -> new Failure("the optimizer's answer has no count above 0"));
       // These answers hold the running count, which would cancel the replicas that are starting.
       boolean holds = answer.is("fallback") || answer.text("engine").equals("hold");
@@ -120,7 +162,8 @@ public final class Optimizer {
           count,
           answer.text("reason"),
           answer.has("cost_breakdown"),
-          Optional.of(answer.text("hosts/pool")).filter(pool -> !pool.isEmpty()));
+          Optional.of(answer.text("hosts/pool")).filter(pool -> !pool.isEmpty()),
+          answer.at("rules"));
     }
   }
 
@@ -137,27 +180,33 @@ public final class Optimizer {
    */
   public Decision decide(Question question) {
     Service service = question.service();
-    Labels all = new Labels(service);
-    UnaryOperator<String> named =
-        label -> service.name() + ": swarmctl." + label + "=" + all.get(label).orElse("");
     if (refused.size() > MOST_REFUSED) {
       refused.clear();
     }
     for (int tried = 1; ; tried++) {
-      Labels labels = all.without(label -> refused.contains(named.apply(label)));
+      Labels labels = accepted(service);
       Http.Answer answer = post("/optimize?dry_run=" + question.dryRun(), question.body(labels));
       Map<String, String> wrong = wrongLabels(answer.body());
       wrong.keySet().removeIf(label -> labels.get(label).isEmpty());
       if (wrong.isEmpty() || tried == TRIES) {
-        return Decision.of(bodyOf(answer), service.replicas());
+        return Decision.of(bodyOf(answer), service.replicas(), labels.followsNodes());
       }
       wrong.forEach(
           (label, why) -> {
-            refused.add(named.apply(label));
+            refused.add(named(service, label));
             log.warn(
-                named.apply(label), "the label is ignored: it " + why.split(", known are", 2)[0]);
+                named(service, label),
+                "the label is ignored: it " + why.split(", known are", 2)[0]);
           });
     }
+  }
+
+  private static String named(Service service, String label) {
+    return service.name() + ": swarmctl." + label + "=" + new Labels(service).get(label).orElse("");
+  }
+
+  private Labels accepted(Service service) {
+    return new Labels(service).without(label -> refused.contains(named(service, label)));
   }
 
   private static Map<String, String> wrongLabels(Json error) {
@@ -183,6 +232,20 @@ public final class Optimizer {
         post(
             "/decisions/" + URLEncoder.encode(decision.id(), StandardCharsets.UTF_8) + "/outcome",
             outcome));
+  }
+
+  /** Adds to the log why a service keeps its count. Never fails. */
+  public void recordHold(Service service, int running, String why) {
+    record(Event.hold(service, accepted(service), running, why));
+  }
+
+  /** Adds an event to the log. Never fails, because no move may depend on the optimizer. */
+  public void record(Event event) {
+    try {
+      bodyOf(post("/events", event.body()));
+    } catch (Failure e) {
+      log.warn("decision log", "it lacks a " + event.kind() + ": " + Failure.explain(e));
+    }
   }
 
   /** Asks whether a node may leave its pool, and fails with the reason if it may not. */

@@ -8,19 +8,28 @@ import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;
+import io.productify.swarm.drain.Backoff;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
 import io.productify.swarm.metrics.Signals;
+import io.productify.swarm.optimizer.Event;
 import io.productify.swarm.optimizer.Optimizer;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Adds machines to pools, and takes them away after a drain. */
-public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimizer, Log log) {
+public record Machines(
+    Map<String, Pool> pools, Docker docker, Optimizer optimizer, Mover mover, Log log) {
+
+  /** Time in which cAdvisor starts on a new machine, and measures a new replica. */
+  private static final Duration UNMEASURED = Duration.ofMinutes(2);
 
   /** Orders one machine, unless the last one may still come. */
   public void order(String name, Cluster cluster, Instant now) {
@@ -50,21 +59,38 @@ public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimiz
             .orElseThrow();
     docker.update(
         manager,
-        manager.withLabel(
-            pool.orderLabel(),
-            Json.of(Map.of("at", now.toEpochMilli(), "tries", unanswered + 1)).toString()));
-    int status = Pool.signal(pool.scaleOut());
-    if (status / 100 != 2) {
-      throw new Failure(
-          "Heat answered " + status + " to the order of a machine: check scale_out_url");
+        manager
+            .withLabel(
+                pool.orderLabel(),
+                Json.of(Map.of("at", now.toEpochMilli(), "tries", unanswered + 1)).toString())
+            .spec());
+    String again =
+        unanswered > 0
+            ? "; none has joined after the last order, so look at the events of the stack"
+            : "";
+    recorded(
+        "order",
+        name,
+        () -> {
+          int status = Pool.signal(pool.scaleOut());
+          if (status / 100 != 2) {
+            throw new Failure(
+                "Heat answered " + status + " to the order of a machine: check scale_out_url");
+          }
+          return "a machine is ordered" + again;
+        });
+  }
+
+  /** Runs a request to Heat, and puts its outcome into both logs. */
+  private void recorded(String kind, String pool, Supplier<String> request) {
+    try {
+      String outcome = request.get();
+      log.info("pool " + pool + ": " + outcome);
+      optimizer.record(Event.of(kind, pool, outcome));
+    } catch (Failure e) {
+      optimizer.record(Event.of(kind, pool, "failed: " + Failure.explain(e)));
+      throw e;
     }
-    log.info(
-        "pool "
-            + name
-            + ": a machine is ordered"
-            + (unanswered > 0
-                ? "; none has joined after the last order, so look at the events of the stack"
-                : ""));
   }
 
   /**
@@ -75,9 +101,31 @@ public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimiz
     for (Pool pool : pools.values()) {
       for (Node node : pool.members(cluster)) {
         if (node.label("pool").isEmpty()) {
-          docker.update(node, node.withLabel("pool", pool.name()));
+          docker.update(node, node.withLabel("pool", pool.name()).spec());
           log.info("pool " + pool.name() + ": " + node.name() + " has joined");
         }
+      }
+    }
+  }
+
+  /** Warns of each member whose replicas no cAdvisor measures. */
+  public void warnOfUnmeasured(Cluster cluster, Signals measured, Instant now) {
+    for (Node node :
+        pools.values().stream().flatMap(pool -> pool.members(cluster).stream()).toList()) {
+      List<Task> old =
+          cluster
+              .tasksOn(node)
+              .filter(task -> task.serves() && task.since().plus(UNMEASURED).isBefore(now))
+              .toList();
+      String subject = "cAdvisor on " + node.name();
+      if (node.isReady()
+          && !old.isEmpty()
+          && old.stream().mapToDouble(measured::memoryBytes).allMatch(Double::isNaN)) {
+        log.warn(
+            subject,
+            "no replica there is measured, so neither replicas nor machines of its pool are removed: new machines must be able to pull cAdvisor's image");
+      } else {
+        log.mended(subject);
       }
     }
   }
@@ -86,33 +134,70 @@ public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimiz
    * Gives a machine back: checks, victim, drain, and only then the signal. Fails with the reason if
    * the machine stays.
    *
-   * @param limit time for the moved replicas to start
    * @return the name of the node
    */
-  public String scaleIn(String name, Signals measured, Duration limit) {
+  public String scaleIn(String name, Signals measured, Instant now) {
     Pool pool = pools.get(name);
     if (pool == null || pool.scaleIn().isEmpty()) {
       throw new Failure("the pools file has no scale_in_url for pool " + name);
     }
     Cluster cluster = docker.cluster();
-    Node victim = victim(pool, cluster, Instant.now());
-    Move move = Move.drain(victim, cluster, measured, Instant.now());
-    Map<String, Map<String, Double>> memory = new TreeMap<>();
-    pool.members(cluster).stream()
-        .filter(node -> node.takesTasks() || node.equals(victim))
-        .forEach(node -> memory.put(node.name(), memory(node, cluster, measured)));
-    optimizer.requireScaleIn(Json.of(Map.of("pool", name, "node", victim.name(), "nodes", memory)));
-    new Mover(docker, move, limit, log).run();
-    // Without a clear refusal the node stays drained, because Heat may remove it.
-    int status = Pool.signal(pool.scaleIn().get());
-    if (status / 100 == 4) {
-      Node drained = docker.cluster().requireNode(victim.id());
-      docker.update(drained, drained.spec().with("Availability", victim.availability()));
+    Node victim = victim(pool, cluster, now);
+    Backoff.requireOver(victim, now);
+    Move move = Move.drain(victim, cluster, measured, now);
+    Stream<Node> others = pool.members(cluster).stream().filter(Node::takesTasks);
+    optimizer.requireScaleIn(question(victim, others, cluster, measured).with("pool", name));
+    mover.run(move, victim.name());
+    recorded("scale-in", name, () -> giveBack(pool.scaleIn().orElseThrow(), victim, now));
+    return victim.name();
+  }
+
+  /** Without a clear refusal the node stays drained, because Heat may remove it. */
+  private String giveBack(URI url, Node victim, Instant now) {
+    int status = 0;
+    try {
+      status = Pool.signal(url);
+    } finally {
+      if (status / 100 != 2) {
+        Node drained = docker.cluster().requireNode(victim.id());
+        Node left = status / 100 == 4 ? drained.withAvailability(victim.availability()) : drained;
+        docker.update(drained, Backoff.after(left, now).spec());
+      }
     }
     if (status / 100 != 2) {
       throw new Failure("Heat answered " + status + ": check scale_in_url");
     }
-    return victim.name();
+    return "Heat is told to remove " + victim.name();
+  }
+
+  /**
+   * Drains a machine that something else will remove. Fails with the reason if the nodes that may
+   * run its replicas cannot carry them.
+   */
+  public void release(String name, Signals measured, Instant now) {
+    Cluster cluster = docker.cluster();
+    Node node = cluster.requireNode(name);
+    if (node.isManager()) {
+      throw new Failure(name + " is a manager: demote it first");
+    }
+    Move move = Move.drain(node, cluster, measured, now);
+    if (!move.surges().isEmpty()) {
+      Backoff.requireOver(node, now);
+      Stream<Node> others =
+          move.surges().stream()
+              .flatMap(surge -> cluster.nodesFor(cluster.requireService(surge.service())).stream());
+      optimizer.requireScaleIn(
+          question(node, others, cluster, measured).with("capacity_only", true));
+    }
+    mover.run(move, node.name());
+  }
+
+  private static Json question(
+      Node leaving, Stream<Node> others, Cluster cluster, Signals measured) {
+    Map<String, Map<String, Double>> nodes = new TreeMap<>();
+    Stream.concat(Stream.of(leaving), others)
+        .forEach(node -> nodes.put(node.name(), usage(node, cluster, measured)));
+    return Json.of(Map.of("node", leaving.name(), "nodes", nodes));
   }
 
   /** Returns the machine that Heat will remove: a failed one first, else the oldest. */
@@ -144,11 +229,15 @@ public record Machines(Map<String, Pool> pools, Docker docker, Optimizer optimiz
         .orElseThrow(() -> new Failure("no worker has the label pool=" + pool.name()));
   }
 
-  private static Map<String, Double> memory(Node node, Cluster cluster, Signals measured) {
-    double used =
-        cluster.tasksOn(node).filter(Task::serves).mapToDouble(measured::memoryBytes).sum();
-    return Double.isNaN(used)
-        ? Map.of()
-        : Map.of("used_bytes", used, "total_bytes", (double) node.size().memoryBytes());
+  /** What is not measured is left out. */
+  private static Map<String, Double> usage(Node node, Cluster cluster, Signals measured) {
+    List<Task> serving = cluster.tasksOn(node).filter(Task::serves).toList();
+    Map<String, Double> usage = new TreeMap<>();
+    usage.put("used_bytes", serving.stream().mapToDouble(measured::memoryBytes).sum());
+    usage.put("total_bytes", (double) node.size().memoryBytes());
+    usage.put("used_cpus", serving.stream().mapToDouble(measured::cpus).sum());
+    usage.put("total_cpus", node.size().nanoCpus() / 1e9);
+    usage.values().removeIf(value -> !Double.isFinite(value));
+    return usage;
   }
 }

@@ -7,10 +7,9 @@ import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.drain.Move;
-import io.productify.swarm.drain.Mover;
 import io.productify.swarm.labels.Labels;
+import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.pools.Machines;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,7 @@ import java.util.stream.Collectors;
 public final class NodeReconciler {
 
   private final Machines machines;
-  private final Duration moveLimit;
+
   private final int deadCycles;
   private final Docker docker;
   private final Log log;
@@ -39,19 +38,18 @@ public final class NodeReconciler {
   /**
    * Prepares the work.
    *
-   * @param moveLimit time for moved replicas to start
    * @param deadCycles cycles in a row after which an ephemeral node that is down is removed
    */
-  public NodeReconciler(Machines machines, Duration moveLimit, int deadCycles) {
+  public NodeReconciler(Machines machines, int deadCycles) {
     this.machines = machines;
-    this.moveLimit = moveLimit;
+
     this.deadCycles = deadCycles;
     this.docker = machines.docker();
     this.log = machines.log();
   }
 
   /** Starts the work that a cycle has found. */
-  public void after(Cluster cluster, List<Row> rows) {
+  public void after(Cluster cluster, List<Row> rows, Signals measured) {
     rows.stream()
         .flatMap(row -> row.machinesFor().stream())
         .distinct()
@@ -62,13 +60,14 @@ public final class NodeReconciler {
     start(
         "nodes",
         () -> {
+          machines.warnOfUnmeasured(cluster, measured, Instant.now());
           machines.welcome(cluster);
           removeDead(cluster);
         });
     start(
         "moves",
         () -> {
-          Mover.recover(docker, cluster, moveLimit, log);
+          machines.mover().recover(cluster);
           rebalance(cluster);
         });
   }
@@ -95,6 +94,8 @@ public final class NodeReconciler {
                 node ->
                     node.state().equals("down")
                         && !node.isManager()
+                        // Its note holds counts that are not restored yet.
+                        && Move.notedOn(node).isEmpty()
                         && node.anyLabel("lifecycle").equals("ephemeral"))
             .toList();
     cyclesDown.keySet().retainAll(dead.stream().map(Node::id).toList());
@@ -127,7 +128,8 @@ public final class NodeReconciler {
         try {
           Cluster current = docker.cluster();
           Move.rebalance(current.requireService(service.id()), current, Instant.now())
-              .ifPresent(move -> new Mover(docker, move, moveLimit, log).run());
+              .ifPresent(
+                  move -> machines.mover().run(move, current.requireNode(move.node()).name()));
         } catch (Failure e) {
           log.info(service.name() + ": not rebalanced: " + Failure.explain(e));
         }

@@ -2,10 +2,12 @@ package io.productify.swarm.watch;
 
 import io.productify.swarm.Failure;
 import io.productify.swarm.Log;
+import io.productify.swarm.Time;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.drain.Move;
+import io.productify.swarm.execute.LabelStabilizer;
 import io.productify.swarm.execute.Scaler;
 import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
@@ -37,6 +39,12 @@ public final class WatchLoop {
   /** A service that has waited this long beyond its cycle is not judged by its old numbers. */
   private static final Duration QUEUED = Duration.ofSeconds(5);
 
+  /** The optimizer's built-in warm-up holds until it has named that of a service. */
+  private static final Duration USUAL_WARM_UP = Duration.ofSeconds(60);
+
+  private static final List<String> CONNECTION_LABELS =
+      List.of("swarmctl.scale_up_connections", "swarmctl.scale_down_connections");
+
   private final Setup setup;
   private final Log log;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
@@ -54,15 +62,19 @@ public final class WatchLoop {
       Supplier<Signals> metrics,
       Optimizer optimizer,
       Duration interval,
-      boolean dryRun) {}
+      boolean dryRun,
+      Time time) {}
 
   private static final class Watched {
     final Scaler scaler;
+    final LabelStabilizer stabilizer;
+    volatile Duration warmUp = USUAL_WARM_UP;
     CompletableFuture<Void> work = CompletableFuture.allOf();
     volatile Optional<Row> row = Optional.empty();
 
-    Watched(Scaler scaler) {
+    Watched(Scaler scaler, Log log) {
       this.scaler = scaler;
+      this.stabilizer = new LabelStabilizer(log);
     }
   }
 
@@ -82,7 +94,7 @@ public final class WatchLoop {
     List<Watched> busy = watched.values().stream().filter(one -> !one.work.isDone()).toList();
     Cluster cluster = setup.docker().cluster();
     measuring.join();
-    Instant now = Instant.now();
+    Instant now = setup.time().now();
     List<Service> enabled = cluster.services().stream().filter(this::isEnabled).toList();
     watched.keySet().retainAll(enabled.stream().map(Service::id).collect(Collectors.toSet()));
     List<CompletableFuture<Void>> begun = new ArrayList<>();
@@ -90,11 +102,11 @@ public final class WatchLoop {
       Watched one =
           watched.computeIfAbsent(
               service.id(),
-              id -> new Watched(new Scaler(service, setup.docker(), setup.optimizer(), log)));
+              id -> new Watched(new Scaler(service, setup.docker(), setup.optimizer(), log), log));
       if (!busy.contains(one)) {
         one.work =
             CompletableFuture.runAsync(
-                () -> one.row = Optional.of(serve(service, cluster, one.scaler, now)), threads);
+                () -> one.row = Optional.of(serve(service, cluster, one, now)), threads);
         begun.add(one.work);
       }
     }
@@ -111,25 +123,25 @@ public final class WatchLoop {
     return labels.enabled();
   }
 
-  private Row serve(Service service, Cluster cluster, Scaler scaler, Instant now) {
+  private Row serve(Service service, Cluster cluster, Watched one, Instant now) {
     int running = cluster.running(service);
-    Map<String, Double> signals = measured.of(service, cluster, now);
+    // A rate covers the last cycle.
+    Duration warmUp = one.warmUp.isZero() ? Duration.ZERO : one.warmUp.plus(setup.interval());
+    Map<String, Double> signals = measured.of(service, cluster, now, warmUp);
     try {
-      scaler.verify(service, cluster, now);
+      one.scaler.verify(service, cluster, now);
       requireScalable(service, cluster, now);
+      boolean reset = one.scaler.wasReset(service);
+      Optimizer.Question question =
+          new Optimizer.Question(
+              measurable(service), cluster, signals, reset, setup.interval(), setup.dryRun());
       Optimizer.Decision decision =
-          setup
-              .optimizer()
-              .decide(
-                  new Optimizer.Question(
-                      service,
-                      running,
-                      signals,
-                      scaler.wasReset(service),
-                      setup.interval(),
-                      setup.dryRun()));
+          stabilized(setup.optimizer().decide(question), question, one, now);
+      if (decision.rules().has("warm_up_seconds")) {
+        one.warmUp = Duration.ofSeconds(decision.rules().number("warm_up_seconds"));
+      }
       if (!setup.dryRun()) {
-        scaler.apply(decision, service, running, now);
+        one.scaler.apply(decision, service, running, now);
       }
       log.mended(service.name());
       String waiting =
@@ -142,6 +154,7 @@ public final class WatchLoop {
           Optional.of(decision),
           decision.reason() + waiting);
     } catch (RuntimeException e) {
+      one.stabilizer.unseen(now);
       log.warn(service.name(), "not scaled: " + Failure.explain(e));
       return new Row(
           service.name(),
@@ -153,11 +166,53 @@ public final class WatchLoop {
     }
   }
 
+  /** A threshold for connections that nothing counts would prevent every scale-down. */
+  private Service measurable(Service service) {
+    List<String> labels =
+        CONNECTION_LABELS.stream().filter(service.spec().texts("Labels")::containsKey).toList();
+    if (labels.isEmpty() || !measured.lacksConnections()) {
+      return service;
+    }
+    log.warn(
+        service.name() + ": " + String.join(", ", labels),
+        "the label is ignored: only Traefik 2 counts the connections of a service");
+    return service.withoutLabels(labels);
+  }
+
+  /** A count that a deploy has reset comes back at once. */
+  private Optimizer.Decision stabilized(
+      Optimizer.Decision decision, Optimizer.Question question, Watched one, Instant now) {
+    Service service = question.service();
+    if (question.countReset()) {
+      one.stabilizer.reset();
+    }
+    Optional<String> hold = one.stabilizer.hold(service, decision.count(), now);
+    hold.ifPresent(why -> recordHold(service, question.cluster(), why));
+    return hold.map(why -> decision.heldAt(service.replicas(), why)).orElse(decision);
+  }
+
+  private void recordHold(Service service, Cluster cluster, String why) {
+    if (!setup.dryRun()) {
+      setup.optimizer().recordHold(service, cluster.running(service), why);
+    }
+  }
+
+  private void requireScalable(Service service, Cluster cluster, Instant now) {
+    if (setup.time().now().isAfter(now.plus(setup.interval()).plus(QUEUED))) {
+      throw new Failure("the optimizer took too long for other services");
+    }
+    Optional<String> hold = hold(service, cluster, now);
+    if (hold.isPresent()) {
+      recordHold(service, cluster, hold.get());
+      throw new Failure(hold.get());
+    }
+  }
+
   /**
    * The optimizer is not even asked in these cases, because it would take the passing count for the
    * wanted one.
    */
-  private void requireScalable(Service service, Cluster cluster, Instant now) {
+  private static Optional<String> hold(Service service, Cluster cluster, Instant now) {
     Optional<String> rollout = service.rollout(now);
     if (rollout.isPresent()) {
       String ghost =
@@ -170,17 +225,13 @@ public final class WatchLoop {
                           + ": mend it, or run docker service rollback "
                           + service.name())
               .orElse("");
-      throw new Failure("active_deployment: its update is in the state " + rollout.get() + ghost);
+      return Optional.of("active_deployment: its update is in the state " + rollout.get() + ghost);
     }
     if (Move.concerns(service, cluster)) {
-      throw new Failure("a drain or rebalance moves its replicas");
+      return Optional.of("a drain or rebalance moves its replicas");
     }
-    if (service.replicas() == 0) {
-      throw new Failure("it was scaled to 0 by hand");
-    }
-    if (Instant.now().isAfter(now.plus(setup.interval()).plus(QUEUED))) {
-      throw new Failure("the optimizer took too long for other services");
-    }
+    return Optional.of("it was scaled to 0 by hand")
+        .filter(why -> service.replicas() == 0 && !new Labels(service).followsNodes());
   }
 
   /** Returns the newest row of each labelled service, by name. */

@@ -8,6 +8,8 @@ import io.productify.swarm.Log;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.watch.WatchLoop;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -41,10 +43,11 @@ class HooksTest {
     HttpServer server =
         new Hooks(
                 new WatchLoop(setup, log),
-                new Machines(Map.of(), setup.docker(), setup.optimizer(), log),
+                new Machines(
+                    Map.of(), setup.docker(), setup.optimizer(), settings.mover(setup, log), log),
                 settings,
                 secret)
-            .listen(0, LIMIT);
+            .listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), LIMIT);
     try {
       Http.Answer answer =
           Http.post(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.swarm.Json;
 import io.productify.swarm.Made;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +28,9 @@ class ClusterTest {
     "host-mode port already in use on 3 nodes, node.role==worker, 0, default, 1",
     "scheduling constraints not satisfied on 3 nodes, node.labels.pool==gpu, 500, gpu, 1",
     "scheduling constraints not satisfied on 3 nodes, node.labels.pool==gpu, 0, default, 0",
-    "missing plugin on 2 nodes; insufficient resources on 1 node, node.role==worker, 0, default, 0"
+    "missing plugin on 3 nodes, node.role==worker, 0, default, 0",
+    "insufficient resources on 2 nodes; missing plugin on 1 node, node.role==worker, 0, default, 1",
+    "insufficient resources on 2 nodes; unsupported platform on 1 node, node.role==worker, 0, default, 1"
   })
   void aTaskIsQueuedOnlyIfAMachineOfThePoolWouldRunIt(
       String reason, String constraint, int bytes, String pool, long queued) {
@@ -45,6 +48,51 @@ class ClusterTest {
                     Made.node("a").with("Spec/Labels/ssd", "true"))
                 .queued(Service.of(service), pool))
         .isEqualTo(queued);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Placement/Platforms | [{Architecture:amd64,OS:linux}] | true",
+        "Placement/Platforms | [{Architecture:arm64,OS:linux}] | false",
+        "LogDriver | {Name:loki} | true",
+        "LogDriver | {Name:splunk} | false",
+        "ContainerSpec/Mounts | [{Type:volume}] | true",
+        "ContainerSpec/Mounts | [{Type:volume,VolumeOptions:{DriverConfig:{Name:nfs}}}] | false"
+      })
+  void aMachineHelpsOnlyIfTheMembersOfItsPoolHaveThePlatformAndThePlugins(
+      String part, String needs, boolean helps) {
+    Json service = Made.service(1).with("Spec/TaskTemplate/" + part, Json.parse(needs).tree());
+    Json node =
+        Made.node("a")
+            .with("Description/Platform", Map.of("Architecture", "x86_64", "OS", "linux"))
+            .with(
+                "Description/Engine/Plugins",
+                List.of(Map.of("Type", "Log", "Name", "loki:latest")));
+
+    assertThat(
+            Made.cluster(service, List.of(), node).machineWouldHelp(Service.of(service), "default"))
+        .isEqualTo(helps);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node.ip==10.0.0.0/24, true",
+    "node.ip!=10.0.0.0/24, false",
+    "node.ip==10.0.0.128/25, false",
+    "node.ip==10.0.0.7, true",
+    "node.ip!=fd00::/8, true",
+    "node.ip!=shop, false",
+    "Node.Role==Worker, true",
+    "NODE.LABELS.pool==default, true",
+    "node.labels.POOL==default, false"
+  })
+  void aConstraintMeansWhatItMeansToSwarm(String constraint, boolean allows) {
+    assertThat(
+            Constraint.parse(constraint)
+                .allows(Node.of(Made.node("a").with("Status/Addr", "10.0.0.7"))))
+        .isEqualTo(allows);
   }
 
   @Test

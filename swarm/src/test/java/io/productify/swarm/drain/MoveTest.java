@@ -63,6 +63,59 @@ class MoveTest {
         .isEqualTo(moved);
   }
 
+  private static Cluster twoOnA(Json service) {
+    return Made.cluster(
+        service, List.of(Made.task(1, "a"), Made.task(2, "a")), Made.node("a"), Made.node("b"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "volume, false, , false",
+    "bind, false, , false",
+    "volume, false, false, false",
+    "volume, false, true, true",
+    "bind, true, , true",
+    "tmpfs, false, , true"
+  })
+  void aReplicaThatCanWriteToAMountMovesOnlyIfALabelAllowsIt(
+      String type, boolean readOnly, String label, boolean moves) {
+    Cluster cluster =
+        twoOnA(
+            Made.service(2)
+                .with("Spec/Labels", label == null ? Map.of() : Map.of("swarmctl.movable", label))
+                .with(
+                    "Spec/TaskTemplate/ContainerSpec/Mounts",
+                    List.of(Map.of("Type", type, "ReadOnly", readOnly, "Target", "/data"))));
+
+    if (moves) {
+      assertThat(drain(cluster).surges()).hasSize(1);
+    } else {
+      assertThatThrownBy(() -> drain(cluster)).hasMessageContainingAll("/data", "swarmctl.movable");
+      assertThatThrownBy(() -> Move.rebalance(cluster.services().get(0), cluster, Made.NOW))
+          .hasMessageContaining("/data");
+    }
+  }
+
+  @Test
+  void aServiceWhoseTasksAreNeverReplacedIsNotMoved() {
+    Cluster cluster =
+        twoOnA(Made.service(2).with("Spec/TaskTemplate/RestartPolicy/Condition", "none"));
+
+    assertThatThrownBy(() -> drain(cluster)).hasMessageContaining("restart condition none");
+  }
+
+  @Test
+  void aServiceWithAPlacementPreferenceIsNotRebalanced() {
+    Cluster cluster =
+        twoOnA(
+            Made.service(2)
+                .with(
+                    "Spec/TaskTemplate/Placement/Preferences",
+                    List.of(Map.of("Spread", Map.of("SpreadDescriptor", "node.labels.zone")))));
+
+    assertThat(Move.rebalance(cluster.services().get(0), cluster, Made.NOW)).isEmpty();
+  }
+
   @Test
   void aNodeWithARunningJobIsNotDrained() {
     Json job = Made.service(1).with("Spec/Mode", Map.of("ReplicatedJob", Map.of()));

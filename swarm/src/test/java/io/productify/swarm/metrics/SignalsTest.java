@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ class SignalsTest {
 
   private static Map<String, Double> signals(Exposition cadvisor, Exposition... proxies) {
     return new Signals(List.of(cadvisor), List.of(proxies))
-        .of(Service.of(SERVICE), CLUSTER, Made.NOW);
+        .of(Service.of(SERVICE), CLUSTER, Made.NOW, Duration.ZERO);
   }
 
   @ParameterizedTest(name = "{0} read at {1} ms: {2} %")
@@ -87,6 +88,88 @@ class SignalsTest {
             Map.of("request_rate", 20.0, "error_rate", 2.0, "response_ms", 200.0));
     assertThat(signals(Exposition.NONE, proxy, Exposition.NONE)).doesNotContainKey("request_rate");
     assertThat(signals(Exposition.NONE, proxy, first)).doesNotContainKey("request_rate");
+  }
+
+  /** Returns a second of a proxy; each line has the growth of its series as its value. */
+  private static Exposition second(String... lines) {
+    Stream<String> zeros =
+        Stream.of(lines).map(line -> "traefik_service_" + line.replaceFirst(" [0-9.]+$", " 0"));
+    return Exposition.NONE
+        .next(zeros, 1000)
+        .next(Stream.of(lines).map("traefik_service_"::concat), 2000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"websocket", "sse"})
+  void theLifetimeOfAStreamIsNoResponseTime(String protocol) {
+    String stream = "{protocol=\"" + protocol + "\",service=\"shop_web\"} ";
+    String request = "{protocol=\"http\",service=\"shop_web\"} ";
+
+    assertThat(
+            signals(
+                Exposition.NONE,
+                second(
+                    "requests_total" + request + 20,
+                    "request_duration_seconds_sum" + request + 0.5,
+                    "requests_total" + stream + 1,
+                    "request_duration_seconds_sum" + stream + 300)))
+        .containsEntry("response_ms", 25.0);
+    assertThat(signals(Exposition.NONE, second("requests_total" + stream + 1)))
+        .containsEntry("request_rate", 0.0);
+  }
+
+  @Test
+  void allServicesOfTraefik2AreAddedUpWithTheirConnections() {
+    Service service =
+        Service.of(
+            SERVICE.with(
+                "Spec/Labels",
+                Map.of(
+                    "traefik.http.services.admin.loadbalancer.server.port",
+                    "81",
+                    "traefik.http.services.shop.loadbalancer.server.port",
+                    "80")));
+    Signals measured =
+        new Signals(
+            List.of(),
+            List.of(
+                second(
+                    "requests_total{service=\"admin@docker\"} 1",
+                    "requests_total{service=\"shop@docker\"} 900",
+                    "open_connections{protocol=\"websocket\",service=\"shop@docker\"} 40")));
+
+    assertThat(measured.of(service, CLUSTER, Made.NOW, Duration.ZERO))
+        .containsEntry("request_rate", 901.0)
+        .containsEntry("connections", 40.0);
+    assertThat(measured.lacksConnections()).isFalse();
+    assertThat(new Signals(List.of(), List.of(second())).lacksConnections()).isTrue();
+    assertThat(new Signals(List.of(), List.of(Exposition.NONE)).lacksConnections())
+        .as("while the proxy is silent")
+        .isFalse();
+  }
+
+  @Test
+  void aLabelIsFoundByItsWholeNameAndItsValueStaysText() {
+    Exposition proxy =
+        second(
+            "requests_total{note=\"a \\\"} 7, \\\\\",service=\"shop_web\",to_service=\"other\",zipcode=\"5\"} 3",
+            "requests_total{service=\"shop_web 1");
+
+    assertThat(signals(Exposition.NONE, proxy))
+        .containsEntry("request_rate", 3.0)
+        .containsEntry("error_rate", 0.0);
+  }
+
+  @Test
+  void aReplicaInItsWarmUpGivesNoSignal() {
+    Signals measured = Measured.of(CLUSTER.tasks(), 0.5);
+    Duration warmUp = Duration.ofSeconds(60);
+
+    assertThat(measured.of(Service.of(SERVICE), CLUSTER, Made.NOW.plusSeconds(59), warmUp))
+        .containsEntry("warming_up", 2.0)
+        .doesNotContainKeys("max_cpu", "average_cpu", "max_limit_memory");
+    assertThat(measured.of(Service.of(SERVICE), CLUSTER, Made.NOW.plusSeconds(60), warmUp))
+        .containsEntry("max_cpu", 100.0);
   }
 
   private static String memory(int bytes) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.productify.swarm.Failure;
 import io.productify.swarm.Json;
 import io.productify.swarm.Made;
+import io.productify.swarm.SimulatedSwarm;
+import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
 import java.io.IOException;
@@ -21,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OptimizerTest {
+
+  private static final Cluster THREE = new SimulatedSwarm(Made.service(3), "abc").state();
 
   private static Json contract(String name) throws IOException {
     return Json.parse(Files.readString(Path.of("../docs/contract", name + ".json")));
@@ -53,9 +57,34 @@ class OptimizerTest {
         .forEach((name, value) -> signals.put(name, Double.valueOf(value)));
 
     assertThat(
-            new Optimizer.Question(service, 3, signals, false, Duration.ofSeconds(15), false)
+            new Optimizer.Question(service, THREE, signals, false, Duration.ofSeconds(15), false)
                 .body(new Labels(service)))
         .isEqualTo(example);
+  }
+
+  @Test
+  void aHoldIsThatOfTheContract() throws IOException {
+    Service service = Service.of(Made.service(0).with("Spec/Labels/swarmctl.app", "shop@swarm"));
+
+    assertThat(Event.hold(service, new Labels(service), 0, "it was scaled to 0 by hand").body())
+        .isEqualTo(contract("event"));
+  }
+
+  @Test
+  void theLoadOfSeveralServicesOfTraefikIsTheirSum() {
+    Service service =
+        Service.of(
+            Made.service(3)
+                .with(
+                    "Spec/Labels",
+                    Map.of(
+                        "traefik.http.services.admin.loadbalancer.server.port",
+                        "81",
+                        "traefik.http.services.shop.loadbalancer.server.port",
+                        "80")));
+
+    assertThat(Optimizer.Question.subject(service, new Labels(service)))
+        .containsEntry("load", "traefik:admin@swarm,shop@swarm");
   }
 
   @Test
@@ -72,7 +101,7 @@ class OptimizerTest {
                         "env=prod,uri!=/health")));
 
     Json body =
-        new Optimizer.Question(service, 3, Map.of(), false, Duration.ofSeconds(15), false)
+        new Optimizer.Question(service, THREE, Map.of(), false, Duration.ofSeconds(15), false)
             .body(new Labels(service));
 
     assertThat(body.texts("check"))
@@ -88,7 +117,7 @@ class OptimizerTest {
     "optimize-response-no-change, false"
   })
   void onlyAPlanLowersTheCount(String name, boolean lowers) throws IOException {
-    assertThat(Optimizer.Decision.of(contract(name), 99).count() < 99).isEqualTo(lowers);
+    assertThat(Optimizer.Decision.of(contract(name), 99, false).count() < 99).isEqualTo(lowers);
   }
 
   @ParameterizedTest
@@ -104,7 +133,7 @@ class OptimizerTest {
         "{\"desired\":[1000000]}"
       })
   void anOddAnswerIsNoCount(String answer) {
-    assertThatThrownBy(() -> Optimizer.Decision.of(Json.parse(answer), 3))
+    assertThatThrownBy(() -> Optimizer.Decision.of(Json.parse(answer), 3, false))
         .isInstanceOf(Failure.class);
   }
 }

@@ -1,7 +1,5 @@
-package io.productify.strategy.plan;
+package io.productify.strategy.stabilizer;
 
-import io.productify.strategy.plan.Evaluation.Moment;
-import io.productify.strategy.plan.Evaluation.Situation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -57,15 +55,15 @@ public final class Stabilizer {
   /**
    * The stabilizer's memory between two evaluations. Times are of the monotonic clock.
    *
-   * @param rules the rules of the last evaluation
+   * @param rules the settings of the last evaluation; only compared
    * @param lastAtOrAbove last time that the plan was at or above the running count; absent if never
    * @param lastAtOrBelow last time that the plan was at or below the running count; absent if never
    */
-  record State(Rules rules, OptionalLong lastAtOrAbove, OptionalLong lastAtOrBelow) {
+  public record State(Object rules, OptionalLong lastAtOrAbove, OptionalLong lastAtOrBelow) {
 
     /** Returns the memory after an evaluation without a plan, which delays a scale-down. */
-    State unseen(Moment now) {
-      return new State(rules, OptionalLong.of(now.nanos()), lastAtOrBelow);
+    public State unseen(long nanos) {
+      return new State(rules, OptionalLong.of(nanos), lastAtOrBelow);
     }
   }
 
@@ -75,7 +73,7 @@ public final class Stabilizer {
    * @param hold the cause if the count is held
    * @param state the memory for the next evaluation
    */
-  record Verdict(Optional<Hold> hold, State state) {}
+  public record Verdict(Optional<Hold> hold, State state) {}
 
   /**
    * The cause of a held count.
@@ -83,34 +81,37 @@ public final class Stabilizer {
    * @param key the setting in the check's block that holds it
    * @param ends remaining time if the plan stays the same; absent if the tolerance holds the count
    */
-  record Hold(String key, Optional<Duration> ends) {}
+  public record Hold(String key, Optional<Duration> ends) {}
 
-  private final Rules rules;
+  private final Stabilization stabilization;
+  private final Object rules;
 
-  Stabilizer(Rules rules) {
+  /**
+   * Creates a stabilizer that begins anew when the rules change, which include its own settings.
+   */
+  public Stabilizer(Stabilization stabilization, Object rules) {
+    this.stabilization = stabilization;
     this.rules = rules;
   }
 
   /** Decides whether the count follows a plan of {@code raw} replicas now. */
-  Verdict observe(Optional<State> before, int raw, Situation situation) {
-    int running = situation.running();
-    OptionalLong now = OptionalLong.of(situation.now().nanos());
+  public Verdict observe(Optional<State> before, int raw, int running, long nanos) {
+    OptionalLong now = OptionalLong.of(nanos);
     Optional<State> known = before.filter(state -> running > 0 && state.rules().equals(rules));
     State state =
         new State(
             rules,
             raw >= running ? now : known.map(State::lastAtOrAbove).orElse(OptionalLong.empty()),
             raw <= running ? now : known.map(State::lastAtOrBelow).orElse(OptionalLong.empty()));
-    return new Verdict(known.flatMap(unused -> hold(raw, situation, state)), state);
+    return new Verdict(known.flatMap(unused -> hold(raw, running, state, nanos)), state);
   }
 
-  private Optional<Hold> hold(int raw, Situation situation, State state) {
-    int running = situation.running();
+  private Optional<Hold> hold(int raw, int running, State state, long nanos) {
     if (raw == running) {
       return Optional.empty();
     }
     boolean up = raw > running;
-    Side side = up ? rules.stabilization().up() : rules.stabilization().down();
+    Side side = up ? stabilization.up() : stabilization.down();
     String direction = up ? "scale_up_" : "scale_down_";
     // Compares raw / running with 1 +- tolerance, in whole numbers.
     long edge = (up ? 100L + side.tolerancePercent() : 100L - side.tolerancePercent()) * running;
@@ -121,7 +122,7 @@ public final class Stabilizer {
     if (lastOnTheOtherSide.isEmpty()) {
       return Optional.empty();
     }
-    Duration age = situation.now().since(lastOnTheOtherSide.getAsLong());
+    Duration age = Duration.ofNanos(Math.max(0, nanos - lastOnTheOtherSide.getAsLong()));
     return age.compareTo(side.window()) < 0
         ? Optional.of(new Hold(direction + "stabilization", Optional.of(wait(side.window(), age))))
         : Optional.empty();

@@ -1,0 +1,81 @@
+package io.productify.swarm.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.swarm.Json;
+import io.productify.swarm.Made;
+import io.productify.swarm.docker.Service;
+import io.productify.swarm.optimizer.Optimizer;
+import io.productify.swarm.watch.Row;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class CommandsTest {
+
+  private static Watch watch(String... arguments) {
+    return new CommandLine(new Main())
+        .parseArgs(Main.withoutProgram(arguments))
+        .subcommand()
+        .commandSpec()
+        .commandLine()
+        .getCommand();
+  }
+
+  @Test
+  void theCommandOfAStackMayNameTheProgram() {
+    assertThat(watch("swarmctl", "watch", "--interval", "30").intervalSeconds).isEqualTo(30);
+  }
+
+  @Test
+  void theDaemonListensOnTheGivenAddressOrElseOnAll() {
+    assertThat(watch("watch", "--address", "127.0.0.1").socket()).hasToString("/127.0.0.1:8889");
+    assertThat(watch("watch").socket().getAddress().isAnyLocalAddress()).isTrue();
+  }
+
+  private static List<Finding> doctor(Map<String, String> labels, String rules) {
+    Optimizer.Decision decision =
+        new Optimizer.Decision("", 1, "", true, Optional.empty(), Json.parse(rules));
+    return Finding.of(
+        Service.of(
+            Made.service(1)
+                .with("Spec/Labels", labels)
+                .with("Spec/Labels/swarmctl.enable", "true")),
+        Optional.of(new Row("shop_web", 1, 1, Map.of("measured", 1.0), Optional.of(decision), "")));
+  }
+
+  @Test
+  void theDoctorNamesAllThatBlocksAScaleDownAndFailsForAMissingSignal() {
+    List<Finding> findings =
+        doctor(
+            Map.of(),
+            "{scale_down_blockers:[{reason:'memory is high'},{reason:'there is no connections: no removal',missing:true}]}");
+
+    assertThat(findings).filteredOn(finding -> finding.part().equals("removal")).hasSize(2);
+    assertThat(findings)
+        .filteredOn(Finding::prevents)
+        .singleElement()
+        .extracting(Finding::text)
+        .asString()
+        .endsWith("there is no connections");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "traefik.enable, true, 1",
+    "traefik.swarm.lbswarm, true, 0",
+    "traefik.http.middlewares.again.retry.attempts, 3, 0"
+  })
+  void theDoctorSaysIfTraefikLosesRequestsAtAStop(String label, String value, int hints) {
+    assertThat(
+            doctor(
+                Map.of("traefik.http.services.shop.loadbalancer.server.port", "80", label, value),
+                ""))
+        .filteredOn(finding -> finding.text().contains("retry middleware"))
+        .hasSize(hints);
+  }
+}

@@ -1,0 +1,154 @@
+package io.productify.swarm.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.swarm.Json;
+import io.productify.swarm.Made;
+import io.productify.swarm.ScriptedOptimizer;
+import io.productify.swarm.SimulatedSwarm;
+import io.productify.swarm.metrics.Signals;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Cycles of a minute for a labelled service with ten replicas. */
+class WatchLoopTest {
+
+  private static final Duration INTERVAL = Duration.ofMinutes(1);
+
+  @AutoClose private final ScriptedOptimizer optimizer = new ScriptedOptimizer();
+  private final SimulatedSwarm swarm =
+      new SimulatedSwarm(
+          Made.service(0).with("Spec/Labels", Map.of("swarmctl.enable", "true")),
+          "aaaabbbccc",
+          Made.node("a").with("Spec/Labels/rack", "r1"),
+          Made.node("b"),
+          Made.node("c").with("Spec/Availability", "pause"));
+  private WatchLoop loop = loop(false);
+
+  private WatchLoop loop(boolean dryRun) {
+    return new WatchLoop(
+        new WatchLoop.Setup(swarm, () -> Signals.NONE, optimizer.client(), INTERVAL, dryRun, swarm),
+        optimizer.log);
+  }
+
+  private void label(String name, String value) {
+    swarm.deploy(swarm.service().spec().with("Labels/swarmctl." + name, value), "");
+  }
+
+  /** Runs a cycle in which the optimizer answers a count, and returns the count after it. */
+  private int cycle(int answer) {
+    return cycle("{desired:[" + answer + "]}");
+  }
+
+  private int cycle(String answer) {
+    optimizer.answers.put("/optimize", answer);
+    loop.cycle();
+    swarm.sleep(INTERVAL);
+    return swarm.service().replicas();
+  }
+
+  private Json lastRequest() {
+    List<Json> sent = optimizer.sent("/optimize");
+    return sent.get(sent.size() - 1);
+  }
+
+  @Test
+  void theAnswerIsAppliedOnlyToALabelledServiceAndNotInADryRun() {
+    assertThat(cycle(12)).isEqualTo(12);
+    loop = loop(true);
+    assertThat(cycle(14)).isEqualTo(12);
+    loop = loop(false);
+    label("enable", "false");
+    assertThat(cycle(14)).isEqualTo(12);
+  }
+
+  @Test
+  void theCountStaysWhileTheOptimizerOrDockerFails() {
+    assertThat(cycle("<html>")).isEqualTo(10);
+    assertThat(cycle(0)).isEqualTo(10);
+    swarm.outage(Duration.ofSeconds(1));
+    assertThatThrownBy(() -> cycle(1)).hasMessageContaining("leader");
+    assertThat(swarm.service().replicas()).isEqualTo(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, updating, active_deployment", "0, '', scaled to 0 by hand"})
+  void aHoldAsksForNoPlanAndIsInTheDecisionLog(int count, String update, String why) {
+    swarm.deploy(swarm.service().withReplicas(count).spec(), update);
+
+    assertThat(cycle(5)).isEqualTo(count);
+    assertThat(optimizer.sent("/optimize")).isEmpty();
+    assertThat(optimizer.events()).singleElement().asString().startsWith("hold: ").contains(why);
+  }
+
+  @Test
+  void replicasWarmUpForAsLongAsTheOptimizerSays() {
+    String answer = "{desired:[12],rules:{warm_up_seconds:150}}";
+    for (int cycle = 0; cycle < 4; cycle++) {
+      cycle(answer);
+    }
+    assertThat(lastRequest().number("signals/values/warming_up")).as("after 180 s").isEqualTo(2);
+    cycle(answer);
+    assertThat(lastRequest().has("signals/values/warming_up")).isFalse();
+  }
+
+  /** The worked example of docs/plugin.md. */
+  @Test
+  void toleranceAndWindowHoldTheCountAsOnNomad() {
+    label("scale_down_tolerance_percent", "10");
+    label("scale_down_stabilization", "5m");
+
+    assertThat(List.of(cycle(10), cycle(9), cycle(8), cycle(7), cycle(7), cycle(7)))
+        .containsExactly(10, 10, 10, 10, 10, 7);
+    assertThat(optimizer.events())
+        .hasSize(4)
+        .startsWith(
+            "hold: held at 10 (9 is within scale_down_tolerance_percent)",
+            "hold: held at 10 (scale_down_stabilization for 180 s more, then 8)");
+    assertThat(lastRequest().texts("overrides")).containsOnlyKeys("pool");
+  }
+
+  @Test
+  void aWindowDelaysNeitherTheUndoingOfADeployNorAnythingIfItIsMistyped() {
+    label("scale_up_stabilization", "1h");
+    cycle(10);
+    swarm.deploy(
+        swarm.service().withReplicas(1).spec().with("TaskTemplate/ForceUpdate", 1), "completed");
+    assertThat(cycle(10)).isEqualTo(10);
+
+    label("scale_up_stabilization", "soon");
+    assertThat(List.of(cycle(10), cycle(11))).endsWith(11);
+    assertThat(optimizer.lines)
+        .filteredOn(line -> line.contains("soon: the label is ignored"))
+        .hasSize(1);
+  }
+
+  @Test
+  void theShareOfNodesGetsTheNodesAndGoesToZeroAndBack() {
+    label("engine", "node-share");
+
+    assertThat(List.of(cycle(0), cycle(2))).containsExactly(0, 2);
+    assertThat(lastRequest().number("min_replicas")).isZero();
+    assertThat(lastRequest().at("nodes/a").toString())
+        .contains("\"schedulable\":true", "\"rack\":\"r1\"");
+    assertThat(lastRequest().is("nodes/c/schedulable")).isFalse();
+  }
+
+  @Test
+  void aThresholdForConnectionsThatNothingCountsIsIgnoredWithAWarning() {
+    label("scale_down_connections", "5");
+    cycle(10);
+
+    assertThat(lastRequest().texts("overrides")).containsOnlyKeys("pool");
+    assertThat(optimizer.lines)
+        .singleElement()
+        .asString()
+        .contains("scale_down_connections", "Traefik 2");
+  }
+}
