@@ -187,3 +187,32 @@ groups:
         annotations:
           summary: 'for 15 minutes, applications have wanted replicas that do not fit on node pool {{ $labels.pool }}'
           runbook: docs/runbook.md#productifyhostcapacitywanted
+
+  - name: productify-swarm
+    rules:
+      - alert: ProductifySwarmctlDown
+        expr: min by (instance) (up{job="swarmctl"}) == 0 or min by (instance) (swarmctl_docker_up) == 0
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: 'swarmctl on {{ $labels.instance }} is down or cannot read Docker: no service is scaled'
+          runbook: docs/runbook.md#productifyswarmctldown
+
+      - alert: ProductifySwarmServiceHeld
+        expr: max by (service) (swarmctl_held == 1 and swarmctl_wanted_replicas > 0)
+        for: 30m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.service }} has had no decision for 30 minutes'
+          runbook: docs/runbook.md#productifyswarmserviceheld
+
+      - alert: ProductifySwarmMoveStuck
+        expr: max(swarmctl_moves) > 0
+        for: 30m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'a drain or rebalance has kept counts raised for 30 minutes'
+          runbook: docs/runbook.md#productifyswarmmovestuck

@@ -405,3 +405,46 @@ tests:
             exp_annotations:
               summary: 'for 15 minutes, applications have wanted replicas that do not fit on node pool default'
               runbook: docs/runbook.md#productifyhostcapacitywanted
+
+  - name: swarmctl alerts if it is blind, holds a running service, or cannot end a move
+    interval: 1m
+    input_series:
+      - series: 'up{job="swarmctl", instance="manager:8889"}'
+        values: '1x40'
+      - series: 'swarmctl_docker_up{job="swarmctl", instance="manager:8889"}'
+        values: '0x40'
+      - series: 'swarmctl_held{service="web"}'
+        values: '1x40'
+      - series: 'swarmctl_wanted_replicas{service="web"}'
+        values: '3x40'
+      - series: 'swarmctl_held{service="stopped"}'
+        values: '1x40'
+      - series: 'swarmctl_wanted_replicas{service="stopped"}'
+        values: '0x40'
+      - series: 'swarmctl_moves'
+        values: '1x40'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: ProductifySwarmctlDown
+        exp_alerts:
+          - exp_labels: {severity: page, instance: 'manager:8889'}
+            exp_annotations:
+              summary: 'swarmctl on manager:8889 is down or cannot read Docker: no service is scaled'
+              runbook: docs/runbook.md#productifyswarmctldown
+      - eval_time: 31m
+        alertname: ProductifySwarmServiceHeld
+        exp_alerts:
+          - exp_labels: {severity: ticket, service: web}
+            exp_annotations:
+              summary: 'web has had no decision for 30 minutes'
+              runbook: docs/runbook.md#productifyswarmserviceheld
+      - eval_time: 29m
+        alertname: ProductifySwarmMoveStuck
+        exp_alerts: []
+      - eval_time: 31m
+        alertname: ProductifySwarmMoveStuck
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'a drain or rebalance has kept counts raised for 30 minutes'
+              runbook: docs/runbook.md#productifyswarmmovestuck

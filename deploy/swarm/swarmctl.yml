@@ -21,13 +21,23 @@ services:
     secrets: [swarmctl_token]
     # The socket gives full control of the swarm: see docs/how-to/secure.md.
     volumes: [/var/run/docker.sock:/var/run/docker.sock]
+    # It undoes or finishes a drain before it stops.
+    stop_grace_period: 1m
     read_only: true
     cap_drop: [ALL]
     deploy: *on-a-manager
 
   optimizer:
     image: ${IMAGES:-localhost/productify}/optimizer:0.1.0
-    entrypoint: [sh, -c, 'echo "$$POLICY" >/tmp/policy.yml && exec /opt/optimizer/optimizer']
+    # The policy file is in the volume, where an edit acts without a restart. A changed POLICY replaces it.
+    entrypoint:
+      - sh
+      - -ec
+      - |
+        if [ "$$(cat "$$OPTIMIZER_POLICY_FILE.deployed" 2>/dev/null)" != "$$(printf %s "$$POLICY")" ] || [ ! -e "$$OPTIMIZER_POLICY_FILE" ]; then
+          printf %s "$$POLICY" | tee "$$OPTIMIZER_POLICY_FILE" >"$$OPTIMIZER_POLICY_FILE.deployed"
+        fi
+        exec /opt/optimizer/optimizer
     environment:
       # The defaults of all services, and the templates for the label swarmctl.policy: see docs/explanation/reactive-rules.md.
       POLICY: |
@@ -37,7 +47,7 @@ services:
           pending_idle_seconds: 900
         templates:
           eager: {scale_up_cpu_avg: 50, scale_down_cpu: 20, cooldown_after_up: 30}
-      OPTIMIZER_POLICY_FILE: /tmp/policy.yml
+      OPTIMIZER_POLICY_FILE: /data/policy.yml
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
       OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090
       OPTIMIZER_APP_LABEL: service
@@ -62,6 +72,9 @@ services:
         scrape_configs:
           - job_name: traefik
             dns_sd_configs: [{names: [tasks.${TRAEFIK:-traefik}], type: A, port: ${TRAEFIK_PORT:-8080}}]
+            # The duration of a stream is its lifetime, not a response time.
+            metric_relabel_configs:
+              - {source_labels: [__name__, protocol], regex: 'traefik_.*_duration_seconds_.*;(websocket|sse)', action: drop}
           - job_name: optimizer
             static_configs: [{targets: ['optimizer:8080']}]
           - job_name: swarmctl
@@ -76,7 +89,7 @@ services:
       - -docker_only
       - -housekeeping_interval=5s
       - -allow_dynamic_housekeeping=false
-      # Docker 29 keeps its images in containerd.
+      # Docker 29 keeps its images in containerd. Without this socket, that of dockerd's own containerd is used.
       - -containerd=/var/run/containerd/containerd.sock
     volumes:
       - /:/rootfs:ro

@@ -93,6 +93,14 @@ func (t *timer) export(writer http.ResponseWriter) int {
 	return http.StatusOK
 }
 
+// burn uses a tenth of a core for a time.
+func burn(length time.Duration) {
+	for end := time.Now().Add(length); time.Now().Before(end); time.Sleep(90 * time.Millisecond) {
+		for pause := time.Now().Add(10 * time.Millisecond); time.Now().Before(pause); {
+		}
+	}
+}
+
 func main() {
 	listen := flag.String("listen", "127.0.0.1:8000", "address to listen on")
 	application := flag.String("application", "shop", "value of the label application")
@@ -101,6 +109,7 @@ func main() {
 	warmUp := flag.Duration("warm-up", 0, "time from the start until it listens")
 	work := flag.Duration("work", 200*time.Millisecond, "mean time of a request")
 	outage := flag.String("outage", "", "while this file exists, a dependency fails half of the requests")
+	busy := flag.Duration("busy", 0, "time after the start in which it uses the processor, as a JVM does")
 	flag.Parse()
 	if *workers < 1 || *queue < 0 {
 		log.Fatalf("workers must be at least 1 and queue at least 0, were %d and %d", *workers, *queue)
@@ -110,6 +119,7 @@ func main() {
 	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers), *work, *outage}.serve)
 	requests.handle("/actuator/health", func(http.ResponseWriter) int { return http.StatusOK })
 	requests.handle("/actuator/prometheus", requests.export)
+	go burn(*busy)
 	time.Sleep(*warmUp)
 	log.Fatal(http.ListenAndServe(*listen, nil))
 }

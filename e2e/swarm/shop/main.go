@@ -2,9 +2,12 @@
 package main
 
 import (
+	"context"
 	"log"
+	"net"
 	"net/http"
 	"os"
+	"os/signal"
 	"runtime"
 	"syscall"
 	"time"
@@ -18,11 +21,35 @@ func used() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
+// stopAfterARequest lets a server that is told to stop answer once more, so that it cuts off no request.
+func stopAfterARequest(server *http.Server) {
+	stop := make(chan os.Signal, 1)
+	signal.Notify(stop, syscall.SIGTERM)
+	answered := make(chan struct{})
+	server.ConnState = func(_ net.Conn, state http.ConnState) {
+		if state == http.StateIdle {
+			select {
+			case answered <- struct{}{}:
+			default:
+			}
+		}
+	}
+	go func() {
+		<-stop
+		select {
+		case <-answered:
+		case <-time.After(2 * time.Second):
+		}
+		server.Shutdown(context.Background())
+		os.Exit(0)
+	}()
+}
+
 func main() {
 	if os.Getenv("BROKEN") != "" {
 		log.Fatal("this version does not start")
 	}
-	log.Fatal(http.ListenAndServe(":80", http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) {
+	server := &http.Server{Addr: ":80", Handler: http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) {
 		if request.URL.Path != "/work" {
 			return
 		}
@@ -30,5 +57,12 @@ func main() {
 		defer runtime.UnlockOSThread()
 		for end := used() + 20*time.Millisecond; used() < end && request.Context().Err() == nil; {
 		}
-	})))
+	})}
+	if os.Getenv("GRACEFUL") != "" {
+		stopAfterARequest(server)
+	}
+	if err := server.ListenAndServe(); err != http.ErrServerClosed {
+		log.Fatal(err)
+	}
+	select {}
 }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -71,6 +72,13 @@ class NomadStandTest {
         "the end of all processes",
         LIMIT,
         () -> started.stream().noneMatch(ProcessHandle::isAlive));
+  }
+
+  @Nested
+  class BusyStart extends BusyStartTest {
+    BusyStart() {
+      super(stand);
+    }
   }
 
   private static Job run(String name, String... checks) {

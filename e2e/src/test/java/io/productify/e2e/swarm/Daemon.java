@@ -97,7 +97,7 @@ final class Daemon {
     return decisions(service).filter(wanted).findFirst().orElseThrow();
   }
 
-  private Stream<Json> decisions(String service) {
+  Stream<Json> decisions(String service) {
     try {
       return Json.parse(Http.get(optimizer.address() + "/decisions?group=" + service, Swarm.TOKEN))
           .list("decisions")

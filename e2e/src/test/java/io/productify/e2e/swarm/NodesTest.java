@@ -2,18 +2,24 @@ package io.productify.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PlayedClock;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
 import io.productify.swarm.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +59,7 @@ class NodesTest {
   @BeforeAll
   static void start() throws IOException {
     swarm = new Swarm(SCENE, 2);
+    swarm.traefik("-e TRAEFIK_SERVERSTRANSPORT_FORWARDINGTIMEOUTS_DIALTIMEOUT=2s");
     clock = new PlayedClock(SCENE, Instant.parse("2026-01-14T07:30:00Z"));
     Map<String, String> settings = new HashMap<>(clock.settings(STEP));
     settings.put("OPTIMIZER_HOSTS_SCALE_IN_AFTER_OUT_SECONDS", "0");
@@ -96,7 +103,7 @@ class NodesTest {
         "an answer",
         cluster -> {
           answer.set(daemon.hook("/hooks/pre-terminate", Map.of("node_name", node)));
-          return !String.valueOf(answer.get()).contains("not measured");
+          return !String.valueOf(answer.get()).contains("is not known");
         });
     return Objects.requireNonNull(answer.get());
   }
@@ -179,13 +186,93 @@ class NodesTest {
             String holder =
                 swarm.docker("service ps -f desired-state=running --format {{.Node}} single");
             swarm.docker("node update --availability active " + node);
-            assertThat(preTerminate(holder).toString()).contains("\"approve\"");
+            shutDown(holder);
             Cluster after = swarm.cluster();
             assertThat(after.tasksOn(after.requireNode(holder))).isEmpty();
             swarm.docker("node update --availability active " + holder);
           });
     }
     swarm.docker("service rm six single");
+  }
+
+  /** Runs what the shutdown unit of a worker runs. */
+  private static void shutDown(String node) {
+    ChildProcess unit =
+        SCENE.start(
+            "shutdown",
+            List.of(
+                SCENE.parts().home().resolve("deploy/swarm/swarmctl-worker").toString(),
+                "pre-terminate"),
+            Map.of(
+                "DOCKER_HOST",
+                swarm.host(Integer.parseInt(node.substring("node".length()))),
+                "HOOK_URL",
+                swarm.daemon(),
+                "HOOK_SECRET",
+                Daemon.SECRET));
+    assertThat(unit.awaitExit(Swarm.LIMIT)).as(unit.log().tail(5)).hasValue(0);
+  }
+
+  /** Traefik polls every 15 s, as it does by default, and so does swarmctl wait by default. */
+  @Test
+  void aServiceOfOneReplicaIsDrainedUnderRequestsAndNoneFails() {
+    String node = "node" + swarm.add("lifecycle=ephemeral");
+    swarm.docker("node update --label-add edge=true " + node);
+    swarm.create(
+        "edge",
+        """
+        --network web --endpoint-mode dnsrr --constraint node.labels.edge==true -e GRACEFUL=1 --label traefik.enable=true
+        --label traefik.http.routers.edge.rule=PathPrefix(`/`) --label traefik.http.routers.edge.middlewares=again
+        --label traefik.http.middlewares.again.retry.attempts=3 --label traefik.http.services.edge.loadbalancer.server.port=80
+        """);
+    swarm.awaitRunning("edge", 1);
+    swarm.docker("node update --label-add edge=true node1");
+    String url = "http://" + swarm.address(1);
+    Await.until("an answer through Traefik", Swarm.LIMIT, () -> Http.answers(url));
+
+    List<Integer> statuses = new ArrayList<>();
+    synchronized (MOVING) {
+      ChildProcess drain = swarm.start(daemon.optimizer, "drain " + node);
+      while (drain.awaitExit(Duration.ofMillis(200)).isEmpty()) {
+        statuses.add(status(url));
+      }
+      assertThat(drain.awaitExit(Swarm.LIMIT)).as(drain.log().tail(5)).hasValue(0);
+    }
+    // The last change reaches Traefik with its next refresh.
+    Instant refreshed = Instant.now().plusSeconds(17);
+    swarm.await(
+        "Traefik's refresh",
+        cluster -> statuses.add(status(url)) && Instant.now().isAfter(refreshed));
+
+    assertThat(statuses).hasSizeGreaterThan(50).containsOnly(200);
+    assertThat(swarm.docker("service ps -f desired-state=running --format {{.Node}} edge"))
+        .isEqualTo("node1");
+    assertThat(daemon.decisions("nodes").map(row -> row.text("reason")))
+        .contains("drain: done: edge 1 -> 2 -> 1");
+    swarm.docker("service rm edge");
+  }
+
+  /** Swarm then starts it again, and shows why. */
+  @Test
+  void aCadvisorThatCannotReadDockerEnds() {
+    String alone =
+        "mount -t tmpfs tmpfs /run && exec " + SCENE.parts().home().resolve("e2e/.parts/cadvisor");
+    ChildProcess cadvisor =
+        SCENE.start(
+            "cadvisor", List.of("unshare", "--net", "--mount", "sh", "-c", alone), Map.of());
+
+    assertThat(cadvisor.awaitExit(Swarm.LIMIT)).hasValue(1);
+    assertThat(cadvisor.log().tail(1)).contains("check -docker and -containerd");
+  }
+
+  private static int status(String url) {
+    try {
+      HttpURLConnection request =
+          io.productify.swarm.Http.open(URI.create(url), Duration.ofSeconds(30));
+      return request.getResponseCode();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static void killAmidADrainOf(String node) {

@@ -54,18 +54,7 @@ class ServicesTest {
   @BeforeAll
   static void start() throws IOException {
     swarm = new Swarm(SCENE, 1);
-    swarm.docker("network create -d overlay web");
-    swarm.docker(
-        """
-        service create -d --no-resolve-image --name traefik
-        --constraint node.role==manager --network web --endpoint-mode dnsrr --entrypoint /traefik
-        -p mode=host,published=80,target=80 -p mode=host,published=8082,target=8080
-        --mount type=bind,src=/run/docker.sock,dst=/var/run/docker.sock --mount type=bind,src=%s,dst=/traefik
-        --mount type=bind,src=/lib,dst=/lib,ro=1 --mount type=bind,src=/lib64,dst=/lib64,ro=1
-        -e TRAEFIK_PROVIDERS_SWARM_REFRESHSECONDS=1 -e TRAEFIK_PROVIDERS_SWARM_EXPOSEDBYDEFAULT=false
-        -e TRAEFIK_METRICS_PROMETHEUS=true -e TRAEFIK_GLOBAL_CHECKNEWVERSION=false shop
-        """
-            .formatted(SCENE.parts().home().resolve("e2e/.parts/traefik").toRealPath()));
+    swarm.traefik("-e TRAEFIK_PROVIDERS_SWARM_REFRESHSECONDS=1");
     String traefik = swarm.address(1) + ":8082";
     Map<String, String> settings =
         new HashMap<>(
@@ -221,6 +210,7 @@ class ServicesTest {
     assertThat(daemon.cycles(name, 3))
         .allMatch(
             row -> row.text("why").startsWith("active_deployment") && row.number("running") >= 2);
+    daemon.awaitDecision(name, row -> row.text("reason").startsWith("hold: active_deployment"));
     assertThat(swarm.service(name).replicas()).isEqualTo(3);
     assertThat(swarm.service(name).previous().toString()).doesNotContain("min_replicas");
     swarm.docker("service rm " + name);
@@ -284,6 +274,19 @@ class ServicesTest {
     swarm.awaitRunning("manual", 5);
     load.close();
     swarm.docker("service rm manual");
+  }
+
+  @Test
+  void aShareOfTheNodesGoesToZeroAndBack() {
+    swarm.create(
+        "cache", "+enable=true +engine=node-share +node_percentage=67 +node_meta=first=true");
+    swarm.awaitRunning("cache", 2);
+
+    update("--label-add swarmctl.node_min_servers=3 cache");
+    swarm.awaitRunning("cache", 0);
+    update("--label-rm swarmctl.node_min_servers cache");
+    swarm.awaitRunning("cache", 2);
+    swarm.docker("service rm cache");
   }
 
   @Test

@@ -1,0 +1,119 @@
+package io.productify.e2e.shipped;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The files of deploy/swarm, as far as they can be tried without an OpenStack. */
+class SwarmFilesTest {
+
+  @AutoClose private final Scene scene = new Scene(Parts.fromSystemProperties(), "swarm-files");
+
+  private Path shipped(String name) {
+    return scene.parts().home().resolve("deploy/swarm").resolve(name);
+  }
+
+  private static JsonNode read(Path file) throws IOException {
+    return new YAMLMapper().readTree(file.toFile());
+  }
+
+  private void run(Map<String, String> environment, String... command) {
+    ChildProcess process = scene.start("command", List.of(command), environment);
+    assertThat(process.awaitExit(Duration.ofMinutes(1))).as(process.log().tail(10)).hasValue(0);
+  }
+
+  @Test
+  void noUpdateOfAParameterReplacesAWorker() throws IOException {
+    JsonNode template = read(shipped("heat-pool.yml"));
+    JsonNode server = template.at("/resources/workers/properties/resource/properties");
+
+    assertThat(server.path("user_data_update_policy").asText()).isEqualTo("IGNORE");
+    assertThat(
+            server.properties().stream()
+                .filter(property -> !List.of("user_data", "metadata").contains(property.getKey()))
+                .flatMap(property -> property.getValue().findValuesAsText("get_param").stream()))
+        .isNotEmpty()
+        .allMatch(parameter -> template.at("/parameters/" + parameter + "/immutable").asBoolean());
+  }
+
+  @Test
+  void aNewWorkerGetsTheShutdownUnitAndTheAlarmItsOwnAddress() throws IOException {
+    JsonNode template = read(shipped("heat-pool.yml"));
+    JsonNode userData = template.findValue("user_data").path("str_replace");
+    String script = userData.path("template").asText();
+    for (Map.Entry<String, JsonNode> part : userData.path("params").properties()) {
+      JsonNode file = part.getValue().path("get_file");
+      script =
+          script.replace(
+              part.getKey(), file.isTextual() ? Files.readString(shipped(file.asText())) : "x");
+    }
+
+    run(Map.of(), "sh", "-n", scene.write("user-data", script).toString());
+    assertThat(script)
+        .contains("ExecStop=", "/hooks/pre-terminate", "enable --now swarmctl-pre-terminate")
+        .doesNotContainPattern("%\\w+%");
+    assertThat(template.findValue("alarm_actions").findValuesAsText("get_param"))
+        .doesNotContain("manager");
+  }
+
+  @Test
+  void theLabelsOfAPoolJoinTheSettingsOfTheImage() throws IOException {
+    Path file =
+        scene.write("daemon.json", "{\"mtu\": 1450, \"labels\": [\"disk=ssd\", \"pool=old\"]}");
+
+    run(Map.of(), shipped("swarmctl-worker").toString(), "label", "gpu", file.toString());
+
+    assertThat(read(file))
+        .hasToString(
+            "{\"mtu\":1450,\"labels\":[\"disk=ssd\",\"pool=gpu\",\"lifecycle=ephemeral\"]}");
+  }
+
+  @Test
+  void anEditOfThePolicyFileLastsUntilTheStackHasAnotherPolicy() throws IOException {
+    JsonNode optimizer = read(shipped("swarmctl.yml")).at("/services/optimizer");
+    String entrypoint =
+        optimizer
+            .at("/entrypoint/2")
+            .asText()
+            .replace("$$", "$")
+            .replace("/opt/optimizer/optimizer", "true");
+    String file = scene.path("policy.yml").toString();
+    Map<String, String> first = Map.of("OPTIMIZER_POLICY_FILE", file, "POLICY", "first\n");
+
+    run(first, "sh", "-ec", entrypoint);
+    assertThat(Path.of(file)).hasContent("first");
+    scene.write("policy.yml", "edited");
+    run(first, "sh", "-ec", entrypoint);
+    assertThat(Path.of(file)).hasContent("edited");
+    run(Map.of("OPTIMIZER_POLICY_FILE", file, "POLICY", "second\n"), "sh", "-ec", entrypoint);
+    assertThat(Path.of(file)).hasContent("second");
+    assertThat(optimizer.at("/environment/OPTIMIZER_POLICY_FILE").asText()).startsWith("/data/");
+  }
+
+  @Test
+  void thePrometheusOfTheStackDropsTheLifetimeOfStreams() throws IOException {
+    String config =
+        read(shipped("swarmctl.yml"))
+            .at("/services/prometheus/environment/CONFIG")
+            .asText()
+            .replaceAll("\\$\\{\\w+:-(\\w+)}", "$1");
+    Path file = scene.write("prometheus.yml", config);
+
+    run(Map.of(), "promtool", "check", "config", file.toString());
+    String dropped = read(file).findValue("metric_relabel_configs").at("/0/regex").asText();
+    assertThat("traefik_service_request_duration_seconds_sum;websocket").matches(dropped);
+    assertThat("traefik_service_request_duration_seconds_sum;http").doesNotMatch(dropped);
+  }
+}
