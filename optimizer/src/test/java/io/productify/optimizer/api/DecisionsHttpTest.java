@@ -90,7 +90,8 @@ class DecisionsHttpTest {
     while (true) {
       JsonPath json = get(query).statusCode(200).extract().jsonPath();
       if (json.getList("decisions").size() == decisions
-          && json.getList("decisions.shadows").stream().noneMatch(List.of()::equals)) {
+          && json.getList("decisions.findAll { it.engine.name != 'none' }.shadows").stream()
+              .noneMatch(List.of()::equals)) {
         return json;
       }
       if (System.nanoTime() > deadline) {
