@@ -98,7 +98,7 @@ class WatchLoopTest {
     assertThat(lastRequest().has("signals/values/warming_up")).isFalse();
   }
 
-  /** The worked example of docs/plugin.md. */
+  /** The worked example of the plugin's stabilizer. */
   @Test
   void toleranceAndWindowHoldTheCountAsOnNomad() {
     label("scale_down_tolerance_percent", "10");
