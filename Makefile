@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad bench-learning bench-capacity picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
-MVN := mvn -B -ntp
+MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
 E2E := java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "e2e/target/classes:e2e/target/lib/*"
 QUICK_BUILD := mkdir -p target && touch target/unchecked && $(MVN) -q -T 2 package -pl e2e -am -Dchecker.argument=-g \

@@ -40,6 +40,8 @@
     <wiremock.version>3.13.2</wiremock.version>
     <tablesaw.version>0.44.4</tablesaw.version>
     <ortools.version>9.15.6755</ortools.version>
+    <!-- The profiles below choose it by the machine; -Dsolver.platform=linux-aarch64 builds for another one. -->
+    <solver.platform>linux-x86-64</solver.platform>
     <gson.version>2.13.2</gson.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-math.version>3.6.1</commons-math.version>
@@ -75,7 +77,15 @@
         <artifactId>ortools-java</artifactId>
         <version>${ortools.version}</version>
         <exclusions>
-          <!-- One platform's solver is 26 MB; the service ships for Linux on x86-64. -->
+          <!-- Each platform's solver is 26 MB; the optimizer takes that of solver.platform alone. -->
+          <exclusion>
+            <groupId>com.google.ortools</groupId>
+            <artifactId>ortools-linux-x86-64</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.ortools</groupId>
+            <artifactId>ortools-linux-aarch64</artifactId>
+          </exclusion>
           <exclusion>
             <groupId>com.google.ortools</groupId>
             <artifactId>ortools-darwin-x86-64</artifactId>
@@ -86,11 +96,19 @@
           </exclusion>
           <exclusion>
             <groupId>com.google.ortools</groupId>
-            <artifactId>ortools-linux-aarch64</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>com.google.ortools</groupId>
             <artifactId>ortools-win32-x86-64</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>tech.tablesaw</groupId>
+        <artifactId>tablesaw-core</artifactId>
+        <version>${tablesaw.version}</version>
+        <exclusions>
+          <!-- 14 MB to guess the encoding of a file; Tablesaw only gets text that is decoded. -->
+          <exclusion>
+            <groupId>com.ibm.icu</groupId>
+            <artifactId>icu4j</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -209,6 +227,42 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <solver.platform>linux-aarch64</solver.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>darwin-aarch64</id>
+      <activation>
+        <os>
+          <name>mac os x</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <solver.platform>darwin-aarch64</solver.platform>
+      </properties>
+    </profile>
+    <profile>
+      <id>darwin-x86-64</id>
+      <activation>
+        <os>
+          <name>mac os x</name>
+          <arch>x86_64</arch>
+        </os>
+      </activation>
+      <properties>
+        <solver.platform>darwin-x86-64</solver.platform>
+      </properties>
+    </profile>
     <profile>
       <!-- The list of what is shipped inside: target/bom.json; make sbom. Its plugin does nothing offline. -->
       <id>sbom</id>

@@ -42,6 +42,12 @@
       <artifactId>ortools-java</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.google.ortools</groupId>
+      <artifactId>ortools-${solver.platform}</artifactId>
+      <version>${ortools.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-math3</artifactId>
       <version>${commons-math.version}</version>
@@ -50,7 +56,6 @@
       <!-- Reads recorded loads. -->
       <groupId>tech.tablesaw</groupId>
       <artifactId>tablesaw-core</artifactId>
-      <version>${tablesaw.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

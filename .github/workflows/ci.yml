@@ -34,3 +34,26 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
+
+  # The programs of a release bring their own Java and solver, so each processor builds its own.
+  release:
+    strategy:
+      matrix:
+        machine: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.machine }}
+    timeout-minutes: 30
+    container:
+      image: debian:bookworm
+    env:
+      LANG: C.UTF-8
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: apt-get update && apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven make binutils
+      - run: make release
+      - run: mvn -B -ntp test -pl optimizer -Dtest='Milp*Test,SqliteStoreTest'
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-${{ matrix.machine }}
+          path: target/release

@@ -90,7 +90,13 @@ class ReleaseTest {
         .singleElement()
         .satisfies(
             named ->
-                assertThat(scene.path("release/" + named.replace(' ', '_') + "_amd64.deb"))
+                assertThat(
+                        scene.path(
+                            "release/"
+                                + named.replace(' ', '_')
+                                + "_"
+                                + System.getProperty("os.arch").replace("aarch64", "arm64")
+                                + ".deb"))
                     .exists());
   }
 

@@ -71,6 +71,18 @@ class LauncherStartConformanceTest {
   }
 
   @Test
+  void withoutProcItServesUnsupervisedAndLeavesNothing(@TempDir Path directory) throws Exception {
+    Path launcher =
+        Launched.changedCopy(directory, Map.of("^open_files=/proc/self/fd", "open_files=/nowhere"));
+    try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of())) {
+      assertThat(Launched.isServing(agent)).isTrue();
+      agent.terminate();
+      assertThat(agent.exitWithin(30)).isZero();
+      assertThat(agent.socket().getParent()).doesNotExist();
+    }
+  }
+
+  @Test
   void saysThatTheJvmAloneIsNoUse() throws Exception {
     String classpath = AgentStandIn.LAUNCHER.resolveSibling("lib") + "/*";
     Process process =
