@@ -39,5 +39,10 @@ def before_call(context, case, kwargs):
     if case.path in ("/optimize", "/events") and isinstance(case.body, dict) and isinstance(case.body.get("check"), dict):
         name_the_application(case.body["check"])
     overrides = case.body.get("overrides") if isinstance(case.body, dict) else None
+    if isinstance(overrides, dict):
+        # The document has the types of JSON; the service also reads a number or a flag in a string.
+        for key, value in overrides.items():
+            if isinstance(value, str) and re.fullmatch(r"(?is).*\d.*|\s*(true|false|yes|no|y|n|on|off)\s*", value):
+                overrides[key] = "text"
     if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):
         overrides["schedule"] = "Mon-Fri 08:00-20:00 min 2 max 5; Europe/Berlin"

@@ -124,7 +124,7 @@ class StrategyServiceTest {
     assertThat(errors).isEmpty();
     for (String warning :
         List.of(
-            "cachesize is not a known key and has no effect",
+            "cachesize is not a known key and has no effect (did you mean cache_size?)",
             "mins is not a known key and has no effect",
             "max is not set: ",
             "a missing max means no limit")) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
@@ -69,7 +70,10 @@ public record OptimizeRequest(
     @Schema(description = "Samples of the query of the check.")
         @Size(max = 100_000, message = "must hold at most 100000 samples")
         @Nullable List<@Nullable Sample> metrics,
-    @Schema(description = "Seconds that the answer must cover. 10 if it is missing.")
+    @Schema(
+            description =
+                "Seconds that the answer must cover. 10 if it is missing. Also read as plan_interval_seconds.")
+        @JsonAlias("plan_interval_seconds")
         @Min(value = 1, message = CACHE)
         @Max(value = 3600, message = CACHE)
         @Nullable Long cacheSize,
@@ -133,8 +137,8 @@ public record OptimizeRequest(
    * @param name its name
    * @param source the APM that it queries
    * @param group Nomad task group; empty if unknown
-   * @param metricAppName name of the application; without {@code load} it is required, and is the
-   *     value of the application label in the default series
+   * @param metricAppName name of the application, also read as {@code app}; without {@code load} it
+   *     is required, and is the value of the application label in the default series
    * @param task Nomad task; named like the application if empty
    * @param query its query
    * @param load {@code SOURCE:NAME}, or {@code query} for the result of its query
@@ -156,6 +160,7 @@ public record OptimizeRequest(
           @Nullable String group,
       @Size(max = 256, message = "must be 1 to 256 characters")
           @Pattern(regexp = NAME, message = NAME_RULE)
+          @JsonAlias("app")
           @Nullable String metricAppName,
       @Size(max = 256, message = LENGTH_256) @Pattern(regexp = NAME, message = NAME_RULE)
           @Nullable String task,
@@ -305,7 +310,8 @@ public record OptimizeRequest(
                 violations.add(
                     new Violation(
                         "overrides." + Excerpt.of(key),
-                        "is unknown, known are " + Parameter.keys()));
+                        "is unknown%s, known are %s"
+                            .formatted(Parameter.hint(key), Parameter.keys())));
               }
             });
     return parameters;

@@ -2,6 +2,7 @@ package io.productify.optimizer.api;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.engine.policy.NearestName;
 import io.productify.optimizer.nodes.NodeDemand;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.OverloadedException;
@@ -41,6 +42,9 @@ public final class OptimizeResource {
   private static final int LONGEST_TAIL = 10_000;
 
   private static final int DEFAULT_TAIL = 20;
+
+  /** Similarity from which a parameter is taken for a misspelled {@code dry_run}. */
+  private static final double NEAR_MISS = 0.65;
 
   private final RequestReader reader;
   private final PlanningDispatcher dispatcher;
@@ -107,6 +111,11 @@ public final class OptimizeResource {
     List<Violation> violations = new ArrayList<>();
     boolean explain = flag("explain", parameters, violations);
     boolean dryRun = flag("dry_run", parameters, violations);
+    for (String name : parameters.keySet()) {
+      if (!name.equals("dry_run") && NearestName.similarity(name, "dry_run") >= NEAR_MISS) {
+        violations.add(new Violation(Excerpt.of(name), "is unknown (did you mean dry_run?)"));
+      }
+    }
     String tail = parameters.getFirst("tail");
     int tailPoints =
         tail == null ? DEFAULT_TAIL : Page.number("tail", tail, LONGEST_TAIL, violations);

@@ -3,18 +3,15 @@ package io.productify.optimizer.app;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.LocalCalendar.Event;
+import io.productify.optimizer.request.WeekTime;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -30,8 +27,6 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
       " must hold entries such as 2026-12-25=SUNDAY (date=weekday) and"
           + " 2026-11-27T00:00/2026-11-28T00:00=2.5 (start/end=multiplier) or"
           + " 2026-12-24T18:00/21:00 at least 15 (start/end at least replicas), had ";
-
-  private static final String AT_LEAST = " at least ";
 
   Calendars {
     own = Map.copyOf(own);
@@ -71,12 +66,11 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
   }
 
   private static ZoneId zone(String key, String name) {
-    try {
-      return ZoneId.of(name.strip());
-    } catch (DateTimeException e) {
-      throw new IllegalArgumentException(
-          key + " must be a time zone such as UTC or Europe/Berlin, was " + name);
-    }
+    return WeekTime.zone(name)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    key + " must be a time zone such as UTC or Europe/Berlin, was " + name));
   }
 
   /** Returns a calendar with the entries of a key added. They replace weekdays of the same date. */
@@ -85,7 +79,7 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
     List<Event> events = new ArrayList<>(calendar.events());
     for (String entry : entries) {
       try {
-        add(entry, weekdays, events);
+        CalendarEntry.add(entry, weekdays, events);
       } catch (DateTimeException | IllegalArgumentException e) {
         throw new IllegalArgumentException(key + LEGAL + entry + ": " + e.getMessage());
       }
@@ -93,50 +87,6 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
     Map<LocalDate, DayOfWeek> all = new HashMap<>(calendar.likeWeekday());
     all.putAll(weekdays);
     return new LocalCalendar(calendar.zone(), all, events, calendar.daySeconds());
-  }
-
-  private static void add(String entry, Map<LocalDate, DayOfWeek> weekdays, List<Event> events) {
-    int floor = entry.indexOf(AT_LEAST);
-    if (floor >= 0) {
-      String load = entry.substring(0, floor);
-      int least = Integer.parseInt(entry.substring(floor + AT_LEAST.length()).strip());
-      events.add(event(load.contains("=") ? load : load + "=1", least));
-    } else if (entry.contains("/")) {
-      events.add(event(entry, 0));
-    } else {
-      String[] sides = pair(entry, "=");
-      if (weekdays.put(LocalDate.parse(sides[0]), weekday(sides[1])) != null) {
-        throw new IllegalArgumentException("the date is there twice");
-      }
-    }
-  }
-
-  /** Reads {@code start/end=multiplier}. An end without a date is on the day of the start. */
-  private static Event event(String text, int leastReplicas) {
-    String[] sides = pair(text, "=");
-    String[] span = pair(sides[0], "/");
-    LocalDateTime start = LocalDateTime.parse(span[0]);
-    LocalDateTime end =
-        span[1].contains("T")
-            ? LocalDateTime.parse(span[1])
-            : start.toLocalDate().atTime(LocalTime.parse(span[1]));
-    return new Event(start, end, Double.parseDouble(sides[1]), leastReplicas);
-  }
-
-  private static String[] pair(String text, String separator) {
-    String[] parts = text.split(separator, -1);
-    if (parts.length != 2) {
-      throw new IllegalArgumentException("it must have one " + separator);
-    }
-    return new String[] {parts[0].strip(), parts[1].strip()};
-  }
-
-  private static DayOfWeek weekday(String text) {
-    String name = text.toUpperCase(Locale.ROOT);
-    return Arrays.stream(DayOfWeek.values())
-        .filter(day -> day.name().equals(name))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("the weekday must be MONDAY to SUNDAY"));
   }
 
   /** Returns the calendar of an application, given the value of its application label. */

@@ -6,6 +6,7 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Hybrid;
+import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.Reactive;
 import io.productify.optimizer.engine.UnknownEngineException;
@@ -30,6 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Builds the engines, and decides by the configuration which one plans, serves or runs as shadow.
@@ -74,7 +77,22 @@ public class EngineWiring {
   @Produces
   @Singleton
   EngineRegistry registry(MilpEngine milp) {
-    return registry(config, engines(milp, milp));
+    EngineRegistry registry = registry(config, engines(milp, milp));
+    if (usesSolver(config)) {
+      try {
+        milp.loadSolver();
+      } catch (NoPlanException e) {
+        Logger.getLogger(EngineWiring.class).warn(e.getMessage() + ": milp plans without it");
+      }
+    }
+    return registry;
+  }
+
+  /** Tells whether a configured engine needs the solver, so that no request should wait for it. */
+  private static boolean usesSolver(OptimizerConfig config) {
+    return Stream.concat(Stream.of(config.engine()), config.canary().engine().stream())
+        .map(String::strip)
+        .anyMatch(Set.of("milp", "hybrid")::contains);
   }
 
   /**

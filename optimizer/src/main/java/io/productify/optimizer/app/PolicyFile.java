@@ -1,9 +1,8 @@
 package io.productify.optimizer.app;
 
 import io.productify.optimizer.engine.policy.PolicyCatalog;
+import io.productify.optimizer.metrics.recorded.TextFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /** Reads the policy file, which has layers of policies in YAML. */
@@ -34,14 +30,13 @@ final class PolicyFile {
 
   private static PolicyCatalog read(Path file) {
     try {
-      Object root = new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(file));
-      return root == null ? PolicyCatalog.EMPTY : book(section("", root));
-    } catch (CharacterCodingException e) {
-      throw invalid("it is not UTF-8");
+      Object root = PolicyYaml.parse(TextFile.read(file));
+      return root == null ? PolicyCatalog.EMPTY : book(entries("the file", root));
+
     } catch (IOException e) {
       throw invalid("it cannot be read: " + file);
     } catch (YAMLException e) {
-      throw invalid("it is not YAML: " + String.valueOf(e.getMessage()).lines().findFirst().get());
+      throw invalid("it is not YAML: " + PolicyYaml.explain(e));
     }
   }
 
@@ -49,7 +44,7 @@ final class PolicyFile {
     return new IllegalArgumentException("optimizer.policy-file: " + reason);
   }
 
-  private static PolicyCatalog book(Map<String, Object> root) {
+  private static PolicyCatalog book(Map<String, @Nullable Object> root) {
     root.keySet().stream()
         .filter(key -> !SECTIONS.contains(key))
         .findFirst()
@@ -60,27 +55,57 @@ final class PolicyFile {
                       .formatted(key));
             });
     Map<String, Map<String, Object>> templates = new LinkedHashMap<>();
-    section("templates", root.getOrDefault("templates", Map.of()))
+    entries("templates", root.get("templates"))
         .forEach((name, values) -> templates.put(name, section("template " + name, values)));
     Map<String, String> applications = new LinkedHashMap<>();
-    section("applications", root.getOrDefault("applications", Map.of()))
-        .forEach((app, template) -> applications.put(app, String.valueOf(template)));
-    return new PolicyCatalog(
-        section("defaults", root.getOrDefault("defaults", Map.of())), templates, applications);
+    section("applications", root.get("applications"))
+        .forEach(
+            (app, given) -> {
+              if (given instanceof Map) {
+                String own = "of " + app;
+                templates.put(own, ownFields(section("application " + app, given), templates));
+                applications.put(app, own);
+              } else {
+                applications.put(app, String.valueOf(given));
+              }
+            });
+    return new PolicyCatalog(section("defaults", root.get("defaults")), templates, applications);
+  }
+
+  /** Returns the fields that stand under an application, over those of the template it names. */
+  private static Map<String, Object> ownFields(
+      Map<String, Object> given, Map<String, Map<String, Object>> templates) {
+    Object template = given.remove(PolicyCatalog.TEMPLATE);
+    Map<String, Object> base = template == null ? Map.of() : templates.get(template.toString());
+    if (base == null) {
+      throw invalid("there is no template " + template);
+    }
+    Map<String, Object> fields = new LinkedHashMap<>(base);
+    fields.putAll(given);
+    return fields;
   }
 
   private static Map<String, Object> section(String name, @Nullable Object given) {
-    if (!(given instanceof Map<?, ?> entries)) {
-      throw invalid((name.isEmpty() ? "the file" : name) + " must hold keys with values");
-    }
     Map<String, Object> section = new LinkedHashMap<>();
-    entries.forEach(
-        (key, value) -> {
-          if (value == null) {
-            throw invalid("%s has no value".formatted(key));
-          }
-          section.put(String.valueOf(key), value);
-        });
+    entries(name, given)
+        .forEach(
+            (key, value) -> {
+              if (value == null) {
+                throw invalid("%s has no value".formatted(key));
+              }
+              section.put(key, value);
+            });
     return section;
+  }
+
+  /** A section whose lines are all commented out has no entries. */
+  private static Map<String, @Nullable Object> entries(String name, @Nullable Object given) {
+    Map<String, @Nullable Object> entries = new LinkedHashMap<>();
+    if (given instanceof Map<?, ?> keys) {
+      keys.forEach((key, value) -> entries.put(String.valueOf(key), value));
+    } else if (given != null) {
+      throw invalid(name + " must hold keys with values");
+    }
+    return entries;
   }
 }

@@ -14,8 +14,6 @@ import io.productify.optimizer.metrics.prometheus.SeriesSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
 import io.productify.optimizer.metrics.recorded.RecordedSettings;
-import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -29,26 +27,6 @@ public final class PrometheusWiring {
   private static final int SECONDS_PER_MINUTE = 60;
 
   private PrometheusWiring() {}
-
-  /**
-   * Reads the configuration for a command that does not start the service.
-   *
-   * @throws IllegalArgumentException if a value has the wrong type; the message names the key
-   */
-  public static OptimizerConfig environment() {
-    try {
-      return new SmallRyeConfigBuilder()
-          .addDefaultInterceptors()
-          .addDefaultSources()
-          .withMapping(OptimizerConfig.class)
-          .build()
-          .getConfigMapping(OptimizerConfig.class);
-    } catch (ConfigValidationException e) {
-      // The message begins with the name of an exception class.
-      throw new IllegalArgumentException(
-          e.getProblem(0).getMessage().replaceFirst("^[\\w.]+Exception: ", ""), e);
-    }
-  }
 
   public static PrometheusSettings prometheus(OptimizerConfig config) {
     return new PrometheusSettings(

@@ -1,8 +1,8 @@
 package io.productify.optimizer.app;
 
 import io.productify.optimizer.app.config.OptimizerConfig;
+import io.productify.optimizer.metrics.recorded.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -101,8 +101,7 @@ public final class Secrets {
   private static List<String> lines(String key, Path file) {
     List<String> lines;
     try {
-      lines =
-          Files.readAllLines(file).stream().map(String::strip).filter(l -> !l.isEmpty()).toList();
+      lines = TextFile.read(file).lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "%s%s cannot be read: %s (%s)".formatted(key, FILE, file, e.getClass().getSimpleName()));

@@ -45,10 +45,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -213,22 +211,9 @@ class Wiring {
 
   private static Object accepted(Parameter parameter, String key, String text) {
     try {
-      return parameter.accept(typed(parameter, text.strip()));
+      return parameter.accept(text.strip());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("optimizer." + key + " " + e.getMessage());
-    }
-  }
-
-  private static Object typed(Parameter parameter, String text) {
-    String type = String.valueOf(parameter.schema().get("type"));
-    if (type.equals("boolean")) {
-      // The values that MicroProfile Config reads as true.
-      return Set.of("true", "yes", "y", "on", "1").contains(text.toLowerCase(Locale.ROOT));
-    }
-    try {
-      return type.equals("string") ? text : (Object) Double.valueOf(text);
-    } catch (NumberFormatException e) {
-      return text;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.productify.optimizer.baseline;
 
 import io.productify.optimizer.engine.policy.SettingType;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +55,7 @@ public record NamedSettings(String text, String name, Map<String, String> values
 
   /** Returns a cooldown, seconds, or its default if it is not set. */
   public int cooldown(String key, int standard) {
-    return get(key, SettingType.whole(0, 86_400), standard).intValue();
+    return get(key, SettingType.whole(0, 86_400).in(ChronoUnit.SECONDS), standard).intValue();
   }
 
   /**

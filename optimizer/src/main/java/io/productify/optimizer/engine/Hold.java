@@ -1,11 +1,24 @@
 package io.productify.optimizer.engine;
 
-import io.productify.optimizer.engine.Engine.Need;
 import java.util.List;
 import java.util.Set;
 
 /** An engine that keeps the current count. The limits still apply. */
 public final class Hold implements Engine {
+
+  /** Stands in for the engine of a policy with {@code enabled: false}: not even limits apply. */
+  public static final Hold SWITCHED_OFF =
+      new Hold(List.of(Plan.Note.noChange("the policy is switched off")));
+
+  private final List<Plan.Note> notes;
+
+  public Hold() {
+    this(List.of());
+  }
+
+  private Hold(List<Plan.Note> notes) {
+    this.notes = notes;
+  }
 
   @Override
   public String name() {
@@ -19,6 +32,6 @@ public final class Hold implements Engine {
 
   @Override
   public Plan plan(PlanProblem problem) {
-    return Plan.constant(problem, problem.fleet().running(), List.of());
+    return Plan.constant(problem, problem.fleet().running(), notes);
   }
 }

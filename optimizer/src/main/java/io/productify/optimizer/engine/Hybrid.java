@@ -17,7 +17,8 @@ import java.util.Set;
  *
  * <p>The rules can raise the plan, never lower it. The plan decides when to scale down, and the
  * rules whether the remaining replicas can take over the load. If a signal is missing, the count
- * does not fall. In a crash loop the rules alone answer, and keep the count.
+ * does not fall. In a crash loop, and if the policy is switched off, the rules alone answer, and
+ * keep the count.
  */
 public final class Hybrid implements Engine {
 
@@ -51,7 +52,11 @@ public final class Hybrid implements Engine {
   @Override
   public Plan plan(PlanProblem problem) {
     RuleInput ruleInput = Reactive.ruleInput(problem);
-    if (ruleInput.recommendation().blockedBy().filter(Block.CRASH_LOOP::equals).isPresent()) {
+    if (ruleInput
+        .recommendation()
+        .blockedBy()
+        .filter(Set.of(Block.CRASH_LOOP, Block.DISABLED)::contains)
+        .isPresent()) {
       return rules.plan(problem);
     }
     Plan planned = planner.plan(problem);

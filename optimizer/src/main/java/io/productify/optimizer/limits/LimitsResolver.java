@@ -16,6 +16,11 @@ import java.util.function.Function;
  */
 public record LimitsResolver(Function<String, LocalCalendar> calendars, PolicyResolver policies) {
 
+  /** Returns a request with the limits of its policy, and no engine if that is switched off. */
+  public PlanningContext withPolicy(PlanningContext context) {
+    return new EnginePolicy(policies).applyTo(context);
+  }
+
   /** Returns the limits, given the count of the last plan, or 0 if that is not known. */
   public EffectiveLimits resolveLimits(PlanningContext context, int lastCount) {
     context.begin(Stage.LIMITS);

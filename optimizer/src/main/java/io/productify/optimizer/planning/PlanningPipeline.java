@@ -36,7 +36,8 @@ public record PlanningPipeline(
    * Returns the decision. Fails with {@code MetricsUnavailableException} without metrics, and with
    * {@code InvalidCapacityException} if the size of a replica is unusable.
    */
-  CompletionStage<Decision> plan(PlanningContext context) {
+  CompletionStage<Decision> plan(PlanningContext asked) {
+    PlanningContext context = resolver.withPolicy(asked);
     context.begin(Stage.METRICS);
     return committer
         .load(context)

@@ -6,14 +6,21 @@ import static io.productify.optimizer.engine.policy.SettingType.oneOf;
 import static io.productify.optimizer.engine.policy.SettingType.positive;
 import static io.productify.optimizer.engine.policy.SettingType.whole;
 import static io.productify.optimizer.engine.policy.SettingType.zeroOr;
+import static java.time.temporal.ChronoUnit.DAYS;
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.productify.optimizer.demand.DemandModel.Demand.Risk;
+import io.productify.optimizer.engine.policy.NearestName;
+import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.engine.policy.SettingType;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Parameter {
   /** Share of the requests that must be served, percent; 0 for no promise. */
-  SERVICE_LEVEL(zeroOr(1, 99.999), 0.0),
+  SERVICE_LEVEL(zeroOr(1, 99.999).inPercent(), 0.0),
   /** Days over which the served share is measured. */
-  SERVICE_LEVEL_WINDOW_DAYS(whole(1, 30), 7),
+  SERVICE_LEVEL_WINDOW_DAYS(whole(1, 30).in(DAYS), 7),
   /** Cost units per demand unit of soft shortfall. */
   SLA_SOFT(number(0, 1e6), 20.0),
   /** Cost units per demand unit of hard shortfall. */
@@ -43,12 +50,12 @@ public enum Parameter {
    * Maximum number of replicas removed in one step; by default a tenth of the count, at least 2.
    */
   MAX_SCALE_DOWN(whole(0, 10_000), 2),
-  /** Steps until a replica ordered now serves load; learned where errors are counted. */
-  STARTUP_DELAY(whole(0, 120), 1),
+  /** Time until a replica ordered now serves load; learned where errors are counted. */
+  STARTUP_DELAY(whole(0, 120).stepsOr(Duration.ofMinutes(30)), 1),
   /** Lowest and highest counts by time of day. */
   SCHEDULE(Schedule.TYPE, null),
   /** Minimum length of the plan, seconds. */
-  PLAN_LOOKAHEAD_SECONDS(whole(0, 7200), 600),
+  PLAN_LOOKAHEAD_SECONDS(whole(0, 7200).in(SECONDS), 600),
   /** Whether the budget limits the spending rate, or the total cost of the horizon. */
   BUDGET_SCOPE(oneOf("rate", "horizon"), "rate"),
   /** Weight of a step's shortfall relative to the step before. */
@@ -66,15 +73,15 @@ public enum Parameter {
   /** Requests per second that one replica serves; the ceiling where that is learned. */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
   /** Time within which most answers must come, milliseconds; sets the capacity of a replica. */
-  LATENCY_MS(positive(1e6), null),
+  LATENCY_MS(positive(1e6).in(MILLIS), null),
   /** Share of the answers that must come within {@code latency_ms}, percent; by default 95. */
-  LATENCY_PERCENT(number(50, 99.999), null),
+  LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
   /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
   LEARN_CAPACITY(flag(), null),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */
-  MILP_TIME_LIMIT_MS(whole(10, 10_000), 1000);
+  MILP_TIME_LIMIT_MS(whole(10, 10_000).in(MILLIS), 1000);
 
   private final SettingType type;
   private final Optional<Object> standard;
@@ -99,6 +106,14 @@ public enum Parameter {
     return Arrays.stream(values()).filter(parameter -> parameter.key().equals(key)).findFirst();
   }
 
+  /** Returns the end of a message that proposes the nearest key of a parameter or policy field. */
+  public static String hint(String typed) {
+    return NearestName.hint(
+        typed,
+        Stream.concat(Arrays.stream(values()).map(Parameter::key), PolicyField.keys().stream())
+            .toList());
+  }
+
   /** Returns all keys, for a message. */
   public static String keys() {
     return Arrays.stream(values()).map(Parameter::key).collect(Collectors.joining(", "));
@@ -106,15 +121,13 @@ public enum Parameter {
 
   /**
    * Returns a value in the parameter's Java type: {@code Double}, {@code Integer}, {@code Boolean}
-   * or {@code String}.
+   * or {@code String}; for a startup delay with a unit, {@code Duration}. The value may be a text.
    *
    * @throws IllegalArgumentException if the value has another type or is out of range; the message
    *     states the legal values and the given one
    */
   public Object accept(Object value) {
-    return type.accept(value)
-        .orElseThrow(
-            () -> new IllegalArgumentException("must be " + type.legal() + ", was " + value));
+    return type.parse(value).orElseThrow(() -> new IllegalArgumentException(type.mistake(value)));
   }
 
   /** Returns the legal values in words. */

@@ -110,6 +110,18 @@ public final class PlanningParameters {
     return Objects.requireNonNull(values.get(Parameter.STARTUP_DELAY)).origin() == Origin.LEARNED;
   }
 
+  /** Returns these parameters with the startup delay in whole steps, rounded up. */
+  PlanningParameters inStepsOf(int stepSeconds) {
+    InForce delay = values.get(Parameter.STARTUP_DELAY);
+    if (delay == null || !(delay.value() instanceof Duration length)) {
+      return this;
+    }
+    int steps = Horizon.ceilDivide((int) length.toMillis(), 1000 * stepSeconds);
+    PlanningParameters rounded = new PlanningParameters(this);
+    rounded.put(Parameter.STARTUP_DELAY, Math.min(LONGEST_STARTUP_STEPS, steps), delay.origin());
+    return rounded;
+  }
+
   private void raiseDefault(Parameter parameter, int value) {
     if (isDefault(parameter) && value > whole(parameter)) {
       put(parameter, value, Origin.DEFAULT);

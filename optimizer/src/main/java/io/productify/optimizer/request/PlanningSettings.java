@@ -23,6 +23,7 @@ public record PlanningSettings(
     EngineRoute route = engines.route(request.options().engine(), request.target());
     PlanningParameters parameters =
         new PlanningParameters(configured, request.options().overrides())
+            .inStepsOf(stepSeconds)
             .forCount(request.counts().limits().clamp(request.counts().current()));
     Horizon horizon = Horizon.of(request.options().cacheSeconds(), stepSeconds, parameters);
     return new PlanningContext(

@@ -1,6 +1,8 @@
 package io.productify.optimizer.tools;
 
 import io.productify.optimizer.api.Excerpt;
+import io.productify.optimizer.app.config.Configuration;
+import io.productify.optimizer.app.config.OptimizerConfig;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -30,14 +32,24 @@ public abstract class Tool implements Callable<Integer> {
 
   /** Prints why the command failed, and returns its exit code 1. */
   protected final int failed(@Nullable String reason) {
+    tell(String.valueOf(reason));
+    return CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** Prints one line on standard error, beside the result. */
+  protected final void tell(String remark) {
     CommandLine command = command();
     command
         .getErr()
-        .printf(
-            "%s: %s%n",
-            command.getCommandSpec().qualifiedName(" "), Excerpt.line(String.valueOf(reason)));
+        .printf("%s: %s%n", command.getCommandSpec().qualifiedName(" "), Excerpt.line(remark));
     command.getErr().flush();
-    return CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** Reads the configuration of the service, and warns of its settings that have no effect. */
+  protected final OptimizerConfig configuration() {
+    checked(() -> Configuration.warnings(Configuration.keys()))
+        .forEach(text -> tell("warning: " + text));
+    return checked(Configuration::read);
   }
 
   /** Reads options; an exception means that one is wrong, and ends the command with exit code 2. */

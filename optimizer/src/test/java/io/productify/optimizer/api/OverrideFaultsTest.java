@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.endsWith;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.everyItem;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.matchesPattern;
 
 import io.productify.optimizer.request.Parameter;
 import io.quarkus.test.common.WithTestResource;
@@ -39,7 +40,7 @@ class OverrideFaultsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"1e999", "-1e999", "NaN", "Infinity", "\"NaN\"", "\"5\"", "null", "{}", "[1]"})
+      strings = {"1e999", "-1e999", "NaN", "Infinity", "\"NaN\"", "\"5x\"", "null", "{}", "[1]"})
   void aValueThatIsNoNumberOrOfAnotherTypeIsRefusedForEveryParameterByItsName(String json) {
     String overrides =
         Arrays.stream(Parameter.values())
@@ -111,7 +112,10 @@ class OverrideFaultsTest {
     PlanAsk.post(withOverride(key, "1"))
         .statusCode(422)
         .body("violations.field", contains("overrides." + key))
-        .body("violations[0].message", containsString("is unknown, known are service_level, "));
+        .body(
+            "violations[0].message",
+            matchesPattern(
+                "is unknown( \\(did you mean \\w+\\?\\))?, known are service_level, .*"));
   }
 
   @ParameterizedTest

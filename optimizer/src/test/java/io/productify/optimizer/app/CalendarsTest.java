@@ -112,6 +112,22 @@ class CalendarsTest {
     assertThat(calendars.forApp("other").events()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "2026-12-24T18:00/24:00 at least 15 | 2026-12-24T18:00/2026-12-25T00:00 at least 15",
+        "2026-12-24 22:00/02:00 = 2x | 2026-12-24T22:00/2026-12-25T02:00=2",
+        "2026-12-24 6pm \u2013 9pm Min 15 | 2026-12-24T18:00/2026-12-24T21:00 at least 15",
+        "2026-12-24 at least 15 | 2026-12-24T00:00/2026-12-25T00:00 at least 15",
+        "2026-11-27/2026-11-28=2 | 2026-11-27T00:00/2026-11-29T00:00=2",
+        "2026-1-6 = sun | 2026-01-06=SUNDAY"
+      })
+  void readsTheUsualSpellings(String typed, String plain) {
+    assertThat(calendars(Map.of("optimizer.calendar", typed)))
+        .isEqualTo(calendars(Map.of("optimizer.calendar", plain)));
+  }
+
   @Test
   void theEnvironmentCanHoldThemAll() {
     Calendars calendars =
@@ -159,21 +175,20 @@ class CalendarsTest {
         "timezone | berlin | must be a time zone",
         "app-timezone.shop | +25 | must be a time zone such as UTC or Europe/Berlin, was +25",
         "calendar | 2026-12-25 | date=weekday) and 2026-11-27T00:00/2026-11-28T00:00=2.5 (start/end",
-        "calendar | 2026-12-25=HOLIDAY | had 2026-12-25=HOLIDAY: the weekday must be MONDAY to SUNDAY",
+        "calendar | 2026-12-25=HOLIDAY | had 2026-12-25=HOLIDAY: \"HOLIDAY\" is no weekday from MONDAY to SUNDAY",
         "calendar | 2026-02-29=SUNDAY | had 2026-02-29=SUNDAY",
         "calendar | 25.12.2026=SUNDAY | had 25.12.2026=SUNDAY",
         "calendar | 2026-12-25=SUNDAY,2026-12-25=MONDAY | the date is there twice",
         "calendar | 2026-12-25=SUNDAY=MONDAY | it must have one =",
-        "calendar | 2026-11-27/2026-11-28=2 | had 2026-11-27/2026-11-28=2",
+        "calendar | 2026-11-27T18:00=2 | \"2026-11-27T18:00\" is no date such as",
         "calendar | 2026-11-28T00:00/2026-11-27T00:00=2 | an event must end after its start",
         "calendar | 2026-11-27T00:00/2026-11-28T00:00=0 | must be above 0 and at most 1000, was 0.0",
         "calendar | 2026-11-27T00:00/2026-11-28T00:00=NaN | must be above 0 and at most 1000, was NaN",
         "calendar | 2026-11-27T00:00/2026-11-28T00:00=two | had 2026-11-27T00:00/2026-11-28T00:00=two",
-        "calendar | 2026-11-27T00:00/2026-11-28T00:00/2026-11-29T00:00=2 | it must have one /",
-        "calendar | 2026-12-24T21:00/18:00 at least 15 | an event must end after its start",
+        "calendar | 2026-11-27T00:00/2026-11-28T00:00/2026-11-29T00:00=2 | is no date such as",
+        "calendar | 2026-12-24T21:00/25:00 at least 15 | 25:00 is no time of day",
         "calendar | 2026-12-24T18:00/21:00 at least -1 | must be 0 to 100000, was -1",
         "calendar | 2026-12-24T18:00/21:00 at least many | at least many",
-        "calendar | 2026-12-24 at least 15 | it must have one /",
         "app-calendar.shop | x | must hold entries such as 2026-12-25=SUNDAY"
       })
   void aBadValueIsRefusedByTheNameOfItsKey(String key, String value, String message) {

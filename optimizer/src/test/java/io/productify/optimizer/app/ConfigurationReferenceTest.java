@@ -37,8 +37,8 @@ class ConfigurationReferenceTest {
         .contains(firstCells(settings.meanings()))
         .contains(
             "| `service_level` | `swarmctl.service_level` | `overrides.service_level` | `OPTIMIZER_SERVICE_LEVEL` |",
-            "| `override_sla_soft` | `swarmctl.sla_soft` | `overrides.sla_soft` | `OPTIMIZER_PLAN_SLA_SOFT` |",
-            "| `override_scale_down_cpu` | `swarmctl.scale_down_cpu` | `overrides.scale_down_cpu` | |");
+            "| `sla_soft` | `swarmctl.sla_soft` | `overrides.sla_soft` | `OPTIMIZER_PLAN_SLA_SOFT` |",
+            "| `scale_down_cpu` | `swarmctl.scale_down_cpu` | `overrides.scale_down_cpu` | |");
   }
 
   @Test
@@ -50,7 +50,7 @@ class ConfigurationReferenceTest {
 
     assertThat(spellings)
         .extracting(SettingTable.Spelling::policy)
-        .filteredOn(key -> !key.isEmpty() && !key.startsWith("override_"))
+        .filteredOn(key -> !key.isEmpty() && !key.equals("template"))
         .allSatisfy(key -> assertThat(plugin).contains("\"" + key + "\""));
     // The limits reach the optimizer as policy fields, so swarmctl does not name them.
     assertThat(spellings)

@@ -113,6 +113,51 @@ class PolicyFileTest {
   }
 
   @Test
+  void readsAFileAsPeopleWriteIt() throws IOException {
+    String text =
+        """
+        \uFEFFdefaults: {node_datacenter: 1.10, node_class: no, enabled: no, cooldown_after_up: 2m}
+        templates:
+        #  web: {}
+        applications:
+          shop:
+            max_replicas: 8
+        """;
+    assertThat(resolve(PolicyFile.at(write(text)).get(), "shop", Map.of()))
+        .containsEntry(PolicyField.NODE_DATACENTER, "1.10")
+        .containsEntry(PolicyField.NODE_CLASS, "no")
+        .containsEntry(PolicyField.ENABLED, false)
+        .containsEntry(PolicyField.COOLDOWN_AFTER_UP, 120)
+        .containsEntry(PolicyField.MAX_REPLICAS, 8);
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void mistakesAreKnownBeforeARequestMeetsThem() throws IOException {
+    String text =
+        "{defaults: {scale_up_cpu_avg: 0.7}, templates: {web: {max_replica: 3}}, applications: {shop: wep}}";
+    assertThat(PolicyFile.at(write(text)).get().mistakes())
+        .containsExactly(
+            "application shop: there is no template wep (did you mean web?)",
+            "defaults: scale_up_cpu_avg is in percent, so 0.7 is less than 1 %; for 70 % write 70",
+            "template web: there is no field max_replica (did you mean max_replicas?)");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "applications: {a: b}~applications: {} | line 2, column 1: found duplicate key applications",
+        "defaults:~  pool: a~ enabled: true | line 3, column 2: the indentation does not fit"
+      })
+  void wrongYamlIsRefusedWithItsLine(String text, String why) throws IOException {
+    Path path = write(text.replace('~', '\n'));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> PolicyFile.at(path))
+        .withMessageContaining(why);
+  }
+
+  @Test
   void anEmptyFileSaysNothing() throws IOException {
     assertThat(PolicyFile.at(write("# nothing yet\n")).get()).isEqualTo(PolicyCatalog.EMPTY);
   }

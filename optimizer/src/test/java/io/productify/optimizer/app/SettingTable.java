@@ -41,7 +41,10 @@ record SettingTable(List<Setting> settings) {
           inCheck("job", "", "Its Nomad job"),
           inCheck("group", "", "Its Nomad task group"),
           inCheck("task", "", "Its Nomad task"),
-          inCheck("metric_app_name", "app", "Its name; without `load`, its label `app`"),
+          new Setting(
+              "app",
+              new Spelling("app", "app", "check.app", ""),
+              List.of("", "", "Its name; without `load`, its label `app`. Also `metric_app_name`")),
           new Setting(
               "min",
               new Spelling("min", "min_replicas", "min_replicas", ""),
@@ -59,7 +62,7 @@ record SettingTable(List<Setting> settings) {
                   "The [engine](../explanation/how-a-count-is-decided.md#three-engines) that plans")),
           new Setting(
               "template",
-              new Spelling("override_template", "policy", "overrides.template", ""),
+              new Spelling("template", "policy", "overrides.template", ""),
               List.of("", "", "A template of the policy file")));
 
   /**
@@ -74,7 +77,7 @@ record SettingTable(List<Setting> settings) {
 
   static SettingTable read() throws IOException {
     List<Setting> settings = new ArrayList<>(REQUEST_FIELDS);
-    String plain = SourceFile.of(PLUGIN_PARSER).constant("PLAIN_OVERRIDES").toString();
+
     SourceFile parameters = SourceFile.of(Parameter.class);
     for (Parameter parameter : Parameter.values()) {
       String key = parameter.key();
@@ -85,7 +88,7 @@ record SettingTable(List<Setting> settings) {
       settings.add(
           new Setting(
               key,
-              override(key, plain, prefix + key.toUpperCase(Locale.ROOT)),
+              override(key, prefix + key.toUpperCase(Locale.ROOT)),
               List.of(
                   code(parameter.standard().map(String::valueOf).orElse("")),
                   shortened(parameter.legal()),
@@ -96,7 +99,7 @@ record SettingTable(List<Setting> settings) {
       settings.add(
           new Setting(
               field.key(),
-              override(field.key(), plain, ""),
+              override(field.key(), ""),
               List.of(
                   code(field.standard().map(String::valueOf).orElse("")),
                   shortened(field.legal()),
@@ -110,18 +113,17 @@ record SettingTable(List<Setting> settings) {
         name, new Spelling(name, label, "check." + name, ""), List.of("", "", meaning));
   }
 
-  /**
-   * Returns the names of a key of a request's overrides.
-   *
-   * @param plain the plugin's list of the keys that need no prefix, as source text
-   */
-  private static Spelling override(String key, String plain, String environment) {
-    String policy = plain.contains("\"" + key + "\"") ? key : "override_" + key;
-    return new Spelling(policy, key, "overrides." + key, environment);
+  /** Returns the names of a key of a request's overrides. */
+  private static Spelling override(String key, String environment) {
+    return new Spelling(key, key, "overrides." + key, environment);
   }
 
   private static String shortened(String legal) {
-    return legal.replaceAll("^one of |a (whole )?number (from )?| and below 1000000000$", "");
+    return legal
+        .replaceAll(
+            "^one of |a (whole )?number (from )?| and below 1000000000|, or a duration such as \\w+$",
+            "")
+        .replaceFirst("^of ", "");
   }
 
   TieredTable meanings() {

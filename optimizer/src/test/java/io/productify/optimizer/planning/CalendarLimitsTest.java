@@ -208,7 +208,7 @@ class CalendarLimitsTest {
         "08:00-25:00 min 1",
         "08:00-20:00 max 0",
         "08:00-20:00 min 5 max 4",
-        "Mo 08:00-20:00 min 1",
+        "Mox 08:00-20:00 min 1",
         "08:00-20:00 min 1; Mars/Olympus",
         "08:00-20:00 min 1; UTC; CET"
       })

@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.demand.DemandModel.Demand.Risk;
+import io.productify.optimizer.engine.policy.PolicyField;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +44,8 @@ class ParameterTest {
     assertRefused(parameter, lowest - 0.001);
     assertRefused(parameter, highest + 1);
     assertRefused(parameter, Double.NaN);
-    assertRefused(parameter, "1");
+    assertRefused(parameter, "1x");
+    assertThat(parameter.accept(" " + highest)).isEqualTo(parameter.accept(highest));
     assertRefused(parameter, true);
     if (standard == null) {
       assertThat(parameter.standard()).isEmpty();
@@ -60,6 +67,32 @@ class ParameterTest {
   void aCountIsAWholeNumberHoweverItIsWritten() {
     assertThat(Parameter.MAX_SCALE_UP.accept(5.0)).isEqualTo(5);
     assertRefused(Parameter.MAX_SCALE_UP, 5.5);
+  }
+
+  @Test
+  void aTimeTakesADurationAndItsMessageNamesTheUnit() {
+    assertThat(Parameter.LATENCY_MS.accept("0.3s")).isEqualTo(300.0);
+    assertThat(Parameter.PLAN_LOOKAHEAD_SECONDS.accept("10m")).isEqualTo(600);
+    assertThat(Parameter.SERVICE_LEVEL_WINDOW_DAYS.accept("2w")).isEqualTo(14);
+    assertThat(Parameter.SERVICE_LEVEL.accept("99.9 %")).isEqualTo(99.9);
+    assertRefused(Parameter.SLA_SOFT, "5d");
+    assertThatThrownBy(() -> Parameter.STARTUP_DELAY.accept("31m"))
+        .hasMessage(
+            "must be a whole number from 0 to 120 steps, or a duration such as 90s of at most 30m, was 31m");
+  }
+
+  @Test
+  void thePluginTakesEveryKeyWithoutItsPrefix() throws IOException {
+    String plugin =
+        Files.readString(
+            Path.of(
+                "../strategy-plugin/src/main/java/io/productify/strategy/policy/OverrideKeys.java"));
+    assertThat(
+            Stream.concat(
+                Arrays.stream(Parameter.values()).map(Parameter::key), PolicyField.keys().stream()))
+        .filteredOn(key -> !plugin.contains('"' + key + '"'))
+        .as("keys to add to the plugin's OverrideKeys")
+        .isEmpty();
   }
 
   @Test

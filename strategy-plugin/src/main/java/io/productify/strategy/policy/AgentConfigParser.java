@@ -141,7 +141,7 @@ public final class AgentConfigParser {
     List<String> warnings = new ArrayList<>();
     for (String key : block.unreadKeys()) {
       if (!key.startsWith("nomad_")) {
-        warnings.add(key + " is not a known key and has no effect");
+        warnings.add(block.unknown(key));
       }
     }
     return warnings;

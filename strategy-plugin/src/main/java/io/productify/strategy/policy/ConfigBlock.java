@@ -1,6 +1,7 @@
 package io.productify.strategy.policy;
 
 import io.productify.strategy.telemetry.PlainText;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -68,6 +69,46 @@ final class ConfigBlock {
       return OptionalInt.empty();
     }
     return number;
+  }
+
+  /** Returns whole seconds in the range, given as a number or as a duration. */
+  OptionalInt seconds(String key, int least, int most) {
+    Optional<String> value = text(key);
+    if (value.isEmpty()) {
+      return OptionalInt.empty();
+    }
+    OptionalInt seconds =
+        GoValue.wholeNumber(
+            GoValue.duration(value.get())
+                .map(length -> BigDecimal.valueOf(length.toNanos(), 9).toPlainString())
+                .orElse(value.get()));
+    if (seconds.isEmpty() || seconds.getAsInt() < least || seconds.getAsInt() > most) {
+      reject(
+          key,
+          "must be a whole number from "
+              + least
+              + " to "
+              + most
+              + " seconds, or such a duration as \"1m\"");
+      return OptionalInt.empty();
+    }
+    return seconds;
+  }
+
+  /** Returns the one of two names of a key that is set. */
+  String either(String name, String earlierName) {
+    boolean earlier = text(earlierName).isPresent();
+    if (text(name).isPresent() && earlier) {
+      reject(name, "must not be set together with " + earlierName);
+    }
+    return earlier ? earlierName : name;
+  }
+
+  /** Returns the warning for a key that was never read. */
+  String unknown(String key) {
+    Set<String> known = new TreeSet<>(read);
+    known.removeAll(values.keySet());
+    return key + " is not a known key and has no effect" + NearestName.hint(key, known);
   }
 
   /** Returns the duration if it lies in the range. */

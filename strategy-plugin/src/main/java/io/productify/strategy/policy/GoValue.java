@@ -9,7 +9,10 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses numbers and durations in Go's notation: "1e+06", "4.5s", "500ms", "1m30s". */
+/**
+ * Parses numbers and durations in Go's notation: "1e+06", "4.5s", "500ms", "1m30s", "0"; also "5
+ * min" and "1d".
+ */
 final class GoValue {
 
   // The length and the exponent are bounded so that no short text becomes a huge number.
@@ -17,15 +20,27 @@ final class GoValue {
       Pattern.compile("[+-]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,3})?");
 
   private static final Pattern PART =
-      Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?)(ns|us|ms|s|m|h)");
+      Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?) ?(ns|us|ms|sec|s|min|m|h|d) ?");
   private static final Map<String, Long> NANOS =
       Map.of(
-          "ns", 1L,
-          "us", 1_000L,
-          "ms", 1_000_000L,
-          "s", 1_000_000_000L,
-          "m", 60_000_000_000L,
-          "h", 3_600_000_000_000L);
+          "ns",
+          1L,
+          "us",
+          1_000L,
+          "ms",
+          1_000_000L,
+          "s",
+          1_000_000_000L,
+          "m",
+          60_000_000_000L,
+          "h",
+          3_600_000_000_000L,
+          "sec",
+          1_000_000_000L,
+          "min",
+          60_000_000_000L,
+          "d",
+          86_400_000_000_000L);
 
   private GoValue() {}
 
@@ -47,6 +62,9 @@ final class GoValue {
 
   /** Returns the duration, or nothing if {@code text} is not one. */
   static Optional<Duration> duration(String text) {
+    if (text.equals("0")) {
+      return Optional.of(Duration.ZERO);
+    }
     Matcher part = PART.matcher(text);
     BigDecimal nanos = BigDecimal.ZERO;
     int end = 0;

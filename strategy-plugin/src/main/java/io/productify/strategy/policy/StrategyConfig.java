@@ -139,7 +139,8 @@ public record StrategyConfig(
     }
 
     private static String tokenIn(Path file) throws IOException {
-      String token = new String(read(file, MOST_BYTES), StandardCharsets.UTF_8).strip();
+      String token =
+          new String(read(file, MOST_BYTES), StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
       if (!TOKEN.matcher(token).matches()) {
         throw new IOException("the token " + TOKEN_RULE);
       }

@@ -24,16 +24,8 @@ public final class StrategyConfigParser {
 
   private static final String OVERRIDE = "override_";
 
-  /** Planning parameters that are also read without {@code override_}. */
-  private static final List<String> PLAIN_OVERRIDES =
-      List.of(
-          "service_level",
-          "service_level_window_days",
-          "requests_per_second_per_replica",
-          "latency_ms",
-          "latency_percent",
-          "learn_capacity",
-          "schedule");
+  /** A startup delay of so many steps was probably meant in seconds. */
+  private static final BigDecimal MANY_STEPS = BigDecimal.valueOf(30);
 
   private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);
   private static final Duration LONGEST_GRACE = Duration.ofHours(1);
@@ -74,18 +66,19 @@ public final class StrategyConfigParser {
         planning,
         url.orElseThrow(),
         credential,
-        warnings(block, credential.isPresent()));
+        warnings(block, planning, credential.isPresent()));
   }
 
   private static Optional<Application> application(ConfigBlock block) {
     Optional<String> group = block.matching("group", NAME, NAME_RULE);
     Optional<String> task = block.matching("task", NAME, NAME_RULE);
-    String name = block.matching("metric_app_name", NAME, NAME_RULE).orElse("");
+    String nameKey = block.either("app", "metric_app_name");
+    String name = block.matching(nameKey, NAME, NAME_RULE).orElse("");
     String load = block.line("load", LONGEST_LOAD).orElse("");
     String matchers = block.line("load_matchers", LONGEST_MATCHERS).orElse("");
     String namespace = block.line("namespace", LONGEST_NOMAD_NAME).orElse("");
     String job = block.line("job", LONGEST_NOMAD_NAME).orElse("");
-    if (block.text("metric_app_name").isEmpty() && block.text("load").isEmpty()) {
+    if (block.text(nameKey).isEmpty() && block.text("load").isEmpty()) {
       block.mistake(
           "load or metric_app_name is missing: name the load, such as load = \"traefik:shop@nomad\"");
     }
@@ -136,8 +129,10 @@ public final class StrategyConfigParser {
   private static Planning planning(ConfigBlock block) {
     return new Planning(
         block
-            .wholeNumber(
-                "cache_size", Planning.SHORTEST_CACHE_SECONDS, Planning.LONGEST_CACHE_SECONDS)
+            .seconds(
+                block.either("plan_interval", "cache_size"),
+                Planning.SHORTEST_CACHE_SECONDS,
+                Planning.LONGEST_CACHE_SECONDS)
             .orElse(10),
         block
             .duration("run_deadline", Duration.ofMillis(100), Duration.ofSeconds(60))
@@ -156,7 +151,7 @@ public final class StrategyConfigParser {
         block.reject(key, "must be named override_ and a parameter's name in a-z 0-9 _");
       }
     }
-    for (String key : PLAIN_OVERRIDES) {
+    for (String key : OverrideKeys.ALL) {
       Optional<Object> value = override(block, key);
       if (value.isPresent() && overrides.put(key, value.get()) != null) {
         block.reject(key, "must not be set together with " + OVERRIDE + key);
@@ -182,10 +177,19 @@ public final class StrategyConfigParser {
     return number.isPresent() ? number.get() : text;
   }
 
-  private static List<String> warnings(ConfigBlock block, boolean withToken) {
+  private static List<String> warnings(ConfigBlock block, Planning planning, boolean withToken) {
     List<String> warnings = new ArrayList<>();
     for (String key : block.unreadKeys()) {
-      warnings.add(key + " is not a known key and has no effect");
+      warnings.add(block.unknown(key));
+    }
+    if (planning.overrides().get("startup_delay") instanceof BigDecimal steps
+        && steps.compareTo(MANY_STEPS) >= 0) {
+      warnings.add(
+          "startup_delay = "
+              + steps
+              + " counts steps, by default of 15 s each; for seconds write \""
+              + steps
+              + "s\"");
     }
     List<String> missing =
         Stream.of("min", "max").filter(key -> block.text(key).isEmpty()).toList();

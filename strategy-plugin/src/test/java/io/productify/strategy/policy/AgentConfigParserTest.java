@@ -73,7 +73,7 @@ class AgentConfigParserTest {
   @Test
   void warnsOfUnknownKeys() throws Exception {
     assertThat(parser.parse(Map.of("loglevel", "info")).warnings())
-        .containsExactly("loglevel is not a known key and has no effect");
+        .containsExactly("loglevel is not a known key and has no effect (did you mean log_level?)");
   }
 
   @ParameterizedTest
@@ -170,7 +170,7 @@ class AgentConfigParserTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5", "s", "1.s", "1 s", "-1s", "1d", "s1", "1s2", "999999999999h"})
+  @CsvSource({"5", "s", "1.s", "1 x", "-1s", "1y", "s1", "1s2", "999999999999h"})
   void refusesWhatIsNoDuration(String text) {
     assertThat(GoValue.duration(text)).isEmpty();
   }

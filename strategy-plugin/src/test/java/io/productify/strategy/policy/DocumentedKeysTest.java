@@ -55,6 +55,7 @@ class DocumentedKeysTest {
     Asked asked = new Asked(Map.of("metric_app_name", "shop", "optimizer_url", "http://127.0.0.1"));
     assertThat(new StrategyConfigParser(AgentConfig.NONE).parse(asked).warnings())
         .noneMatch(warning -> warning.contains("not a known key"));
+    OverrideKeys.ALL.forEach(asked.keys::remove);
     asked.keys.add(OVERRIDES);
     assertThat(documented("## A check's keys"))
         .as("the keys in the table of docs/reference/plugin.md")

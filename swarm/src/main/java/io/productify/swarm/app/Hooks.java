@@ -99,7 +99,9 @@ final class Hooks {
             send(
                 exchange,
                 cycles ? 200 : 503,
-                Json.of(Map.of("cycles", cycles, "docker", dockerUp)));
+                Json.of(
+                    Map.of(
+                        "cycles", cycles, "docker", dockerUp, "warnings", Variables.warnings())));
         case "GET /metrics" -> send(exchange, 200, metrics());
         case "GET /services" -> {
           boolean known = presents(exchange, settings.token());

@@ -61,6 +61,8 @@ public final class Main {
                         thrown instanceof RuntimeException unchecked
                             ? Failure.explain(unchecked)
                             : thrown.toString()));
+    Variables.warnings()
+        .forEach(text -> System.err.println("swarmctl: warning: " + Log.plain(text)));
     commands
         .getCommandSpec()
         .version("swarmctl " + Main.class.getPackage().getImplementationVersion());

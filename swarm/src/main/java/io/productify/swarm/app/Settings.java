@@ -61,6 +61,7 @@ final class Settings {
 
   @Option(
       names = "--move-timeout",
+      converter = Seconds.class,
       paramLabel = "SECONDS",
       description = "Time for moved replicas to start (120).")
   int moveSeconds = 120;
@@ -88,7 +89,7 @@ final class Settings {
 
   static String read(String file) {
     try {
-      return Files.readString(Path.of(file)).strip();
+      return Files.readString(Path.of(file)).replace("\uFEFF", "").strip();
     } catch (IOException e) {
       throw new Failure(file + " cannot be read (" + e.getClass().getSimpleName() + ")");
     }

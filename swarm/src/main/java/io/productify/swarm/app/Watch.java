@@ -33,6 +33,7 @@ final class Watch implements Runnable {
 
   @Option(
       names = "--interval",
+      converter = Seconds.class,
       paramLabel = "SECONDS",
       description = "Time from one cycle to the next (15).")
   int intervalSeconds = 15;

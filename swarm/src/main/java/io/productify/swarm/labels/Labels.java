@@ -80,6 +80,12 @@ public final class Labels {
         .anyMatch(key -> key.startsWith(PREFIX))) {
       return Optional.of("labels on the container have no effect: move them under deploy.labels");
     }
+    if (!values.containsKey("enable")
+        && !Set.of("rebalance", "pool").containsAll(values.keySet())) {
+      return Optional.of(
+          "the labels %s have no effect (did you mean swarmctl.enable=true?)"
+              .formatted(values.keySet()));
+    }
     return get("enable")
         .filter(value -> !enabled() && !value.equalsIgnoreCase("false"))
         .map(

@@ -316,9 +316,8 @@ public interface OptimizerConfig {
   Map<String, Optional<String>> plan();
 
   /**
-   * YAML file with policies of the engines {@code reactive}, {@code node-share} and {@code hybrid},
-   * read again when it changes: see <a href="explanation/reactive-rules.md#the-policy-file">policy
-   * file</a>.
+   * YAML file with scaling policies, read again when it changes: see <a
+   * href="explanation/reactive-rules.md#the-policy-file">policy file</a>.
    */
   Optional<Path> policyFile();
 

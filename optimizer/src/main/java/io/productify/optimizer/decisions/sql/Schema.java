@@ -8,7 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Updates a database to the schema of this version: runs each numbered file of {@code decisions/}
@@ -44,6 +46,22 @@ final class Schema {
         }
         statement.execute("insert into decision_log_version (version) values (" + next + ")");
       }
+      // The first 6.sql did not add this column, and stores were made from it.
+      if (!columns(connection, "last_known").contains("latency_limit")) {
+        statement.execute("alter table last_known add column latency_limit double precision");
+      }
+    }
+  }
+
+  /** Returns the names of the columns that a table has. */
+  static Set<String> columns(Connection connection, String table) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet none = statement.executeQuery("select * from " + table + " where 1 = 0")) {
+      Set<String> names = new HashSet<>();
+      for (int i = 1; i <= none.getMetaData().getColumnCount(); i++) {
+        names.add(none.getMetaData().getColumnName(i));
+      }
+      return names;
     }
   }
 

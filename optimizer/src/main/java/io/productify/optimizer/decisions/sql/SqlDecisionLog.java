@@ -66,7 +66,10 @@ public final class SqlDecisionLog implements DecisionLog {
     try (Connection connection = database.openForReading()) {
       Map<String, DecisionSummary> byId = new LinkedHashMap<>();
       try (PreparedStatement statement =
-              prepared(connection, "select * from decisions" + selection, values);
+              prepared(
+                  connection,
+                  "select * from " + DecisionTable.withAllColumns(connection) + selection,
+                  values);
           ResultSet row = statement.executeQuery()) {
         while (row.next()) {
           byId.put(row.getString("id"), DecisionTable.read(row));

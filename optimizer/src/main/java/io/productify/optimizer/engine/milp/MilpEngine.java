@@ -62,6 +62,15 @@ public final class MilpEngine implements Engine {
     return new MilpEngine(Optional.empty(), new Scip(), nanoTime);
   }
 
+  /**
+   * Loads the solver now. Otherwise the first search does, outside its time limit.
+   *
+   * @throws NoPlanException if it cannot run on this machine; plans are then those of the starter
+   */
+  public void loadSolver() {
+    solver.load();
+  }
+
   @Override
   public String name() {
     return "milp";
@@ -108,9 +117,12 @@ public final class MilpEngine implements Engine {
       throw new NoPlanException(
           "a plan of %d steps is too large for SCIP".formatted(problem.steps()));
     }
+    long beforeLoading = nanoTime.getAsLong();
+    solver.load();
+    long loadingNanos = nanoTime.getAsLong() - beforeLoading;
     MilpModel model = new MilpModel(problem, starter.map(engine -> start));
     MPModelProto message = model.message();
-    Duration left = Duration.ofNanos(deadlineNanos - nanoTime.getAsLong());
+    Duration left = Duration.ofNanos(deadlineNanos + loadingNanos - nanoTime.getAsLong());
     if (left.compareTo(LEAST_TIME) < 0) {
       throw new NoPlanException("no time was left for SCIP");
     }

@@ -5,18 +5,45 @@ import com.google.ortools.linearsolver.MPModelProto;
 import com.google.ortools.linearsolver.MPModelRequest;
 import com.google.ortools.linearsolver.MPSolutionResponse;
 import com.google.ortools.linearsolver.MPSolver;
+import io.productify.optimizer.engine.NoPlanException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The solver SCIP, through OR-Tools. Each call creates its own solver, which uses one thread. */
 final class Scip implements Solver {
 
-  /** Loads the native library, so that the first request does not wait for it. */
-  Scip() {
-    Loader.loadNativeLibraries();
+  /** Loads the native library when it is first asked for, and only tries once. */
+  private static final class Library {
+    static final Optional<String> FAILURE = failure();
+
+    private static Optional<String> failure() {
+      try {
+        Loader.loadNativeLibraries();
+        return MPSolver.supportsProblemType(
+                MPSolver.OptimizationProblemType.SCIP_MIXED_INTEGER_PROGRAMMING)
+            ? Optional.empty()
+            : Optional.of("its library has no SCIP");
+      } catch (RuntimeException | LinkageError e) {
+        return Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  @Override
+  public void load() {
+    if (Library.FAILURE.isPresent()) {
+      throw new NoPlanException(
+          "SCIP cannot be loaded on %s %s (%s)"
+              .formatted(
+                  System.getProperty("os.name"),
+                  System.getProperty("os.arch"),
+                  Library.FAILURE.get()));
+    }
   }
 
   @Override
   public MPSolutionResponse solve(MPModelProto model, Duration limit, boolean isIntegral) {
+    load();
     return MPSolver.solveWithProto(
         MPModelRequest.newBuilder()
             .setModel(model)

@@ -8,6 +8,13 @@ import java.time.Duration;
 interface Solver {
 
   /**
+   * Loads what the solver needs, unless that has been done.
+   *
+   * @throws io.productify.optimizer.engine.NoPlanException if it cannot run on this machine
+   */
+  default void load() {}
+
+  /**
    * Solves a program. This can take longer than the limit, or never return.
    *
    * @param limit time after which the search stops

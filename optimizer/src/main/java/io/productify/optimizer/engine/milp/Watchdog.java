@@ -40,6 +40,11 @@ final class Watchdog {
     this.solver = solver;
   }
 
+  /** Loads the solver, without a time limit. */
+  void load() {
+    solver.load();
+  }
+
   /**
    * Solves a program.
    *

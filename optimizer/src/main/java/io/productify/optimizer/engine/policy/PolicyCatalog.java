@@ -1,8 +1,10 @@
 package io.productify.optimizer.engine.policy;
 
 import io.productify.optimizer.metrics.ScalingTarget;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -72,6 +74,23 @@ public record PolicyCatalog(
     return policy;
   }
 
+  /** Returns one sentence for each mistake in the file. */
+  public List<String> mistakes() {
+    List<String> mistakes = new ArrayList<>();
+    putLegal("defaults", defaults, new HashMap<>(), mistakes::add);
+    templates.forEach(
+        (name, values) -> putLegal("template " + name, values, new HashMap<>(), mistakes::add));
+    applications.forEach(
+        (app, template) -> {
+          if (!templates.containsKey(template)) {
+            mistakes.add(
+                "application %s: there is no template %s%s"
+                    .formatted(app, template, NearestName.hint(template, templates.keySet())));
+          }
+        });
+    return mistakes.stream().sorted().toList();
+  }
+
   private Optional<String> assigned(ScalingTarget target) {
     String group = target.group().isEmpty() ? "-" : target.group();
     return Optional.ofNullable(applications.get(group + "/" + target.name()))
@@ -89,7 +108,9 @@ public record PolicyCatalog(
           Optional<PolicyField> field = PolicyField.of(key);
           Optional<Object> legal = field.flatMap(known -> known.parse(value));
           if (field.isEmpty()) {
-            warnings.accept("%s: there is no field %s".formatted(source, key));
+            warnings.accept(
+                "%s: there is no field %s%s"
+                    .formatted(source, key, NearestName.hint(key, PolicyField.keys())));
           } else if (legal.isEmpty()) {
             // The value may be of any length, so the message does not repeat it.
             warnings.accept(
@@ -97,6 +118,11 @@ public record PolicyCatalog(
                     .formatted(source, key, field.get().legal()));
           } else {
             policy.put(field.get(), legal.get());
+            if (field.get().looksLikeFraction(legal.get())) {
+              warnings.accept(
+                  "%s: %s is in percent, so %s is less than 1 %%; for 70 %% write 70"
+                      .formatted(source, key, legal.get()));
+            }
           }
         });
   }

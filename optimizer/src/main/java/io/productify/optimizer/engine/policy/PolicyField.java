@@ -6,8 +6,11 @@ import static io.productify.optimizer.engine.policy.SettingType.oneOf;
 import static io.productify.optimizer.engine.policy.SettingType.pairs;
 import static io.productify.optimizer.engine.policy.SettingType.positiveBelow;
 import static io.productify.optimizer.engine.policy.SettingType.whole;
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.SECONDS;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -37,16 +40,16 @@ public enum PolicyField {
   /** Scale up above this rate, requests per second; unused by default. */
   SCALE_UP_REQUEST_RATE(amount(), null),
   /** Scale up above this mean response time, milliseconds. */
-  SCALE_UP_RESPONSE_MS(amount(), 500.0),
+  SCALE_UP_RESPONSE_MS(amount().in(MILLIS), 500.0),
   /** Scale up when an allocation has waited for a node longer than this, seconds. */
-  PENDING_STUCK_SECONDS(amount(), 60.0),
+  PENDING_STUCK_SECONDS(amount().in(SECONDS), 60.0),
   /**
    * Give up replicas that have waited for a node this long while the others idle, seconds; unused
    * by default.
    */
-  PENDING_IDLE_SECONDS(amount(), null),
+  PENDING_IDLE_SECONDS(amount().in(SECONDS), null),
   /** Time from ordering a node until it runs replicas, seconds. */
-  NODE_STARTUP_SECONDS(whole(0, 7200), 300),
+  NODE_STARTUP_SECONDS(whole(0, 7200).in(SECONDS), 300),
   /** Scale down only below this mean CPU use, percent of the allocated CPU. */
   SCALE_DOWN_CPU(percent(), 30.0),
   /** Scale down only below this mean memory use, percent. */
@@ -54,25 +57,25 @@ public enum PolicyField {
   /** Scale down only below this number of open connections; unused by default. */
   SCALE_DOWN_CONNECTIONS(amount(), null),
   /** Scale down only below this mean response time, milliseconds; unused without traffic. */
-  SCALE_DOWN_RESPONSE_MS(amount(), 250.0),
+  SCALE_DOWN_RESPONSE_MS(amount().in(MILLIS), 250.0),
   /** Most replicas removed at once. */
   SCALE_DOWN_MAX_STEP(whole(), 2),
   /** Seconds after its start in which a replica gives no signal. */
   WARM_UP_SECONDS(whole(0, 3600), 60),
   /** Seconds that the load must be high before a scale-up. */
-  SCALE_UP_DURATION(whole(), 30),
+  SCALE_UP_DURATION(whole().in(SECONDS), 30),
   /** Seconds that the load must be low before a scale-down. */
-  SCALE_DOWN_DURATION(whole(), 300),
+  SCALE_DOWN_DURATION(whole().in(SECONDS), 300),
   /** Cooldown after a scale-up, seconds. */
-  COOLDOWN_AFTER_UP(whole(), 120),
+  COOLDOWN_AFTER_UP(whole().in(SECONDS), 120),
   /** Cooldown after a scale-down, seconds. */
-  COOLDOWN_AFTER_DOWN(whole(), 300),
+  COOLDOWN_AFTER_DOWN(whole().in(SECONDS), 300),
   /** Seconds that a trigger is ignored after it scaled up; 0 never ignores it. */
-  TRIGGER_COOLDOWN_SECONDS(whole(), 180),
+  TRIGGER_COOLDOWN_SECONDS(whole().in(SECONDS), 180),
   /** The node pool in which the application runs. */
   POOL(label(), "default"),
   /** Percent of the eligible nodes that run a replica, 1 to 100. */
-  NODE_PERCENTAGE(whole(), null),
+  NODE_PERCENTAGE(whole().inPercent(), null),
   /** Run no replica at all if the percentage gives fewer than this. */
   NODE_MIN_SERVERS(whole(), null),
   /** Most replicas, however many nodes there are. */
@@ -106,6 +109,16 @@ public enum PolicyField {
     return Arrays.stream(values()).filter(field -> field.key().equals(key)).findFirst();
   }
 
+  /** Returns the keys of all fields. */
+  public static List<String> keys() {
+    return Arrays.stream(values()).map(PolicyField::key).toList();
+  }
+
+  /** Tells whether a legal value is probably a fraction, although the field is in percent. */
+  boolean looksLikeFraction(Object value) {
+    return type.equals(SettingType.PERCENT) && value instanceof Double percent && percent < 1;
+  }
+
   /** Returns the built-in default, if there is one. */
   public Optional<Object> standard() {
     return standard;
@@ -122,7 +135,7 @@ public enum PolicyField {
   }
 
   private static SettingType percent() {
-    return positiveBelow(100);
+    return SettingType.PERCENT;
   }
 
   private static SettingType amount() {

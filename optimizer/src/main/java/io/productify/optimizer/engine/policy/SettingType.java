@@ -1,25 +1,36 @@
 package io.productify.optimizer.engine.policy;
 
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Type and legal range of a setting: of a planning parameter or of a policy field. */
 public final class SettingType {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]{1,128}");
+  private static final Pattern NUMBER =
+      Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+
   private static final int MOST = 1_000_000_000;
+
+  /** The type of a threshold in percent. */
+  static final SettingType PERCENT = positiveBelow(100).inPercent();
 
   private final String legal;
   private final Map<String, Object> schema;
   private final Function<Object, Optional<Object>> typed;
   private final Function<String, Object> fromText;
+  private final Function<Object, String> mistake;
 
   private SettingType(
       String legal,
@@ -30,6 +41,15 @@ public final class SettingType {
     this.schema = schema;
     this.typed = typed;
     this.fromText = fromText;
+    this.mistake = value -> "must be %s, was %s".formatted(legal, value);
+  }
+
+  private SettingType(SettingType type, Function<Object, String> mistake) {
+    this.legal = type.legal;
+    this.schema = type.schema;
+    this.typed = type.typed;
+    this.fromText = type.fromText;
+    this.mistake = mistake;
   }
 
   /** Returns the type of a number between two bounds, both included, as {@code Double}. */
@@ -96,14 +116,61 @@ public final class SettingType {
         String::strip);
   }
 
-  /** Returns the type of a text with a syntax of its own. */
-  public static SettingType text(String legal, Predicate<String> isLegal) {
+  /**
+   * Returns the type of a text with a syntax of its own.
+   *
+   * @param wrongPart says what is wrong in a text; empty for a legal one
+   */
+  public static SettingType text(String legal, Function<String, Optional<String>> wrongPart) {
+    SettingType type =
+        new SettingType(
+            legal,
+            Map.of("type", "string"),
+            value ->
+                Optional.of(value)
+                    .filter(
+                        given -> given instanceof String text && wrongPart.apply(text).isEmpty()),
+            text -> text);
     return new SettingType(
-        legal,
-        Map.of("type", "string"),
+        type,
         value ->
-            Optional.of(value).filter(given -> given instanceof String text && isLegal.test(text)),
-        text -> text);
+            "is invalid: %s. It must be %s"
+                .formatted(wrongPart.apply(value.toString()).orElse("it is no text"), legal));
+  }
+
+  /** Returns this type of a number as a time in a unit, which can also be typed as a duration. */
+  public SettingType in(ChronoUnit unit) {
+    return new SettingType(
+        "%s %s, or a duration such as %s"
+            .formatted(
+                legal.endsWith("number") ? legal + " of" : legal,
+                Durations.name(unit),
+                Durations.example(unit)),
+        schema,
+        typed,
+        text ->
+            Durations.parse(text, unit)
+                .<Object>map(BigDecimal::doubleValue)
+                .orElseGet(() -> fromText.apply(text)));
+  }
+
+  /** Returns this type of a number as percent, which can be typed with the sign. */
+  public SettingType inPercent() {
+    return new SettingType(
+        legal, schema, typed, text -> fromText.apply(text.strip().replaceFirst("%$", "")));
+  }
+
+  /** Returns this type of a number of steps, or else of a {@code Duration} up to a bound. */
+  public SettingType stepsOr(Duration longest) {
+    return new SettingType(
+        "%s steps, or a duration such as 90s of at most %dm".formatted(legal, longest.toMinutes()),
+        schema,
+        value ->
+            value instanceof Duration length
+                ? Optional.of(value).filter(any -> length.compareTo(longest) <= 0)
+                : typed.apply(value),
+        text ->
+            Durations.parse(text).map(Object.class::cast).orElseGet(() -> fromText.apply(text)));
   }
 
   /** Returns the type of true or false, as {@code Boolean}. */
@@ -122,7 +189,10 @@ public final class SettingType {
         Map.of("type", "string"),
         value ->
             Optional.of(value)
-                .filter(name -> name instanceof String text && NAME.matcher(text).matches()),
+                .filter(name -> !(name instanceof Collection || name instanceof Map))
+                .map(String::valueOf)
+                .filter(NAME.asMatchPredicate())
+                .map(Object.class::cast),
         text -> text);
   }
 
@@ -155,6 +225,11 @@ public final class SettingType {
     return accept(value instanceof String text ? fromText.apply(text) : value);
   }
 
+  /** Returns what is wrong with a value that is not legal, as the words after its key. */
+  public String mistake(Object value) {
+    return mistake.apply(value);
+  }
+
   private static SettingType numeric(
       String legal,
       Map<String, Object> schema,
@@ -170,18 +245,17 @@ public final class SettingType {
         SettingType::numberOf);
   }
 
+  /** Java would also read {@code 5d} and {@code 5f} as 5. */
   private static Object numberOf(String text) {
-    try {
-      return Double.valueOf(text.strip());
-    } catch (NumberFormatException e) {
-      return text;
-    }
+    return NUMBER.matcher(text.strip()).matches() ? Double.valueOf(text.strip()) : text;
   }
 
   private static Object flagOf(String text) {
-    String flag = text.strip();
-    boolean isFlag = flag.equalsIgnoreCase("true") || flag.equalsIgnoreCase("false");
-    return isFlag ? Boolean.valueOf(flag) : text;
+    return switch (text.strip().toLowerCase(Locale.ROOT)) {
+      case "true", "yes", "y", "on", "1" -> true;
+      case "false", "no", "n", "off", "0" -> false;
+      default -> text;
+    };
   }
 
   private static Optional<Object> pairsOf(String text) {

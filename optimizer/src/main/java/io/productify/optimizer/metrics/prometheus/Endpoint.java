@@ -38,8 +38,12 @@ public record Endpoint(
   private static final Pattern PARAMETER =
       Pattern.compile("(?!(query|time|start|end|step)=)[\\w.\\[\\]-]+=([^%]|%\\p{XDigit}{2})*+");
 
+  /** The end of an address that was copied from a browser, or from a request to the API. */
+  private static final Pattern PAGE =
+      Pattern.compile("(/(graph|api/v1(/query(_range)?)?)/*(\\?.*)?|/query\\?g0\\..*)$");
+
   public Endpoint {
-    url = checked(url);
+    url = checked(PAGE.matcher(url.strip()).replaceFirst(""));
     if (timeoutMs < 1 || timeoutMs > 60_000) {
       throw new IllegalArgumentException(
           KEY + "timeout-ms must be 1 to 60000 milliseconds, was " + timeoutMs);

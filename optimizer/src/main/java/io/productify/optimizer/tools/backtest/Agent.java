@@ -30,7 +30,7 @@ final class Agent {
     this.service = replay.service();
     this.limits = setup.limits();
     this.replicas = new SimulatedReplicas(setup.replicasAtStart(played), setup.startupSeconds());
-    this.ledger = new Ledger(played, setup.prices(), setup.carried(), service);
+    this.ledger = new Ledger(played, setup, service);
   }
 
   /** Plays a part of a step. At its beginning the autoscaler is evaluated if that is due. */

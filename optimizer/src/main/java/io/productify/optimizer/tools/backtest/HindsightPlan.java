@@ -54,8 +54,7 @@ final class HindsightPlan {
   }
 
   private Ledger booked(int[] counts) {
-    Ledger ledger =
-        new Ledger(played, setup.prices(), false, new PlayedService(setup.service(), played));
+    Ledger ledger = new Ledger(played, setup, new PlayedService(setup.service(), played));
     for (int i = 1; i < counts.length; i++) {
       int step = played.first() + i - 1;
       ledger.changed(counts[i] - counts[i - 1], played.grid().epochSecondAt(step));
@@ -77,7 +76,7 @@ final class HindsightPlan {
     return new PlanProblem(
         new Fleet(setup.replicasAtStart(played), 0, setup.limits(), new Ramp(FREE, FREE)),
         Workload.of(expected, known),
-        new ReplicaProfile(1, 1),
+        new ReplicaProfile(1, setup.model().replicaCost()),
         new PlanTerms(
             new Prices(prices.shortfall(), prices.changes(), prices.carry(), 1),
             0,

@@ -4,7 +4,7 @@ import io.productify.optimizer.engine.Prices;
 
 /**
  * Ledger of one autoscaler: adds up service, changes and cost. Amounts of work are in
- * replica-steps: 1 is the load that one replica serves in a step. A replica costs 1 for each step.
+ * replica-steps: 1 is the load that one replica serves in a step.
  */
 public final class Ledger {
 
@@ -14,6 +14,7 @@ public final class Ledger {
   private final Prices prices;
   private final boolean carried;
   private final PlayedService service;
+  private double replicaCost = Replay.Model.DEFAULT.replicaCost();
   private final int[] replicas;
   private final double[] deficit;
 
@@ -40,6 +41,11 @@ public final class Ledger {
    */
   Ledger(PlayedTrace played, Prices prices, boolean carried) {
     this(played, prices, carried, new PlayedService(Service.IDEAL, played));
+  }
+
+  Ledger(PlayedTrace played, Replay.Setup setup, PlayedService service) {
+    this(played, setup.prices(), setup.carried(), service);
+    this.replicaCost = setup.model().replicaCost();
   }
 
   Ledger(PlayedTrace played, Prices prices, boolean carried, PlayedService service) {
@@ -199,11 +205,11 @@ public final class Ledger {
 
   /** Returns the whole cost, cost units. */
   public double cost() {
-    return replicaSteps + shortfallCost + changeCost;
+    return costOfReplicas() + shortfallCost + changeCost;
   }
 
   public double costOfReplicas() {
-    return replicaSteps;
+    return replicaCost * replicaSteps;
   }
 
   /** Returns the cost of load that was not served or had to wait. */

@@ -52,6 +52,29 @@ public final class Replay {
   private OptionalInt cacheSeconds = OptionalInt.empty();
 
   /**
+   * Settings that a replay seldom changes.
+   *
+   * @param replicaCost cost units of one replica for one step, at least 0
+   * @param windowPoints newest points of the load that a forecast reads, at least 1
+   * @param surgeGuard whether a load above the forecast is planned for at once
+   */
+  public record Model(double replicaCost, int windowPoints, boolean surgeGuard) {
+
+    public static final Model DEFAULT = new Model(1, 960, true);
+
+    public Model {
+      if (!(replicaCost >= 0) || Double.isInfinite(replicaCost)) {
+        throw new IllegalArgumentException(
+            "the cost of a replica must be at least 0 and finite, was " + replicaCost);
+      }
+      if (windowPoints < 1) {
+        throw new IllegalArgumentException(
+            "the window must have at least 1 point, had " + windowPoints);
+      }
+    }
+  }
+
+  /**
    * Conditions of a replay.
    *
    * @param evaluationSeconds interval at which the agent evaluates the policy, at least 1; it must
@@ -65,6 +88,7 @@ public final class Replay {
    * @param cpuPercentAtCapacity processor use of a replica that serves its capacity, percent above
    *     0; engines that use signals see it
    * @param service the simulated replicas
+   * @param model cost of a replica, window and surge guard
    */
   public record Setup(
       int evaluationSeconds,
@@ -75,7 +99,8 @@ public final class Replay {
       EngineRegistry engines,
       Map<Parameter, Object> parameters,
       double cpuPercentAtCapacity,
-      Service service) {
+      Service service,
+      Model model) {
 
     /** Creates the conditions for ideal replicas. */
     public Setup(
@@ -96,7 +121,8 @@ public final class Replay {
           engines,
           parameters,
           cpuPercentAtCapacity,
-          Service.IDEAL);
+          Service.IDEAL,
+          Model.DEFAULT);
     }
 
     public Setup {
@@ -200,7 +226,7 @@ public final class Replay {
     return new TrackingForecaster(
         kept.apply(new SharedForecasts(new LoadForecaster(fits, ignored), score)),
         DRIFT_REFIT_THRESHOLD,
-        true);
+        setup.model().surgeGuard());
   }
 
   PlayedTrace played() {

@@ -65,6 +65,7 @@ final class SimulatedOptimizer {
     PlayedTrace played = replay.played();
     Replay.Setup setup = replay.setup();
     this.source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity(), replay.service());
+    source.limitWindow(setup.model().windowPoints());
     ApplicationRegistry states = new ApplicationRegistry(1, StateStore.NONE);
     setup
         .service()

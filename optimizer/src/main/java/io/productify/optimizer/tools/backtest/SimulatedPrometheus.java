@@ -38,8 +38,6 @@ import java.util.function.ToDoubleFunction;
  */
 final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalSource {
 
-  private static final int WINDOW_POINTS = 960;
-
   /** As in the service, only the newest points have a response time of their own. */
   private static final int TIMED_POINTS = 80;
 
@@ -57,6 +55,7 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
   /** The answers of the steps that were played; empty for ideal replicas. */
   private final TreeMap<Integer, ReplicaModel.Answers> answers = new TreeMap<>();
 
+  private int windowPoints = Replay.Model.DEFAULT.windowPoints();
   private Optional<Snapshot> seen = Optional.empty();
 
   /**
@@ -80,6 +79,11 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
     }
   }
 
+  /** Sets the number of points in a reading. */
+  void limitWindow(int points) {
+    windowPoints = points;
+  }
+
   /** Sets the state that the next readings describe. */
   void see(Snapshot snapshot) {
     seen = Optional.of(snapshot);
@@ -92,7 +96,7 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
           step,
           service.counted(step, replicas),
           (one, other) -> one.badShare() >= other.badShare() ? one : other);
-      answers.headMap(step - WINDOW_POINTS).clear();
+      answers.headMap(step - windowPoints).clear();
     }
   }
 
@@ -130,7 +134,7 @@ final class SimulatedPrometheus implements MetricsSource, HistorySource, SignalS
   @Override
   public CompletionStage<MetricsReading> read(MetricsQuery query) {
     int newest = lastEndedBy(query.now().getEpochSecond());
-    int oldest = Math.max(0, newest + 1 - WINDOW_POINTS);
+    int oldest = Math.max(0, newest + 1 - windowPoints);
     double[] rates = new double[newest + 1 - oldest];
     double[] seconds = new double[rates.length];
     Arrays.fill(seconds, service.service().isCounted() ? Double.NaN : 1);

@@ -126,6 +126,10 @@ class ApplicationOptions {
    * @throws IllegalArgumentException if the address is invalid
    */
   PrometheusSettings settings(OptimizerConfig config) {
+    return settings(config, url);
+  }
+
+  static PrometheusSettings settings(OptimizerConfig config, @Nullable String url) {
     PrometheusSettings configured = PrometheusWiring.prometheus(config);
     Endpoint endpoint = configured.endpoint();
     String address = url == null ? endpoint.url() : url;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.command;
 
-import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,9 +46,9 @@ public final class Backtest extends Tool {
       names = "--trace",
       required = true,
       arity = "1..*",
-      paramLabel = "FILE.csv|prometheus",
+      paramLabel = "FILE|prometheus",
       description = {
-        "Files with the header timestamp_seconds,value;",
+        "Exports of the load: CSV with times and values, the JSON of a metrics store, or - for standard input;",
         "or prometheus, to read the load of --load or --app from there."
       })
   private @Nullable List<String> sources;
@@ -105,6 +106,7 @@ public final class Backtest extends Tool {
   public Integer call() {
     List<String> read = sources == null ? List.of() : sources;
     List<Contender> contenders = checked(() -> contenders(read));
+    checked(conditions::doubts).forEach(doubt -> tell("warning: " + doubt));
     BacktestReport report;
     try {
       report = new BacktestReport(replays(read, contenders));
@@ -129,7 +131,7 @@ public final class Backtest extends Tool {
     List<Contender> contenders = conditions.contenders();
     int step = files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS);
     if (read.contains(PROMETHEUS)) {
-      prometheus.target("", prometheus.settings(PrometheusWiring.environment()));
+      prometheus.target("", prometheus.settings(configuration()));
       prometheus.steps(step);
     }
     require(
@@ -171,12 +173,12 @@ public final class Backtest extends Tool {
   private PlayedTrace trace(String source) throws UnreadableTraceException {
     if (source.equals(PROMETHEUS)) {
       TimeGrid steps = prometheus.steps(files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS));
-      PrometheusSettings settings = prometheus.settings(PrometheusWiring.environment());
+      PrometheusSettings settings = prometheus.settings(Configuration.read());
       ScalingTarget target = prometheus.target("", settings);
       return played(target.name(), PrometheusReader.load(settings, target, steps));
     }
     Path file = Path.of(source);
-    return played(String.valueOf(file.getFileName()).replaceFirst("\\.csv$", ""), files.read(file));
+    return played(TraceReader.name(file), files.read(file, this::tell));
   }
 
   private PlayedTrace played(String name, Trace trace) {
@@ -184,6 +186,7 @@ public final class Backtest extends Tool {
     double[] rates = trace.requestsPerSecond();
     int first = Math.max(1, (int) ((1 - replayed) * all.length()));
     int end = Math.min(all.length(), first + mostSteps);
+    checkPlayed(name, all, Arrays.copyOfRange(rates, first, end), first);
     TimeGrid used = new TimeGrid(all.startEpochSecond(), all.stepSeconds(), end);
     try {
       return new PlayedTrace(
@@ -193,6 +196,26 @@ public final class Backtest extends Tool {
           capacity == null ? usualPeak(rates, first) / REPLICAS_AT_THE_USUAL_PEAK : capacity);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** A step without a recorded load counts neither as served nor as missed. */
+  private void checkPlayed(String name, TimeGrid grid, double[] rates, int first) {
+    long missing = Arrays.stream(rates).filter(Double::isNaN).count();
+    String part =
+        "the %d played steps from %s"
+            .formatted(rates.length, Instant.ofEpochSecond(grid.epochSecondAt(first)));
+    require(
+        rates.length == 0 || missing < rates.length,
+        "%s: no load in the played part: all of %s are missing; cut the trace at its gap, or raise --replayed"
+            .formatted(name, part));
+    if (missing > 0) {
+      tell(
+          "warning: %s: %d of %s are missing, and count neither as served nor as unserved"
+              .formatted(name, missing, part));
+    }
+    if (rates.length > 0 && Arrays.stream(rates).noneMatch(rate -> rate > 0)) {
+      tell("warning: %s: the load is 0 in %s".formatted(name, part));
     }
   }
 

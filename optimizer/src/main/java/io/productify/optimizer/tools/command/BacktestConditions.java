@@ -89,12 +89,14 @@ final class BacktestConditions {
 
   @Option(
       names = "--evaluation-interval",
+      converter = TypedDuration.Seconds.class,
       paramLabel = "S",
       description = "Seconds between two evaluations by the agent; default: one step.")
   private @Nullable Integer evaluationSeconds;
 
   @Option(
       names = "--startup-delay",
+      converter = TypedDuration.Seconds.class,
       paramLabel = "S",
       description =
           "Seconds from starting a replica until it serves; default: --startup-steps. Engines plan"
@@ -108,7 +110,8 @@ final class BacktestConditions {
   private int startupSteps = 1;
 
   @Option(
-      names = "--cache-size",
+      names = {"--plan-interval", "--cache-size"},
+      converter = TypedDuration.Seconds.class,
       paramLabel = "S",
       description = "Seconds that one plan is used for, 1 to 3600.")
   private int cacheSeconds = 10;
@@ -127,6 +130,32 @@ final class BacktestConditions {
   private boolean carried;
 
   @Mixin private final ServiceOptions service = new ServiceOptions();
+
+  @Option(
+      names = "--cooldown",
+      paramLabel = "S",
+      converter = TypedDuration.Seconds.class,
+      description = "Seconds that the agent leaves a count alone after an engine has changed it.")
+  private int cooldownSeconds = 0;
+
+  @Option(
+      names = "--replica-cost",
+      paramLabel = "COST",
+      description = "Cost of one replica for one step, in the report and in the plan in hindsight.")
+  private double replicaCost = Replay.Model.DEFAULT.replicaCost();
+
+  @Option(
+      names = "--window-points",
+      paramLabel = "N",
+      description = "Newest points of the load that a forecast reads.")
+  private int windowPoints = Replay.Model.DEFAULT.windowPoints();
+
+  @Option(
+      names = "--surge-guard",
+      arity = "1",
+      paramLabel = "BOOL",
+      description = "Whether a load above the forecast is planned for at once.")
+  private boolean surgeGuard = Replay.Model.DEFAULT.surgeGuard();
 
   private final Supplier<List<Engine>> engineList;
 
@@ -182,6 +211,20 @@ final class BacktestConditions {
     return contenders;
   }
 
+  /** Returns a warning for each service level that is probably the decimals of the one before. */
+  List<String> doubts() {
+    return serviceLevels.stream()
+        .filter(
+            level ->
+                Parameter.SERVICE_LEVEL.accept(level) instanceof Double percent
+                    && percent > 0
+                    && percent < 50)
+        .map(
+            "--service-level %s is below 50 %%: a comma separates levels, so write 99.9 with a point"
+                ::formatted)
+        .toList();
+  }
+
   /** Returns an engine once for each service level, or as it is if it has one of its own. */
   private List<String> atEachServiceLevel(String engine) {
     String key = Parameter.SERVICE_LEVEL.key();
@@ -229,7 +272,11 @@ final class BacktestConditions {
     require(
         !registry().named(settings.name()).needs().contains(Need.NODES),
         settings.name() + " needs nodes, and a recorded load has none");
-    return Contender.engine(settings, EngineSettings.options(settings, cacheSeconds));
+    Map<String, String> values = new TreeMap<>(settings.values());
+    values.putIfAbsent("cooldown", String.valueOf(cooldownSeconds));
+    return Contender.engine(
+        new NamedSettings(settings.text(), settings.name(), values),
+        EngineSettings.options(settings, cacheSeconds));
   }
 
   private EngineRegistry registry() {
@@ -263,6 +310,7 @@ final class BacktestConditions {
         service.service(
             playedSeconds,
             new PlanningParameters(configured, Map.of())
-                .latency().stream().mapToDouble(LatencyObjective::seconds).findAny()));
+                .latency().stream().mapToDouble(LatencyObjective::seconds).findAny()),
+        new Replay.Model(replicaCost, windowPoints, surgeGuard));
   }
 }

@@ -58,6 +58,7 @@ public final class Calibrate extends Tool {
 
   @Option(
       names = "--latency-ms",
+      converter = TypedDuration.Millis.class,
       paramLabel = "MS",
       description =
           "Estimate the capacity as the highest rate at which 95 %% of the answers take at most this time.")
@@ -76,7 +77,7 @@ public final class Calibrate extends Tool {
   /** Prints the estimates; returns 1 if there is no history or neither estimate is possible. */
   @Override
   public Integer call() {
-    OptimizerConfig config = checked(PrometheusWiring::environment);
+    OptimizerConfig config = configuration();
     PrometheusSettings settings = checked(() -> prometheus.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
     ScalingTarget target = checked(() -> target(settings));

@@ -78,12 +78,14 @@ public final class Decisions extends Tool {
   }
 
   /**
-   * Returns the command with its subcommand.
+   * Returns the command with its subcommands.
    *
    * @param clock gives the current time
    */
   public static CommandLine commandLine(Clock clock) {
-    return new CommandLine(new Decisions(clock)).addSubcommand(new ShowDecision());
+    return new CommandLine(new Decisions(clock))
+        .addSubcommand(new ShowDecision())
+        .addSubcommand(new ReplayDecision());
   }
 
   /** Prints the decisions found; returns 1 if the log cannot be read. */

@@ -3,6 +3,8 @@ package io.productify.optimizer.tools.command;
 import io.productify.optimizer.api.Excerpt;
 import io.productify.optimizer.api.PolicyBlock;
 import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.app.SettingsCheck;
+import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.load.FoundLoad;
@@ -54,7 +56,8 @@ public final class Doctor extends Tool {
 
   @Override
   public Integer call() {
-    OptimizerConfig config = checked(PrometheusWiring::environment);
+    OptimizerConfig config = checked(Configuration::read);
+    checked(() -> SettingsCheck.warnings(config)).forEach(text -> print("warning: " + text + "\n"));
     PrometheusSettings settings = checked(() -> application.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
     Optional<ScalingTarget> target = checked(() -> target(settings));

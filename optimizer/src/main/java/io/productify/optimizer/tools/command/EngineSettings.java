@@ -60,25 +60,14 @@ final class EngineSettings {
                   .orElseThrow(
                       () ->
                           new IllegalArgumentException(
-                              "there is no planning parameter %s, there are %s"
-                                  .formatted(key, Parameter.keys())));
+                              "there is no planning parameter %s%s, there are %s"
+                                  .formatted(key, Parameter.hint(key), Parameter.keys())));
           try {
-            accepted.put(parameter, parameter.accept(typed(value)));
+            accepted.put(parameter, parameter.accept(value));
           } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(key + " " + e.getMessage(), e);
           }
         });
     return accepted;
-  }
-
-  private static Object typed(String value) {
-    if (value.equals("true") || value.equals("false")) {
-      return Boolean.valueOf(value);
-    }
-    try {
-      return Double.valueOf(value);
-    } catch (NumberFormatException e) {
-      return value;
-    }
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.api.DecisionsResponse;
 import io.productify.optimizer.app.Secrets;
+import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.decisions.DecisionQuery;
 import io.productify.optimizer.decisions.LogUnavailableException;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.eclipse.microprofile.config.ConfigProvider;
 
 /** Reads the decision log of a running optimizer by HTTP, with the configured token. */
 final class RemoteLog {
@@ -34,7 +34,7 @@ final class RemoteLog {
    * @throws LogUnavailableException if the optimizer does not answer with decisions
    */
   static DecisionsResponse find(String url, DecisionQuery query) {
-    String token = Secrets.token(ConfigProvider.getConfig()).orElse("");
+    String token = Secrets.token(Configuration.keys()).orElse("");
     try {
       HttpRequest request =
           HttpRequest.newBuilder(

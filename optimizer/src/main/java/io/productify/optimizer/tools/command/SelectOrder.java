@@ -31,8 +31,8 @@ public final class SelectOrder extends Tool {
   @Option(
       names = "--trace",
       required = true,
-      paramLabel = "FILE.csv",
-      description = "File with the header timestamp_seconds,value.")
+      paramLabel = "FILE",
+      description = "Export of the load, as for backtest; - for standard input.")
   private @Nullable Path trace;
 
   @Mixin private final TraceReader files = new TraceReader();
@@ -91,7 +91,7 @@ public final class SelectOrder extends Tool {
     Trace used;
     OrderTrial trial;
     try {
-      used = files.read(file).last(last);
+      used = files.read(file, this::tell).last(last);
       trial = new OrderTrial(used.requestsPerSecond(), scale(), holdout, horizons);
     } catch (UnreadableTraceException e) {
       return failed(e.getMessage());

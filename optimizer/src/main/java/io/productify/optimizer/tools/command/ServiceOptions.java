@@ -2,11 +2,11 @@ package io.productify.optimizer.tools.command;
 
 import static io.productify.optimizer.tools.Tool.require;
 
+import io.productify.optimizer.engine.policy.Durations;
 import io.productify.optimizer.metrics.simulated.ReplicaKind;
 import io.productify.optimizer.tools.backtest.Service;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,9 +17,8 @@ import picocli.CommandLine.Option;
 /** Options of {@code backtest}: the simulated replicas, and what happens to them. */
 final class ServiceOptions {
 
-  private static final Pattern DURATION = Pattern.compile("(\\d+(?:\\.\\d+)?)([smhd])");
   private static final Pattern PERCENT = Pattern.compile("(\\d+(?:\\.\\d+)?)%");
-  private static final Map<String, Integer> UNITS = Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400);
+
   private static final double DEFAULT_SPEED = 0.7;
   private static final double DEFAULT_FAILING = 0.5;
 
@@ -129,9 +128,9 @@ final class ServiceOptions {
   }
 
   private static long duration(String rule, String text) {
-    Matcher time = DURATION.matcher(text);
-    require(time.matches(), rule + ", was " + text);
-    return Math.round(Double.parseDouble(time.group(1)) * UNITS.getOrDefault(time.group(2), 1));
+    return Durations.parse(text)
+        .orElseThrow(() -> new IllegalArgumentException(rule + ", was " + text))
+        .toSeconds();
   }
 
   private static double share(String name, String text, int most) {

@@ -1,10 +1,10 @@
 package io.productify.optimizer.tools.command;
 
+import io.productify.optimizer.metrics.recorded.TextFile;
 import io.productify.optimizer.tools.Tool;
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class SettingsFile {
             return super.put(key, value);
           }
         };
-    try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+    try (Reader reader = new StringReader(TextFile.read(file))) {
       lines.load(reader);
       for (String key : lines.stringPropertyNames()) {
         String value = lines.getProperty(key).strip();
@@ -50,7 +50,7 @@ final class SettingsFile {
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException(file + ": there is no such file", e);
     } catch (IOException e) {
-      throw new IllegalArgumentException(file + ": cannot be read as UTF-8 text", e);
+      throw new IllegalArgumentException(file + ": cannot be read", e);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
     }

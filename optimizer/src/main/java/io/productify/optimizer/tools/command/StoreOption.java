@@ -2,12 +2,12 @@ package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.app.DecisionKeysReader;
 import io.productify.optimizer.app.Secrets;
+import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.decisions.DecisionLog;
 import io.productify.optimizer.decisions.sql.SqlDecisionLog;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,7 +29,7 @@ final class StoreOption {
    * @throws IllegalArgumentException if the address is invalid
    */
   DecisionLog log() {
-    Config config = ConfigProvider.getConfig();
+    Config config = Configuration.keys();
     String url =
         store != null
             ? store

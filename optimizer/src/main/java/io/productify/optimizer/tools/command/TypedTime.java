@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.decisions.DecisionQuery;
+import io.productify.optimizer.engine.policy.Durations;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +54,17 @@ record TypedTime(Instant now, ZoneId zone) {
    *
    * @throws IllegalArgumentException if the text is none; the message names the option
    */
-  Instant moment(String option, String text) {
+  Instant moment(String option, String typed) {
+    String text =
+        typed
+            .strip()
+            .replaceFirst("^(\\d{4}-\\d\\d-\\d\\d)$", "$1T00:00")
+            .replaceFirst("(?<=^\\d{4}-\\d\\d-\\d\\d) ", "T")
+            .replaceFirst("^\\d:", "0$0");
+    Optional<Duration> ago = Durations.parse(text.replaceFirst("^(now)?-| ago$", ""));
+    if (ago.isPresent() || text.equals("now")) {
+      return now.minus(ago.orElse(Duration.ZERO));
+    }
     try {
       if (!text.contains("T")) {
         return lastTime(LocalTime.parse(text));
@@ -64,8 +75,8 @@ record TypedTime(Instant now, ZoneId zone) {
           : LocalDateTime.parse(text).atZone(zone).toInstant();
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "%s must be a time such as 2026-01-01T14:03:00Z, 2026-01-01T14:03 or 14:03, was %s"
-              .formatted(option, text),
+          "%s must be a time such as 2026-01-01T14:03:00Z, 2026-01-01T14:03 or 14:03, or a duration before now such as 2h, was %s"
+              .formatted(option, typed),
           e);
     }
   }

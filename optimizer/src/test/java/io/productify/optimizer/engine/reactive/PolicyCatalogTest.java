@@ -58,7 +58,8 @@ class PolicyCatalogTest {
   @Test
   void anUnknownFieldCausesAWarning() {
     assertThat(resolve(Map.of(), Map.of("scale_up_cpu", 60), Map.of()).warnings())
-        .containsExactly("template web: there is no field scale_up_cpu");
+        .containsExactly(
+            "template web: there is no field scale_up_cpu (did you mean scale_up_cpu_avg?)");
   }
 
   @Test

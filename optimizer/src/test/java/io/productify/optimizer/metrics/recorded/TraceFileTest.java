@@ -67,30 +67,37 @@ class TraceFileTest {
       quoteCharacter = '`',
       value = {
         "``                | the file is empty",
-        "time,value;0,1    | the header must be timestamp_seconds,value",
-        "timestamp_seconds;0;1 | the header must be timestamp_seconds,value",
-        "H                 | a trace must have at least 2 rows, had 0",
-        "H;0,1             | a trace must have at least 2 rows, had 1",
-        "H;0,1;60,many     | row 2: value must be a number, was \"many\"",
-        "H;0,1;60,-1       | row 2: value must be finite and at least 0, was -1",
-        "H;0,1;60,Infinity | row 2: value must be finite and at least 0, was Infinity",
-        "H;0,1;,2          | row 2: timestamp_seconds must be a number, was \"\"",
-        "H;0,1;2026-01-01T00:00:00.000Z,2 | row 2: timestamp_seconds must be a number, was \"2026-01-01T00:00:00....\"",
-        "H;0,1;NaN,2       | row 2: timestamp_seconds must be a number, was \"\"",
-        "H;0,1;1e300,2     | row 2: timestamp_seconds must be in [-1e12, 1e12], was 1e300",
-        "H;0,1;120,2;60,3  | row 3: timestamps must ascend, this one is before the last",
-        "H;0,1;60,2;60,3   | row 3: the timestamp of the row before comes again",
+        "time,value;0,1    | a trace must have at least 2 rows, had 1",
+        "timestamp_seconds;0;1 | has no rows with a time and a value",
+        "H                 | has no rows with a time and a value",
+        "H;0,;60,          | has no load: all values of \"value\" are missing",
+        "H;0,1;;60,many    | line 4: the value must be a number or empty, was \"many\"",
+        "H;0,1;60,#DIV/0!  | line 3: the value must be a number or empty",
+        "H;0,1;60,-1       | line 3: the value must be finite and at least 0, was \"-1\"",
+        "H;0,1;60,1e999    | line 3: the value must be finite and at least 0",
+        "H;0,1.1 K req/s;60,1 | line 2: \"1.1 K req/s\" has a unit, and is probably rounded: export without formatting",
+        "H;,2;0,1;60,1;120,1 | line 2: the time must be like 2026-01-01T00:00:00Z",
+        "H;2026-02-28 00:00,1;2026-02-30 00:00,1 | line 3: the time must be like",
+        "H;0,1;60,1;1e300,2 | line 4: \"1e300\" is too large for a time",
+        "H;202601010000,1;202601010001,2 | the times look like dates without separators (202601010000 in line 2)",
+        "H;46023.0,1;46023.000694,2 | the times look like the day numbers of a spreadsheet (46023.0 in line 2)",
+        "H;0,1;60,2;60,3   | line 4 has the time of line 3, and another value",
         "H;0,1;90000,2     | rows are 90000 seconds apart, at most 86400 are a step",
-        "H;0,1;1,1;2,1;1700000000,2 | the first and the last row are 1700000001 points of 1 s apart, at most 5000000 can be: look for a gap or a wrong timestamp",
-        "H;0,1;60,2,3      | every row must have the cells of the first one",
-        "H;0,1;60          | every row must have the cells of the first one",
-        "H;0,1;;60,many    | row 2: value must be a number, was \"many\"",
+        "H;0,1;1,1;2,1;1700000000,2 | line 2 and line 5 are 1700000001 points of 1 s apart",
+        "H;0,1,5;60,2,3    | line 2: the row has 3 cells, and the table 2 columns",
+        "H;0,1;60,2;120    | line 4: the row has 1 of 2 cells: the file may be cut off there",
+        "H;0,1;60,2;120,\"3 | line 4: the row has 1 of 2 cells",
+        "0,1,5;60,2,3      | has no header, and several columns of numbers",
+        "{\"status\":\"error\",\"error\":\"no\"} | is the answer of an error: \"no\"",
+        "{\"data\":{\"resultType\":\"vector\"}} | is the answer to an instant query",
+        "{\"data\":{\"result\":[]}} | the JSON has no series",
+        "{\"data\":{\"result\":[ | line 1, column 20: the JSON is invalid or cut off",
       })
   void aBadFileIsRefusedWithItsRow(String lines, String message) throws IOException {
     Path file = file(lines.replace("H", HEADER.trim()).replace(';', '\n'));
     assertThatThrownBy(() -> new TraceFile(file).read(OptionalInt.empty()))
         .isInstanceOf(UnreadableTraceException.class)
-        .hasMessage(file + ": " + message);
+        .hasMessageStartingWith(file + ": " + message);
   }
 
   @Test
@@ -109,6 +116,6 @@ class TraceFileTest {
     Path latin = directory.resolve("latin");
     Files.write(latin, (HEADER + "0,\u00e9\n").getBytes(StandardCharsets.ISO_8859_1));
     assertThatThrownBy(() -> new TraceFile(latin).read(OptionalInt.empty()))
-        .hasMessage(latin + ": row 1: value must be a number, was \"\uFFFD\"");
+        .hasMessage(latin + ": line 2: the value must be a number or empty, was \"\u00e9\"");
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +127,7 @@ class BacktestTest {
     Outcome outcome =
         backtest(QUICK + " --baseline target-value:target=0.8,hpa,last-week,threshold");
     assertThat(outcome.code()).isZero();
-    assertThat(outcome.err()).isEmpty();
+    assertThat(outcome.problems()).isEmpty();
     List<String> lines = outcome.out().lines().toList();
     assertThat(lines.get(0))
         .isEqualTo("wave: 40 steps of 60 s, one replica serves 10.0000 requests/s");
@@ -187,6 +188,7 @@ class BacktestTest {
             "name",
             "replica_hours",
             "unserved_share",
+            "good_share",
             "lacking_seconds",
             "largest_deficit",
             "mean_utilization",
@@ -314,6 +316,46 @@ class BacktestTest {
   }
 
   @Test
+  void theFlagsOfTheFirstReleaseAct() throws IOException {
+    String quick = "--most-steps 40 --capacity 10 --baseline none ";
+    JsonNode usual = unnamed(quick);
+    assertThat(
+            unnamed(quick + "--cooldown 0 --replica-cost 1 --surge-guard true --window-points 960"))
+        .isEqualTo(usual);
+    assertThat(unnamed(quick + "--cooldown 10m"))
+        .isEqualTo(unnamed(quick + "--engine exact:cooldown=600"))
+        .isNotEqualTo(usual);
+    assertThat(unnamed(quick + "--window-points 5")).isNotEqualTo(usual);
+    String cost = "/traces/0/autoscalers/0/cost_of_replicas";
+    assertThat(unnamed(quick + "--replica-cost 3").at(cost).asDouble())
+        .isEqualTo(3 * usual.at(cost).asDouble());
+    Random noise = new Random(5);
+    Files.write(
+        trace,
+        IntStream.range(0, 300)
+            .mapToObj(t -> 60 * t + "," + (noise.nextInt(30) + (t % 20 == 0 && t > 210 ? 160 : 90)))
+            .toList());
+    assertThat(unnamed(quick + "--surge-guard false")).isNotEqualTo(unnamed(quick));
+  }
+
+  @Test
+  void itSaysWhatItReadAndWhatItDoubts() {
+    assertThat(backtest(QUICK + " --service-level 99,9").err().lines())
+        .containsExactly(
+            "optimizer backtest: warning: --service-level 9 is below 50 %: a comma separates levels, so write 99.9 with a point",
+            "optimizer backtest: wave.csv: read \"value\" as requests per second, by \"timestamp_seconds\" (seconds since the epoch): 300 steps of 60 s from 1970-01-01T00:00:00Z, 0.3 % missing",
+            "optimizer backtest: warning: wave: 1 of the 40 played steps from 1970-01-01T03:30:00Z are missing, and count neither as served nor as unserved");
+  }
+
+  @Test
+  void aPlayedPartWithoutLoadIsRefused() throws IOException {
+    Files.writeString(trace, Files.readString(trace) + "600000,5\n");
+    Outcome outcome = backtest(QUICK);
+    assertThat(outcome.code()).isEqualTo(1);
+    assertThat(outcome.err()).contains("follows line 300", "no load in the played part");
+  }
+
+  @Test
   void progressSaysHowLongIsLeft() {
     assertThat(backtest(QUICK + " --progress").err())
         .containsPattern("\\[#*\\.*\\] \\d+ of 40, \\d+:\\d\\d left")
@@ -356,7 +398,7 @@ class BacktestTest {
         "--baseline hpa:target=0 | target must be a number above 0 and at most 100, was '0'",
         "--baseline last-week:target=-1 | target must be a number above 0 and at most 100, was '-1'",
         "--baseline threshold:within_bounds_trigger=0.5 | must be a whole number from 1 to 1000, was '0.5'",
-        "--set startup_delay=-1 | startup_delay must be a whole number from 0 to 120, was -1.0",
+        "--set startup_delay=-1 | startup_delay must be a whole number from 0 to 120 steps, or a duration",
         "--replayed 1 | --replayed must be above 0 and below 1, was 1.0",
         "--most-steps 0 | --most-steps must be at least 1, was 0",
         "--capacity 0 | --capacity must be above 0 requests/s, was 0.0",
@@ -375,7 +417,7 @@ class BacktestTest {
     Outcome outcome = backtest(options);
     assertThat(outcome.code()).isEqualTo(2);
     assertThat(outcome.out()).isEmpty();
-    assertThat(outcome.err().lines())
+    assertThat(outcome.problems().lines())
         .singleElement()
         .asString()
         .startsWith("optimizer backtest: ")
@@ -391,14 +433,14 @@ class BacktestTest {
   void aTraceThatCannotBePlayedIsToldInOneLine(String options, String message) {
     Outcome outcome = backtest(options);
     assertThat(outcome.code()).isEqualTo(1);
-    assertThat(outcome.err().lines()).singleElement().asString().contains(message);
+    assertThat(outcome.problems().lines()).singleElement().asString().contains(message);
   }
 
   @Test
   void aFileThatIsNotThereIsToldInOneLine() {
     Outcome outcome = run(List.of("backtest", "--trace", directory.resolve("no.csv").toString()));
     assertThat(outcome.code()).isEqualTo(1);
-    assertThat(outcome.err()).endsWith("no.csv: there is no such file\n");
+    assertThat(outcome.problems()).endsWith("no.csv: there is no such file\n");
   }
 
   private Path settings(String text) throws IOException {
@@ -431,7 +473,7 @@ class BacktestTest {
   /** Without what differs from run to run, and names, which repeat what was typed. */
   private JsonNode unnamed(String options) throws IOException {
     Outcome outcome = backtest(options.strip() + " --json");
-    assertThat(outcome.err()).isEmpty();
+    assertThat(outcome.problems()).isEmpty();
     ObjectNode report = (ObjectNode) JSON.readTree(outcome.out());
     report.remove("timing");
     report
@@ -480,7 +522,7 @@ class BacktestTest {
     Outcome outcome = backtest("--config " + file);
     assertThat(outcome.code()).isEqualTo(2);
     assertThat(outcome.out()).isEmpty();
-    assertThat(outcome.err().lines())
+    assertThat(outcome.problems().lines())
         .singleElement()
         .asString()
         .startsWith("optimizer backtest: " + file + ": ")
@@ -488,12 +530,9 @@ class BacktestTest {
   }
 
   @Test
-  void aFileThatIsNoTextIsToldInOneLine() throws IOException {
-    Path file = directory.resolve("settings.properties");
-    Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 0});
-    assertThat(backtest("--config " + file).err())
-        .isEqualTo(
-            "optimizer backtest: %s: cannot be read as UTF-8 text (see --help)%n".formatted(file));
-    assertThat(backtest("--config " + directory).err().lines()).hasSize(1);
+  void aFileOfSettingsMayHaveAByteOrderMark() throws IOException {
+    Path file = settings("\uFEFFsla_soft=100\r\n");
+    assertThat(unnamed(QUICK + " --config " + file))
+        .isEqualTo(unnamed(QUICK + " --set sla_soft=100"));
   }
 }

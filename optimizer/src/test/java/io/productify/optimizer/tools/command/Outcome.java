@@ -14,6 +14,12 @@ import java.util.List;
  */
 record Outcome(int code, String out, String err) {
 
+  /** Returns standard error without the remarks on how a trace was read. */
+  String problems() {
+    return err.replaceAll(
+        "(?m)^optimizer \\S+: (\\S+: read |warning: \\S+: \\d+ of the \\d+ played).*\\n", "");
+  }
+
   static Outcome of(List<String> arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();

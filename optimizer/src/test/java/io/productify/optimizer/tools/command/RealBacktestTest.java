@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.productify.optimizer.FreePorts;
+import io.productify.optimizer.decisions.sql.ReleasedStore;
 import io.productify.optimizer.metrics.prometheus.RealPrometheus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -91,7 +93,7 @@ class RealBacktestTest {
 
   private static JsonNode report(String options) throws IOException {
     Outcome outcome = backtest(options + QUICK + " --json");
-    assertThat(outcome.err()).isEmpty();
+    assertThat(outcome.problems()).isEmpty();
     assertThat(outcome.code()).isZero();
     ObjectNode report = (ObjectNode) JSON.readTree(outcome.out());
     report.remove("timing");
@@ -110,6 +112,38 @@ class RealBacktestTest {
   }
 
   @Test
+  void aLoggedDecisionIsPlannedAgainFromTheLoadOfItsTime() throws SQLException {
+    String store = "jdbc:sqlite:" + ReleasedStore.copy("eb7befb", directory);
+    long at = 1000 * (START + 3600 * 5);
+    // In the fifth hour the load is about 160 requests/s, and a replica serves 20.
+    ReleasedStore.execute(
+        store,
+        "update decisions set at_millis = %d, current_replicas = 8, planned = '2', capacity = 0.1, service_level = null"
+            .formatted(at));
+    String id = ReleasedStore.listed("eb7befb", "sqlite").at("/decisions/0/decision_id").asText();
+    List<String> replay =
+        List.of(
+            "decisions",
+            "replay",
+            id,
+            "--store",
+            store,
+            "--prometheus",
+            prometheus.url() + "/graph");
+    Outcome other = Outcome.of(replay);
+    assertThat(other.code()).as(other.err()).isEqualTo(1);
+    assertThat(other.out())
+        .as(other.err())
+        .startsWith("logged    [2]")
+        .containsPattern("replayed  \\[(8|9|10)]")
+        .contains("may differ from the original");
+
+    String count = other.out().replaceFirst("(?s).*replayed  \\[(\\d+).*", "$1");
+    ReleasedStore.execute(store, "update decisions set planned = '%s'".formatted(count));
+    assertThat(Outcome.of(replay).code()).isZero();
+  }
+
+  @Test
   void anApplicationThatNobodyKnowsIsOneLine() {
     Outcome outcome =
         backtest(
@@ -119,7 +153,7 @@ class RealBacktestTest {
                 + QUICK);
     assertThat(outcome.code()).isEqualTo(1);
     assertThat(outcome.out()).isEmpty();
-    assertThat(outcome.err())
+    assertThat(outcome.problems())
         .isEqualTo(
             "optimizer backtest: Prometheus has no load of nobody from 2026-01-05T00:00:00Z to"
                 + " 2026-01-05T10:00:00Z (asked at "
@@ -133,7 +167,7 @@ class RealBacktestTest {
     Outcome outcome =
         backtest("--trace prometheus --prometheus http://127.0.0.1:" + nobody + SPAN + QUICK);
     assertThat(outcome.code()).isEqualTo(1);
-    assertThat(outcome.err())
+    assertThat(outcome.problems())
         .isEqualTo(
             "optimizer backtest: Prometheus cannot be reached, asked for pfy_total_requests"
                 + " (asked at http://127.0.0.1:%d)\n".formatted(nobody));

@@ -50,7 +50,7 @@ class SelectOrderTest {
   void theTableShowsEveryOrderAndEndsWithTheSettingToPaste() {
     Outcome outcome = select("--max-p 1 --max-q 1");
     assertThat(outcome.code()).isZero();
-    assertThat(outcome.err()).isEmpty();
+    assertThat(outcome.problems()).isEmpty();
     assertThat(outcome.out())
         .startsWith(
             trace
@@ -88,11 +88,11 @@ class SelectOrderTest {
   @Test
   void progressIsWipedFromStandardError() {
     Outcome outcome = select("--max-p 0 --max-q 0 --progress");
-    assertThat(outcome.err())
+    assertThat(outcome.problems())
         .contains(
             "[..............................] 0 of 2", "[###############...............] 1 of")
         .endsWith("[##############################] 2 of 2\r\u001b[K");
-    assertThat(select("--max-p 0 --max-q 0 --progress --json").err()).isEmpty();
+    assertThat(select("--max-p 0 --max-q 0 --progress --json").problems()).isEmpty();
   }
 
   @Test
@@ -173,13 +173,13 @@ class SelectOrderTest {
             new Outcome(
                 2,
                 "",
-                "optimizer select-order: Missing required option: '--trace=FILE.csv' (see --help)\n"));
+                "optimizer select-order: Missing required option: '--trace=FILE' (see --help)\n"));
   }
 
   @Test
   void aTraceThatCannotBeReadIsOneLine() throws IOException {
     Files.writeString(trace, HEADER + "0,1\n60,many\n");
-    assertUnusable("--top 3", "row 2: value must be a number, was \"many\"");
+    assertUnusable("--top 3", "line 3: the value must be a number or empty, was \"many\"");
     Files.delete(trace);
     assertUnusable("--json", "there is no such file");
   }
@@ -193,7 +193,8 @@ class SelectOrderTest {
   }
 
   private void assertUnusable(String options, String message) {
-    assertThat(select(options))
+    Outcome outcome = select(options);
+    assertThat(new Outcome(outcome.code(), outcome.out(), outcome.problems()))
         .isEqualTo(
             new Outcome(1, "", "optimizer select-order: %s: %s%n".formatted(trace, message)));
   }
@@ -204,7 +205,7 @@ class SelectOrderTest {
     assertThat(outcome.code()).isZero();
     assertThat(outcome.out())
         .contains(
-            "--trace=FILE.csv",
+            "--trace=FILE",
             "--step-seconds=S",
             "--last=N",
             "--max-p=P",

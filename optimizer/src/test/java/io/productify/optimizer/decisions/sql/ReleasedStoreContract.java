@@ -1,0 +1,123 @@
+package io.productify.optimizer.decisions.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.optimizer.api.DecisionsResponse;
+import io.productify.optimizer.decisions.DecisionQuery;
+import io.productify.optimizer.decisions.Decisions;
+import io.productify.optimizer.headroom.SloStatus;
+import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.planning.RestoredState;
+import io.productify.optimizer.state.StateRecord;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Opens the stores that the releases have written, in both databases. */
+abstract class ReleasedStoreContract {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Returns a database with what a release has written. */
+  abstract Database writtenBy(String release) throws SQLException;
+
+  private static JsonNode listed(String release, Database database) {
+    return ReleasedStore.listed(release, database.isSqlite() ? "sqlite" : "postgresql");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"dca8f1a", "eb7befb"})
+  void allRowsAreReadBeforeAndAfterTheUpdate(String release) throws SQLException, IOException {
+    Database database = writtenBy(release);
+    assertRows(release, database);
+    try (Store store = new Store(database)) {
+      assertThat(StoreContract.facts(store, 10))
+          .contains(
+              new StateRecord.AskedCount(ScalingTarget.of("web", "blog", "server"), 7),
+              new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 256 << 20)));
+    }
+    assertRows(release, database);
+  }
+
+  private static void assertRows(String release, Database database) throws IOException {
+    SqlDecisionLog log = new SqlDecisionLog(database);
+    String answer = JSON.writeValueAsString(DecisionsResponse.of(log.find(Decisions.all(100))));
+    assertContains("", JSON.readTree(answer), listed(release, database));
+    DecisionQuery ofBlog =
+        new DecisionQuery(
+            Optional.empty(),
+            Optional.of("blog"),
+            new DecisionQuery.Span(Optional.empty(), Optional.empty()),
+            Optional.empty(),
+            Optional.empty(),
+            100);
+    assertThat(log.find(ofBlog).decisions()).hasSize(2);
+  }
+
+  /** A later version may add fields. */
+  private static void assertContains(String path, JsonNode actual, JsonNode released) {
+    if (released.isObject()) {
+      released.forEachEntry(
+          (key, value) -> assertContains(path + "/" + key, actual.path(key), value));
+    } else if (released.isArray()) {
+      assertThat(actual.size()).as(path).isEqualTo(released.size());
+      for (int i = 0; i < released.size(); i++) {
+        assertContains(path + "/" + i, actual.path(i), released.get(i));
+      }
+    } else {
+      assertThat(actual).as(path).isEqualTo(released);
+    }
+  }
+
+  @Test
+  void theErrorBudgetAndWhatWasLearnedAreWhole() throws SQLException {
+    Database database = writtenBy("eb7befb");
+    List<LastKnownTable.Known> known;
+    try (Store store = new Store(database)) {
+      known = store.facts(10);
+    }
+    List<StateRecord> saved = known.stream().map(LastKnownTable.Known::fact).toList();
+    assertThat(saved)
+        .hasAtLeastOneElementOfType(StateRecord.ResponseTime.class)
+        .hasAtLeastOneElementOfType(StateRecord.Acted.class);
+    String savedAt =
+        known.stream()
+            .filter(each -> each.fact() instanceof StateRecord.HeadroomState)
+            .map(each -> Instant.ofEpochMilli(each.atMillis()).toString())
+            .findAny()
+            .orElseThrow();
+    JsonNode then =
+        listed("eb7befb", database)
+            .get("decisions")
+            .valueStream()
+            .filter(decision -> decision.get("time").asText().equals(savedAt))
+            .findAny()
+            .orElseThrow();
+
+    SloStatus slo = RestoredState.firstDecision(saved).slo().orElseThrow();
+
+    assertThat(slo.served()).isCloseTo(then.at("/service_level/served").asDouble(), within(0.01));
+    assertThat(slo.budgetLeft()).isNegative();
+    assertThat(slo.learning()).isFalse();
+  }
+
+  @Test
+  void aStoreFromBeforeTheChangeOfMigration6GetsItsColumn() throws SQLException {
+    Database database = writtenBy("eb7befb");
+    ReleasedStore.execute(database, "alter table last_known drop column latency_limit");
+    StateRecord limit = new StateRecord.LatencyLimit(0.3, ScalingTarget.of("web", "shop", ""), 80);
+    try (Store store = new Store(database)) {
+      store.write(List.of(), StoreContract.known(1, limit));
+      assertThat(StoreContract.facts(store, 10)).hasAtLeastOneElementOfType(limit.getClass());
+    }
+  }
+}

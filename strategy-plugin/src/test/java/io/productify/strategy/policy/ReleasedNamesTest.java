@@ -1,0 +1,74 @@
+package io.productify.strategy.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The keys that a release has read are still read, beside their newer spellings. */
+class ReleasedNamesTest {
+
+  /** Returns them with empty values, which are valid for all. */
+  private static Map<String, String> released(String kind) throws IOException {
+    Map<String, String> keys = new HashMap<>();
+    Files.readAllLines(Path.of("../optimizer/src/test/resources/releases/names.txt")).stream()
+        .filter(line -> line.startsWith(kind + " "))
+        .forEach(line -> keys.put(line.substring(kind.length() + 1), ""));
+    assertThat(keys).isNotEmpty();
+    return keys;
+  }
+
+  private static StrategyConfig check(Map<String, String> keys) throws InvalidConfigException {
+    Map<String, String> all = new HashMap<>(keys);
+    all.putAll(
+        Map.of("load", "http:shop", "optimizer_url", "http://127.0.0.1", "optimizer_token", "t"));
+    return new StrategyConfigParser(AgentConfig.NONE).parse(all);
+  }
+
+  @Test
+  void noReleasedKeyIsUnknown() throws IOException, InvalidConfigException {
+    assertThat(check(released("check")).warnings()).isEmpty();
+    assertThat(
+            new AgentConfigParser(Map.of(), tls -> List.of()).parse(released("agent")).warnings())
+        .isEmpty();
+  }
+
+  @Test
+  void theNewSpellingsMeanTheSame() throws InvalidConfigException {
+    StrategyConfig now =
+        check(Map.of("app", "shop", "plan_interval", "1m", "sla_hard", "500", "enabled", "false"));
+    StrategyConfig then =
+        check(
+            Map.of(
+                "metric_app_name", "shop",
+                "cache_size", "60",
+                "override_sla_hard", "500",
+                "override_enabled", "false"));
+    assertThat(now.application()).isEqualTo(then.application());
+    assertThat(now.planning()).isEqualTo(then.planning());
+    assertThatThrownBy(() -> check(Map.of("plan_interval", "1m", "cache_size", "30")))
+        .hasMessageContaining("must not be set together with cache_size");
+  }
+
+  @Test
+  void zeroNeedsNoUnit() throws InvalidConfigException {
+    assertThat(check(Map.of("startup_grace", "0")).rules())
+        .isEqualTo(check(Map.of("startup_grace", "0s")).rules());
+    assertThat(GoValue.duration("5 min")).contains(Duration.ofMinutes(5));
+  }
+
+  @Test
+  void aMistypedKeyAndSecondsThatCountAsStepsAreNamed() throws InvalidConfigException {
+    assertThat(check(Map.of("service_levle", "99", "startup_delay", "90")).warnings())
+        .containsExactly(
+            "service_levle is not a known key and has no effect (did you mean service_level?)",
+            "startup_delay = 90 counts steps, by default of 15 s each; for seconds write \"90s\"");
+  }
+}
