@@ -23,7 +23,7 @@ public record NamedLoad(String source, String name) {
   /** Half of what a request may hold, so that a query which its sender has cut is never run. */
   public static final int LONGEST_QUERY = 2048;
 
-  static final List<String> BUILT_IN = List.of(DEFAULT, QUERY);
+  public static final List<String> BUILT_IN = List.of(DEFAULT, QUERY);
   static final Pattern SOURCE = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
 
   /** An alternative that makes 0 of missing data. */
