@@ -223,6 +223,7 @@ public final class CapacityLearner {
     Objective objective = conditions.objective();
     HarmCurve curve = curve(objective);
     double share = sample.badShare(objective) - background.share();
+    Harm harm = Harm.of(sample, share);
     double planned = planned(curve, conditions);
     double expected = curve.at(SLIGHTLY * sample.rate(), planned);
     boolean probing =
@@ -237,24 +238,21 @@ public final class CapacityLearner {
     } else if (unexpected > SIGNIFICANT * Math.sqrt(variance) && share > tolerated) {
       trial =
           Optional.of(
-              new Trial(
-                  Harm.of(sample, share),
-                  sample.endEpochSecond() - sample.seconds(),
-                  Math.max(unexpected, share * sample.requests())));
+              new Trial(harm, sample.endEpochSecond() - sample.seconds(), harm.lost(objective)));
       unexpected = 0;
       return 0;
     }
     if (background.isHigh(objective)) {
       background = background.after(sample, objective);
       return sample.rate() > planned
-          ? Math.max(0, Math.min(share, expected)) * sample.requests()
+          ? Math.min(harm.lost(objective), expected * sample.requests())
           : 0;
     }
     if (sample.rate() < AMPLE * planned) {
       background = background.after(sample, objective);
     }
     count(sample, share, curve, objective);
-    double lost = sample.rate() < AMPLE * planned ? 0 : Math.max(0, share) * sample.requests();
+    double lost = sample.rate() < AMPLE * planned ? 0 : harm.lost(objective);
     probeLoss += probing ? lost : 0;
     return lost;
   }

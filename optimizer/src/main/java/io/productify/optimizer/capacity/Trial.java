@@ -59,6 +59,12 @@ final class Trial {
           sample.responseSeconds());
     }
 
+    /** Returns the requests that spend the budget: slow ones only with a latency objective. */
+    double lost(Objective objective) {
+      return requests
+          * Math.max(0, objective.latency().isPresent() ? share : Math.min(share, failedShare));
+    }
+
     boolean isSlowness() {
       return failedShare < share / 2;
     }
@@ -138,7 +144,7 @@ final class Trial {
    * @param patienceSeconds time for which the harm may outlast the lack of replicas
    */
   Verdict judge(Sample sample, Harm now, Objective objective, int patienceSeconds) {
-    lost += Math.max(0, now.share()) * now.requests();
+    lost += now.lost(objective);
     boolean relieved =
         now.replicas() > harm.replicas()
             && (now.rate() <= RELIEVED * harm.rate() || now.replicas() >= replicas(0));

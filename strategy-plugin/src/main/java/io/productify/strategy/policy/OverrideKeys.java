@@ -56,6 +56,7 @@ final class OverrideKeys {
           "scale_down_connections",
           "scale_down_response_ms",
           "scale_down_max_step",
+          "warm_up_seconds",
           "scale_up_duration",
           "scale_down_duration",
           "cooldown_after_up",

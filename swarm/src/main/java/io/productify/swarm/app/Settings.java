@@ -68,6 +68,7 @@ final class Settings {
 
   @Option(
       names = "--settle",
+      converter = Seconds.class,
       paramLabel = "SECONDS",
       description =
           "Time in which your proxy finds a moved replica, before another stops (20). Traefik polls every 15 s.")

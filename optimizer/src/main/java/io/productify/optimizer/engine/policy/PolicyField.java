@@ -61,7 +61,7 @@ public enum PolicyField {
   /** Most replicas removed at once. */
   SCALE_DOWN_MAX_STEP(whole(), 2),
   /** Seconds after its start in which a replica gives no signal. */
-  WARM_UP_SECONDS(whole(0, 3600), 60),
+  WARM_UP_SECONDS(whole(0, 3600).in(SECONDS), 60),
   /** Seconds that the load must be high before a scale-up. */
   SCALE_UP_DURATION(whole().in(SECONDS), 30),
   /** Seconds that the load must be low before a scale-down. */
