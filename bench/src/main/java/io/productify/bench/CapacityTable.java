@@ -191,7 +191,8 @@ public final class CapacityTable {
         new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact")),
         parameters,
         75,
-        service);
+        service,
+        Replay.Model.DEFAULT);
   }
 
   private int[] play(Replay.Setup setup) {

@@ -143,7 +143,11 @@ class ServicesTest {
         .hasSize(2);
     assertThat(daemon.run(1, "doctor ignored")).contains("deploy.labels");
     assertThat(daemon.run(0, "doctor labelled"))
-        .contains("2 of 2 replicas are measured", "no CPU limit", "no requests for labelled");
+        .contains(
+            "2 of 2 replicas are measured",
+            "no CPU limit",
+            "no requests for labelled",
+            "swarmctl.engine is ignored");
   }
 
   /** Eight requests a second take 0.16 CPUs: 80 % of one replica. */

@@ -20,9 +20,14 @@ class ObserveModeHttpTest {
     @Override
     public Map<String, String> getConfigOverrides() {
       return Map.of(
-          "optimizer.token", "right",
-          "optimizer.only-test-data", "true",
-          "optimizer.mode", "observe");
+          "optimizer.token",
+          "right",
+          "optimizer.only-test-data",
+          "true",
+          "optimizer.request-timeout-ms",
+          "60000",
+          "optimizer.mode",
+          "observe");
     }
   }
 

@@ -50,6 +50,10 @@ record Finding(String part, String state, String text) {
     return all;
   }
 
+  static Finding ofIgnored(String label, String cause) {
+    return new Finding("labels", HINT, label + " is ignored: it " + cause);
+  }
+
   private static List<Finding> blockers(Json rules) {
     return rules.list("scale_down_blockers").stream()
         .map(

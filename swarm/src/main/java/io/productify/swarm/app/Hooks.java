@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.productify.swarm.Failure;
 import io.productify.swarm.Json;
 import io.productify.swarm.docker.Cluster;
+import io.productify.swarm.docker.Service;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.watch.Row;
@@ -17,6 +18,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class Hooks {
   private volatile Duration cycle = Duration.ZERO;
   private volatile boolean dockerUp;
   private volatile long moves;
+  private volatile List<String> warnings = Variables.warnings();
 
   /** Prepares the routes. With an empty secret both hooks refuse. */
   Hooks(WatchLoop loop, Machines machines, Settings settings, String secret) {
@@ -60,8 +63,23 @@ final class Hooks {
     read.ifPresent(
         cluster ->
             moves = cluster.nodes().stream().flatMap(node -> Move.notedOn(node).stream()).count());
+    read.ifPresent(
+        cluster ->
+            warnings =
+                Stream.concat(
+                        Variables.warnings().stream(),
+                        cluster.services().stream().flatMap(this::warningsOf))
+                    .toList());
     cycle = time;
     cycledNanos = System.nanoTime();
+  }
+
+  /** The route needs no token, so it shows no value of a label. */
+  private Stream<String> warningsOf(Service service) {
+    return loop.ignoredLabels(service).keySet().stream()
+        .map(
+            label ->
+                "%s: %s is ignored; swarmctl doctor says why".formatted(service.name(), label));
   }
 
   HttpServer listen(InetSocketAddress socket, Duration interval) {
@@ -99,9 +117,7 @@ final class Hooks {
             send(
                 exchange,
                 cycles ? 200 : 503,
-                Json.of(
-                    Map.of(
-                        "cycles", cycles, "docker", dockerUp, "warnings", Variables.warnings())));
+                Json.of(Map.of("cycles", cycles, "docker", dockerUp, "warnings", warnings)));
         case "GET /metrics" -> send(exchange, 200, metrics());
         case "GET /services" -> {
           boolean known = presents(exchange, settings.token());

@@ -12,6 +12,7 @@ import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -86,7 +87,7 @@ public final class Main {
   void services(
       @Mixin Settings settings,
       @Option(names = "--json", description = "Print JSON.") boolean json) {
-    List<Row> rows = measured(settings, row -> true);
+    List<Row> rows = measured(settings, row -> true).rows();
     System.out.println(json ? Row.json(rows) : Table.of(rows));
   }
 
@@ -98,10 +99,12 @@ public final class Main {
       @Parameters(paramLabel = "SERVICE", description = "Its name or id.") String name,
       @Option(names = "--json", description = "Print JSON.") boolean json) {
     Service service = settings.setup(INTERVAL, log).docker().cluster().requireService(name);
+    Predicate<Row> own = row -> row.service().equals(service.name());
+    WatchLoop loop = measured(settings, own);
     List<Finding> findings =
-        Finding.of(
-            service,
-            measured(settings, row -> row.service().equals(service.name())).stream().findAny());
+        new ArrayList<>(Finding.of(service, loop.rows().stream().filter(own).findAny()));
+    loop.ignoredLabels(service)
+        .forEach((label, cause) -> findings.add(Finding.ofIgnored(label, cause)));
     System.out.println(
         json
             ? Json.of(findings)
@@ -109,7 +112,7 @@ public final class Main {
     return findings.stream().anyMatch(Finding::prevents) ? 1 : 0;
   }
 
-  private List<Row> measured(Settings settings, Predicate<Row> shown) {
+  private WatchLoop measured(Settings settings, Predicate<Row> shown) {
     settings.dryRun = true;
     WatchLoop loop = new WatchLoop(settings.setup(INTERVAL, log), log);
     for (int reading = 1; ; reading++) {
@@ -118,7 +121,7 @@ public final class Main {
       if (reading == MOST_READINGS
           || settings.cadvisor.isEmpty()
           || rows.stream().allMatch(row -> row.measured() >= row.running())) {
-        return rows;
+        return loop;
       }
       if (reading == 1) {
         log.info("measuring, for up to " + MOST_READINGS + " s ...");

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -40,8 +39,8 @@ public final class Optimizer {
   private final Supplier<String> token;
   private final Log log;
 
-  /** The labels that the optimizer has refused, each with its service and value. */
-  private final Set<String> refused = ConcurrentHashMap.newKeySet();
+  /** The labels that the optimizer has refused, each with its service and value, and why. */
+  private final Map<String, String> refused = new ConcurrentHashMap<>();
 
   /**
    * A request for the count of a service.
@@ -193,10 +192,9 @@ public final class Optimizer {
       }
       wrong.forEach(
           (label, why) -> {
-            refused.add(named(service, label));
-            log.warn(
-                named(service, label),
-                "the label is ignored: it " + why.split(", known are", 2)[0]);
+            String cause = why.split(", known are", 2)[0];
+            refused.put(named(service, label), cause);
+            log.warn(named(service, label), "the label is ignored: it " + cause);
           });
     }
   }
@@ -205,8 +203,18 @@ public final class Optimizer {
     return service.name() + ": swarmctl." + label + "=" + new Labels(service).get(label).orElse("");
   }
 
+  /** Returns the labels of a service that are left out, each with the cause. */
+  public Map<String, String> ignored(Service service) {
+    Map<String, String> ignored = new TreeMap<>();
+    for (String key : service.spec().texts("Labels").keySet()) {
+      Optional.ofNullable(refused.get(named(service, key.replaceFirst("^swarmctl\\.", ""))))
+          .ifPresent(cause -> ignored.put(key, cause));
+    }
+    return ignored;
+  }
+
   private Labels accepted(Service service) {
-    return new Labels(service).without(label -> refused.contains(named(service, label)));
+    return new Labels(service).without(label -> refused.containsKey(named(service, label)));
   }
 
   private static Map<String, String> wrongLabels(Json error) {

@@ -117,6 +117,11 @@ public final class WatchLoop {
     return cluster;
   }
 
+  /** Returns the labels of a service that the optimizer has refused, each with the cause. */
+  public Map<String, String> ignoredLabels(Service service) {
+    return setup.optimizer().ignored(service);
+  }
+
   private boolean isEnabled(Service service) {
     Labels labels = new Labels(service);
     labels.mistake().ifPresent(mistake -> log.warn("labels of " + service.name(), mistake));
