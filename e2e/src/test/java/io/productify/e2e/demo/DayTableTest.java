@@ -13,10 +13,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DayTableTest {
 
-  /** Four replicas at 08:04, when the load is 705 requests/s. */
+  /** Four replicas at 08:04, when 705 requests/s need seven. */
   @ParameterizedTest
   @CsvSource({
-    "xterm, 70, '####!!!!', 70",
+    "xterm, 70, ' 4 ####!!! ', 70",
     "xterm, 69, too few, 60",
     "dumb, 200, too few, 60",
     "xterm, 0, too few, 60"

@@ -105,7 +105,7 @@ class DocumentedCommandsTest {
   void theCommandLineExplainsItself(String arguments, int exitCode, String says) {
     ChildProcess command = optimizer(arguments, Map.of());
     assertThat(command.awaitExit(LIMIT)).hasValue(exitCode);
-    assertThat(command.log().tail(60)).contains(says);
+    assertThat(command.log().lines()).anyMatch(line -> line.contains(says));
   }
 
   /** One key of each part of the configuration; the optimizer's own tests have the others. */
