@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-stores bench-stores bench-nomad bench-learning bench-capacity picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes bench-hpa bench-controller test-stores bench-stores bench-nomad bench-learning bench-capacity picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -46,6 +46,22 @@ test-nomad: ## run the scenarios on a real Nomad and with real proxies (needs Go
 	@e2e/parts stand
 	@$(MVN) verify -pl e2e -am -Dnomad.skip=false -Dtest='io.productify.e2e.stand.*Test,RealProgramsTest' -Dsurefire.failIfNoSpecifiedTests=false
 
+test-kubernetes: ## run the scenarios on a real control plane of Kubernetes (needs micromamba)
+	@e2e/parts install || test $$? = 4
+	@e2e/parts kubernetes
+	@$(MVN) verify -pl e2e -am -Dkubernetes.skip=false -Dtest='io.productify.e2e.kubernetes.*Test' -Dsurefire.failIfNoSpecifiedTests=false
+
+bench-hpa: ## play five short days to the controller, to real HPAs and to the backtest's hpa: 20 minutes
+	@e2e/parts kubernetes
+	@$(QUICK_BUILD)
+	@$(E2E) io.productify.e2e.kubernetes.HpaBench
+
+bench-controller: ## measure reconciliations, writes and memory of the controller with 1,000 resources: ten minutes
+	@e2e/parts kubernetes
+	@$(QUICK_BUILD)
+	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
+	@$(E2E) io.productify.e2e.kubernetes.ControllerBench
+
 test-stores: ## run the tests of reading on Prometheus 2, Prometheus 3 and VictoriaMetrics (needs Go)
 	@e2e/parts install || test $$? = 4
 	@e2e/parts stores
@@ -75,7 +91,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 		-Dtest="$$(.ci/changed-tests)" -Dsurefire.failIfNoSpecifiedTests=false && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests, with real parts where possible; CI adds the release, Swarm, Nomad and faults
+test: ## run the tests, with real parts where possible; CI adds the release, Swarm, Nomad, Kubernetes and faults
 	@.ci/test $(TEST_ARGS)
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java
@@ -83,7 +99,7 @@ bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java
 	@ls -d strategy-plugin/target/bundle
 
 sbom: ## list the shipped libraries in the format CycloneDX: optimizer/target/bom.json, strategy-plugin/target/bom.json
-	@$(MVN) -q -Psbom verify -pl optimizer,strategy-plugin,e2e -Dtest=DependencyListTest \
+	@$(MVN) -q -Psbom verify -pl e2e -am -Dtest=DependencyListTest \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dspotless.check.skip=true
 	@ls optimizer/target/bom.json strategy-plugin/target/bom.json
 

@@ -9,7 +9,7 @@
   <version>0.1.0</version>
   <packaging>pom</packaging>
   <name>Productify Autoscaler</name>
-  <description>Predictive autoscaling for HashiCorp Nomad and Docker Swarm.</description>
+  <description>Predictive autoscaling for HashiCorp Nomad, Docker Swarm and Kubernetes.</description>
 
   <licenses>
     <license>
@@ -21,7 +21,9 @@
   <modules>
     <module>optimizer</module>
     <module>strategy-plugin</module>
+    <module>client</module>
     <module>swarm</module>
+    <module>kubernetes</module>
     <module>bench</module>
     <module>e2e</module>
   </modules>

@@ -22,6 +22,7 @@
     <alone.skip>false</alone.skip>
     <swarm.skip>true</swarm.skip>
     <nomad.skip>true</nomad.skip>
+    <kubernetes.skip>true</kubernetes.skip>
   </properties>
 
   <dependencies>
@@ -48,6 +49,18 @@
       <groupId>io.productify</groupId>
       <artifactId>swarm</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <!-- Only so that it is built first. The controller runs as the process it ships. -->
+      <groupId>io.productify</groupId>
+      <artifactId>kubernetes</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -148,7 +161,7 @@
             <id>default-test</id>
             <configuration>
               <forkCount>${test.forks}</forkCount>
-              <excludedGroups>${excludedGroups},alone,swarm,nomad</excludedGroups>
+              <excludedGroups>${excludedGroups},alone,swarm,nomad,kubernetes</excludedGroups>
               <environmentVariables>
                 <!-- Beside other tests a first answer may be late, and a late answer holds the count. The plugin waits for 4.5 s. -->
                 <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
@@ -185,6 +198,27 @@
                   junit.jupiter.execution.parallel.mode.default = concurrent
                   junit.jupiter.execution.parallel.config.strategy = fixed
                   junit.jupiter.execution.parallel.config.fixed.parallelism = 12
+                </configurationParameters>
+              </properties>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Two real control planes, whose tests mostly wait, and so run side by side: make test-kubernetes. -->
+            <id>kubernetes</id>
+            <phase>test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>kubernetes</groups>
+              <skip>${kubernetes.skip}</skip>
+              <forkCount>2</forkCount>
+              <properties>
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.enabled = true
+                  junit.jupiter.execution.parallel.mode.default = concurrent
+                  junit.jupiter.execution.parallel.config.strategy = fixed
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 6
                 </configurationParameters>
               </properties>
             </configuration>

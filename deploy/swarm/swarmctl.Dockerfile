@@ -5,7 +5,7 @@
 FROM maven:3.9.9-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .
-RUN mvn -B -ntp -q -pl swarm package -DskipTests
+RUN mvn -B -ntp -q -pl swarm -am package -DskipTests
 
 FROM eclipse-temurin:17.0.15_6-jre-jammy
 COPY --from=build /src/swarm/target/dist /opt/swarmctl

@@ -59,6 +59,7 @@ nginx:
   conventions:
     - name_labels: [exported_service, service, ingress]
       scope_labels: [exported_namespace, namespace]
+      namespace_label: exported_namespace
       requests: nginx_ingress_controller_requests
       errors: ['{status=~"5.."}']
       histogram: nginx_ingress_controller_request_duration_seconds{status!="101"}
@@ -69,6 +70,7 @@ istio:
     - name_labels: [destination_workload]
       matchers: reporter=destination
       scope_labels: [destination_workload_namespace]
+      namespace_label: destination_workload_namespace
       requests: istio_requests_total
       errors: ['{response_code=~"5.."}', '{grpc_response_status=~"2|4|13|14|15"}']
       histogram: istio_request_duration_milliseconds

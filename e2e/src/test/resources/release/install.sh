@@ -61,6 +61,14 @@ systemctl start swarmctl
 await_log swarmctl 'all counts stay'
 curl -sf http://127.0.0.1:8889/healthz
 
+tar -xzf release/productify-controller-*-linux-*.tar.gz
+tar -tzf release/productify-[0-9]*.tgz productify/Chart.yaml
+# With its own Java it gets as far as asking the API server.
+printf '%s\n' 'current-context: a' 'contexts: [{name: a, context: {cluster: a}}]' \
+  'clusters: [{name: a, cluster: {server: "https://127.0.0.1:1"}}]' >kubeconfig
+said=$(KUBECONFIG=kubeconfig OPTIMIZER_TOKEN=a productify-controller/productify-controller --address 127.0.0.1 2>&1) || true
+grep 'the Lease default/productify-controller cannot be read' <<<"$said"
+
 page "remove-$form"
 [[ ! -e /opt/productify-optimizer && ! -e /opt/productify-scaler ]]
 systemctl list-units --no-legend 'productify-*' | diff /dev/null -

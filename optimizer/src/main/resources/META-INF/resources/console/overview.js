@@ -43,7 +43,8 @@ function loadsOf({ problem, found, loads }) {
 
 /** The page while there is no application: the loads that a policy could name. */
 export const nothingYet = (newest) => html`<h1>No application has asked for a plan yet.</h1>${loadsOf(newest)}
-  <p>On Docker Swarm, give a service the labels <code>swarmctl.enable=true</code> and <code>swarmctl.load</code>.</p>`;
+  <p>On Docker Swarm, give a service the labels <code>swarmctl.enable=true</code> and <code>swarmctl.load</code>.
+    On Kubernetes, name the load in a <code>ProductifyAutoscaler</code>.</p>`;
 
 export function listen(refresh) {
   let typing;

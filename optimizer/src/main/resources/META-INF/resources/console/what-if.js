@@ -88,9 +88,20 @@ const LABELS = { min: 'min_replicas', max: 'max_replicas', override_startup_dela
 
 const onSwarm = () => page.request.check.source === 'swarm';
 
-const lines = () => Object.entries(changed).map(([key, value]) => (onSwarm() ? `swarmctl.${LABELS[key] ?? key}: "${value}"` : `${key} = ${value}`)).join('\n');
+const FIELDS = { min: 'minReplicas', max: 'maxReplicas', service_level: 'load.serviceLevel' };
+
+const onKubernetes = () => page.request.check.source === 'kubernetes';
+
+/** @param {[string, string | number]} setting */
+function line([key, value]) {
+  if (onKubernetes()) return `${FIELDS[key] ?? `load.parameters.${LABELS[key] ?? key}`}: ${value}`;
+  return onSwarm() ? `swarmctl.${LABELS[key] ?? key}: "${value}"` : `${key} = ${value}`;
+}
+
+const lines = () => Object.entries(changed).map(line).join('\n');
 
 function place() {
+  if (onKubernetes()) return 'For the spec of the ProductifyAutoscaler';
   const limits = 'min' in changed || 'max' in changed ? '; the limits also for the policy' : '';
   return onSwarm() ? 'For deploy.labels of the service' : `For the strategy block${limits}`;
 }

@@ -26,7 +26,7 @@ export const TROUBLE = {
   metrics_missing: ['load not measured', 'the load is not measured', 'Bring the metrics back', 'Check Prometheus and the exporter. If the load rises, add replicas by hand.'],
   in_doubt: ['metrics incomplete', 'the metrics are incomplete', 'Check the metrics', 'The reason below names the missing part.'],
   no_plan: ['no plan', 'the newest request got no plan', 'Read the reason below', 'If the load rises, add replicas by hand.'],
-  not_asked: ['not evaluated', 'its policy is not evaluated any more', 'Check the agent', 'Is the agent or swarmctl running? Is the policy enabled, or does an update hang?'],
+  not_asked: ['not evaluated', 'its policy is not evaluated any more', 'Check the agent', 'Is the agent, swarmctl or the controller running? Is the policy enabled, or does an update hang?'],
 };
 
 export const nameOf = ({ app, identity }) => identity?.name ?? app;

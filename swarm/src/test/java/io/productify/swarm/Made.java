@@ -1,5 +1,6 @@
 package io.productify.swarm;
 
+import io.productify.client.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;

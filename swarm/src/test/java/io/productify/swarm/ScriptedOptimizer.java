@@ -1,6 +1,9 @@
 package io.productify.swarm;
 
 import com.sun.net.httpserver.HttpServer;
+import io.productify.client.Json;
+import io.productify.client.Log;
+import io.productify.client.OptimizerClient;
 import io.productify.swarm.optimizer.Optimizer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,7 +58,7 @@ public final class ScriptedOptimizer implements AutoCloseable {
   }
 
   public Optimizer client() {
-    return new Optimizer(url(""), () -> "token", log);
+    return new Optimizer(new OptimizerClient(url(""), () -> "token"), log);
   }
 
   /** Returns the bodies that were sent to a path. */

@@ -57,6 +57,11 @@ public record Parts(Path home, Path work) {
     return home.resolve("e2e/.parts/nomad");
   }
 
+  /** Returns a program of Kubernetes, etcd or Helm. */
+  public Path kubernetes(String program) {
+    return home.resolve("e2e/.parts/conda-kubernetes/bin").resolve(program);
+  }
+
   public Path traefik() {
     return home.resolve("e2e/.parts/traefik");
   }

@@ -13,8 +13,8 @@ import java.util.Random;
  * @param begin start of the first day
  * @param count number of days
  */
-record Days(Instant begin, int count) {
-  static final Duration DAY = Duration.ofMinutes(4);
+public record Days(Instant begin, int count) {
+  public static final Duration DAY = Duration.ofMinutes(4);
 
   /** Second of the day and requests per second; the load is a straight line between them. */
   private static final double[][] CORNERS = {
@@ -26,30 +26,30 @@ record Days(Instant begin, int count) {
   private static final double BURST_REQUESTS_PER_SECOND = 33;
   private static final double HIGHEST_REQUESTS_PER_SECOND = 75;
 
-  Days {
+  public Days {
     if (count < 4) {
       throw new IllegalArgumentException("there must be at least 4 days, were " + count);
     }
   }
 
   /** Returns the start of a day; the first one is 1. */
-  Instant start(int day) {
+  public Instant start(int day) {
     return begin.plus(DAY.multipliedBy(day - 1L));
   }
 
-  Instant end() {
+  public Instant end() {
     return start(count + 1);
   }
 
-  Instant burstStart() {
+  public Instant burstStart() {
     return start(count - 1).plusSeconds(BURST_FROM_SECOND);
   }
 
-  Instant burstEnd() {
+  public Instant burstEnd() {
     return start(count - 1).plusSeconds(BURST_TO_SECOND);
   }
 
-  double requestsPerSecond(Instant time) {
+  public double requestsPerSecond(Instant time) {
     double second = Duration.between(begin, time).toMillis() % DAY.toMillis() / 1000.0;
     int next = 1;
     while (CORNERS[next][0] <= second) {

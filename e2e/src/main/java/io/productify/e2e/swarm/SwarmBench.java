@@ -1,12 +1,12 @@
 package io.productify.e2e.swarm;
 
+import io.productify.client.Json;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
-import io.productify.swarm.Json;
 import io.productify.swarm.docker.Task;
 import java.io.IOException;
 import java.net.URI;

@@ -25,7 +25,8 @@ class DependencyListTest {
   @ParameterizedTest
   @CsvSource({
     "optimizer, optimizer/target/quarkus-app/lib",
-    "strategy-plugin, strategy-plugin/target/dist/lib"
+    "strategy-plugin, strategy-plugin/target/dist/lib",
+    "kubernetes, kubernetes/target/dist/lib"
   })
   void everyJarThatIsShippedIsOnTheList(String module, String libraries) throws IOException {
     JsonNode list = JSON.readTree(HOME.resolve(module + "/target/bom.json").toFile());

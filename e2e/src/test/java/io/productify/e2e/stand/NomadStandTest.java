@@ -231,6 +231,8 @@ class NomadStandTest {
     try (Visitors visitors = new Visitors(stand, production, BUSY)) {
       Await.until("headroom for production", LIMIT, () -> production.running() > 5);
       Await.until("plans for both", LIMIT, () -> applications("micrometer:billing").size() == 2);
+      // It was idle before the first visitor, and may have shrunk.
+      visitors.awaitAllServed();
       assertThat(visitors.awaitAnswers(Instant.now())).isNotEmpty().allMatch(Answer::isServed);
     }
 

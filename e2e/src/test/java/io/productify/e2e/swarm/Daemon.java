@@ -2,11 +2,11 @@ package io.productify.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.client.Json;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
-import io.productify.swarm.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -113,7 +113,7 @@ final class Daemon {
       URI url =
           URI.create(swarm.daemon() + path + (path.contains("?") ? "&" : "?") + "secret=" + SECRET);
       var answer =
-          io.productify.swarm.Http.post(url, Map.of(), Json.of(body).toString(), Swarm.LIMIT);
+          io.productify.client.Http.post(url, Map.of(), Json.of(body).toString(), Swarm.LIMIT);
       assertThat(answer.status()).isEqualTo(200);
       return answer.body();
     } catch (IOException e) {

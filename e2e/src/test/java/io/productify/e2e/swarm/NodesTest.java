@@ -2,6 +2,7 @@ package io.productify.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.client.Json;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
@@ -9,7 +10,6 @@ import io.productify.e2e.parts.PlayedClock;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
-import io.productify.swarm.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
@@ -268,7 +268,7 @@ class NodesTest {
   private static int status(String url) {
     try {
       HttpURLConnection request =
-          io.productify.swarm.Http.open(URI.create(url), Duration.ofSeconds(30));
+          io.productify.client.Http.open(URI.create(url), Duration.ofSeconds(30));
       return request.getResponseCode();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -3,11 +3,11 @@ package io.productify.e2e.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.productify.client.Json;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.FreePorts;
-import io.productify.swarm.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;

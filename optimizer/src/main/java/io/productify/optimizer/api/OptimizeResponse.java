@@ -32,6 +32,12 @@ public record OptimizeResponse(
     @Schema(description = "Reason of the count in one sentence.") String reason,
     @Schema(description = "Key of the decision in the log. Null for a dry run.")
         @Nullable String decisionId,
+    @Schema(description = "The newest load. Missing if the engine reads none.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Double requestsPerSecond,
+    @Schema(description = "The promise, and how much of it was kept. Missing without one.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable ServiceLevelBody serviceLevel,
     @Schema(description = "The nodes that the application needs. Missing if it needs none.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable HostsBody hosts,
@@ -92,6 +98,8 @@ public record OptimizeResponse(
         health.regime(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
+        decision.load().map(expected -> expected.collected().load().latest()).orElse(null),
+        decision.slo().map(ServiceLevelBody::of).orElse(null),
         decision
             .ruleInput()
             .map(ruleInput -> ruleInput.policy().pool())

@@ -1,4 +1,4 @@
-/** Tolerance and stabilization. swarmctl compiles this package too, so it uses only the JDK. */
+/** Tolerance and stabilization. The client compiles it too, so it uses only the JDK. */
 @NullMarked
 package io.productify.strategy.stabilizer;
 

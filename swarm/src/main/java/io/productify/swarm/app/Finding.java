@@ -1,10 +1,10 @@
 package io.productify.swarm.app;
 
-import io.productify.swarm.Json;
-import io.productify.swarm.Log;
+import io.productify.client.Decision;
+import io.productify.client.Json;
+import io.productify.client.Log;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
-import io.productify.swarm.optimizer.Optimizer;
 import io.productify.swarm.watch.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ record Finding(String part, String state, String text) {
                     + " are counted: set --traefik, or swarmctl.app to Traefik's name of the service"),
         ok("forecast", "Prometheus has the load of " + app)
             .unless(
-                row.decision().filter(Optimizer.Decision::forecast).isEmpty(),
+                row.decision().filter(Decision::forecast).isEmpty(),
                 HINT,
                 "the count only follows current signals: a forecast needs the load of "
                     + app

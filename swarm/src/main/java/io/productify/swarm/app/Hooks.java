@@ -2,8 +2,8 @@ package io.productify.swarm.app;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
+import io.productify.client.Failure;
+import io.productify.client.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.drain.Move;
@@ -120,7 +120,7 @@ final class Hooks {
                 Json.of(Map.of("cycles", cycles, "docker", dockerUp, "warnings", warnings)));
         case "GET /metrics" -> send(exchange, 200, metrics());
         case "GET /services" -> {
-          boolean known = presents(exchange, settings.token());
+          boolean known = presents(exchange, settings.optimizer.token());
           send(
               exchange,
               known ? 200 : 401,

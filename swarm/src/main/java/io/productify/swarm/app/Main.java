@@ -1,8 +1,8 @@
 package io.productify.swarm.app;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import io.productify.client.Log;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;

@@ -1,8 +1,10 @@
 package io.productify.swarm.app;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Http;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Http;
+import io.productify.client.Log;
+import io.productify.client.OptimizerOptions;
+import io.productify.client.Seconds;
 import io.productify.swarm.Time;
 import io.productify.swarm.docker.EngineApi;
 import io.productify.swarm.drain.Mover;
@@ -10,14 +12,12 @@ import io.productify.swarm.metrics.Scraper;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Optimizer;
 import io.productify.swarm.watch.WatchLoop;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -32,32 +32,22 @@ final class Settings {
       names = "--docker",
       paramLabel = "HOST",
       description = "Docker on a manager (DOCKER_HOST, else unix:///var/run/docker.sock).")
-  String host = env("DOCKER_HOST", "unix:///var/run/docker.sock");
+  String host = OptimizerOptions.env("DOCKER_HOST", "unix:///var/run/docker.sock");
 
-  @Option(
-      names = "--optimizer",
-      paramLabel = "URL",
-      description = "The optimizer (OPTIMIZER_URL, else http://127.0.0.1:8080).")
-  String optimizer = env("OPTIMIZER_URL", "http://127.0.0.1:8080");
-
-  @Option(
-      names = "--token-file",
-      paramLabel = "FILE",
-      description = "Its token (OPTIMIZER_TOKEN_FILE, else the value of OPTIMIZER_TOKEN).")
-  String tokenFile = env("OPTIMIZER_TOKEN_FILE", "");
+  @Mixin OptimizerOptions optimizer = new OptimizerOptions();
 
   @Option(
       names = "--cadvisor",
       paramLabel = "URLS",
       description =
           "Metrics of cAdvisor on each node, with commas; a host tasks.NAME stands for all replicas of a service (SWARMCTL_CADVISOR).")
-  String cadvisor = env("SWARMCTL_CADVISOR", "");
+  String cadvisor = OptimizerOptions.env("SWARMCTL_CADVISOR", "");
 
   @Option(
       names = "--traefik",
       paramLabel = "URLS",
       description = "Metrics of Traefik, in the same form (SWARMCTL_TRAEFIK).")
-  String traefik = env("SWARMCTL_TRAEFIK", "");
+  String traefik = OptimizerOptions.env("SWARMCTL_TRAEFIK", "");
 
   @Option(
       names = "--move-timeout",
@@ -77,23 +67,11 @@ final class Settings {
   @Option(names = "--dry-run", description = "Show what would be done, and change nothing.")
   boolean dryRun;
 
-  static String env(String name, String otherwise) {
-    return System.getenv().getOrDefault(name, otherwise);
-  }
-
   static int within(String option, int value, int most) {
     if (value < 1 || value > most) {
       throw new Failure(option + " must be 1 to " + most + ", was " + value);
     }
     return value;
-  }
-
-  static String read(String file) {
-    try {
-      return Files.readString(Path.of(file)).replace("\uFEFF", "").strip();
-    } catch (IOException e) {
-      throw new Failure(file + " cannot be read (" + e.getClass().getSimpleName() + ")");
-    }
   }
 
   /** Returns the mover of this process, which ends a running move when the process is stopped. */
@@ -108,22 +86,13 @@ final class Settings {
     return mover;
   }
 
-  String token() {
-    String token = tokenFile.isEmpty() ? env("OPTIMIZER_TOKEN", "").strip() : read(tokenFile);
-    if (token.isEmpty() || token.chars().anyMatch(sign -> sign < ' ')) {
-      throw new Failure(
-          "the optimizer's token must be one line: set --token-file or OPTIMIZER_TOKEN");
-    }
-    return token;
-  }
-
   WatchLoop.Setup setup(Duration interval, Log log) {
     Scraper containers = new Scraper(urls("--cadvisor", cadvisor), log);
     Scraper proxies = new Scraper(urls("--traefik", traefik), log);
     return new WatchLoop.Setup(
         new EngineApi(host, DOCKER_LIMIT),
         () -> Signals.read(containers, Instant.now().minus(interval.multipliedBy(2)), proxies),
-        new Optimizer(Http.url("--optimizer", optimizer.replaceAll("/+$", "")), this::token, log),
+        new Optimizer(optimizer.client(), log),
         interval,
         dryRun,
         Time.SYSTEM);

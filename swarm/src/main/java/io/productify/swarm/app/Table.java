@@ -1,6 +1,6 @@
 package io.productify.swarm.app;
 
-import io.productify.swarm.Log;
+import io.productify.client.Log;
 import io.productify.swarm.watch.Row;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,9 @@
 package io.productify.swarm.app;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Log;
+import io.productify.client.OptimizerOptions;
+import io.productify.client.Seconds;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.pools.Pool;
@@ -55,13 +57,13 @@ final class Watch implements Runnable {
       names = "--pools-file",
       paramLabel = "FILE",
       description = "The signed URLs of Heat for each pool (SWARMCTL_POOLS_FILE).")
-  String poolsFile = Settings.env("SWARMCTL_POOLS_FILE", "");
+  String poolsFile = OptimizerOptions.env("SWARMCTL_POOLS_FILE", "");
 
   @Option(
       names = "--hook-secret-file",
       paramLabel = "FILE",
       description = "The secret of the hooks; without one they refuse (SWARMCTL_HOOK_SECRET_FILE).")
-  String secretFile = Settings.env("SWARMCTL_HOOK_SECRET_FILE", "");
+  String secretFile = OptimizerOptions.env("SWARMCTL_HOOK_SECRET_FILE", "");
 
   @Option(
       names = "--dead-cycles",
@@ -77,12 +79,12 @@ final class Watch implements Runnable {
   @Override
   public void run() {
     Duration interval = Duration.ofSeconds(Settings.within("--interval", intervalSeconds, 3600));
-    settings.token();
+    settings.optimizer.token();
     WatchLoop.Setup setup = settings.setup(interval, log);
     WatchLoop loop = new WatchLoop(setup, log);
     Machines machines =
         new Machines(
-            poolsFile.isEmpty() ? Map.of() : Pool.parse(Settings.read(poolsFile)),
+            poolsFile.isEmpty() ? Map.of() : Pool.parse(OptimizerOptions.read(poolsFile)),
             setup.docker(),
             setup.optimizer(),
             settings.mover(setup, log),
@@ -90,7 +92,11 @@ final class Watch implements Runnable {
     NodeReconciler nodes =
         new NodeReconciler(machines, Settings.within("--dead-cycles", deadCycles, 1_000_000));
     Hooks hooks =
-        new Hooks(loop, machines, settings, secretFile.isEmpty() ? "" : Settings.read(secretFile));
+        new Hooks(
+            loop,
+            machines,
+            settings,
+            secretFile.isEmpty() ? "" : OptimizerOptions.read(secretFile));
     if (!settings.dryRun) {
       hooks.listen(socket(), interval);
     }

@@ -1,6 +1,6 @@
 package io.productify.swarm.docker;
 
-import io.productify.swarm.Failure;
+import io.productify.client.Failure;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

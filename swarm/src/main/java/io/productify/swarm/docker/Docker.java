@@ -1,7 +1,7 @@
 package io.productify.swarm.docker;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
+import io.productify.client.Failure;
+import io.productify.client.Json;
 import java.util.List;
 
 /**

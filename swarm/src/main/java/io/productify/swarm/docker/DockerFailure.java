@@ -1,6 +1,6 @@
 package io.productify.swarm.docker;
 
-import io.productify.swarm.Failure;
+import io.productify.client.Failure;
 
 /**
  * An outage, a leader election or a conflict. A write that fails so may still have been applied.

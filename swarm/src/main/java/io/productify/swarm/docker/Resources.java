@@ -1,6 +1,6 @@
 package io.productify.swarm.docker;
 
-import io.productify.swarm.Json;
+import io.productify.client.Json;
 
 /** An amount of processor and memory; 0 for none. */
 public record Resources(long nanoCpus, long memoryBytes) {

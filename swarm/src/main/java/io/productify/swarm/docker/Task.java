@@ -1,6 +1,6 @@
 package io.productify.swarm.docker;
 
-import io.productify.swarm.Json;
+import io.productify.client.Json;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.productify.swarm.drain;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
+import io.productify.client.Failure;
+import io.productify.client.Json;
 import io.productify.swarm.docker.Node;
 import java.time.Duration;
 import java.time.Instant;

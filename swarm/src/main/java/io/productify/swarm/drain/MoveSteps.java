@@ -1,6 +1,6 @@
 package io.productify.swarm.drain;
 
-import io.productify.swarm.Failure;
+import io.productify.client.Failure;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;

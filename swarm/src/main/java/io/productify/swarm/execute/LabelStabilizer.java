@@ -1,7 +1,7 @@
 package io.productify.swarm.execute;
 
+import io.productify.client.Log;
 import io.productify.strategy.stabilizer.Stabilizer;
-import io.productify.swarm.Log;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
 import java.time.Duration;

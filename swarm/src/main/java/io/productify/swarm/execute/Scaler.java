@@ -1,8 +1,9 @@
 package io.productify.swarm.execute;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
-import io.productify.swarm.Log;
+import io.productify.client.Decision;
+import io.productify.client.Failure;
+import io.productify.client.Log;
+import io.productify.client.OptimizerClient;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
@@ -11,7 +12,6 @@ import io.productify.swarm.labels.Labels;
 import io.productify.swarm.optimizer.Optimizer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -41,7 +41,7 @@ public final class Scaler {
 
   private Optional<Change> open = Optional.empty();
 
-  private record Change(Optimizer.Decision decision, int before, int asked, Instant at) {}
+  private record Change(Decision decision, int before, int asked, Instant at) {}
 
   /**
    * Begins with a service as it is first seen. Its last update may have come while no daemon ran.
@@ -72,7 +72,7 @@ public final class Scaler {
   }
 
   /** Applies a decision. Fails if Docker refuses it, for example because a deploy came first. */
-  public void apply(Optimizer.Decision decision, Service service, int running, Instant now) {
+  public void apply(Decision decision, Service service, int running, Instant now) {
     int before = service.replicas();
     boolean deploy =
         wasChanged(service) && (before != settled.replicas() || !new Labels(settled).enabled());
@@ -146,18 +146,11 @@ public final class Scaler {
               + error);
     }
     try {
-      optimizer.report(
-          change.decision(),
-          Json.of(
-              Map.of(
-                  "before",
-                  change.before(),
-                  "asked",
-                  change.asked(),
-                  "after",
-                  running,
-                  "error",
-                  error)));
+      optimizer
+          .client()
+          .report(
+              change.decision(),
+              new OptimizerClient.Outcome(change.before(), change.asked(), running, error));
     } catch (Failure e) {
       log.info(settled.name() + ": the outcome is not in the decision log: " + Failure.explain(e));
     }

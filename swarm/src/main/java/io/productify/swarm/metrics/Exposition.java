@@ -1,6 +1,6 @@
 package io.productify.swarm.metrics;
 
-import io.productify.swarm.Failure;
+import io.productify.client.Failure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

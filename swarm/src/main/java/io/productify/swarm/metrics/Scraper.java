@@ -1,8 +1,8 @@
 package io.productify.swarm.metrics;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Http;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Http;
+import io.productify.client.Log;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.productify.swarm.optimizer;
 
-import io.productify.swarm.Json;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
 import java.util.Map;
@@ -24,10 +23,9 @@ public record Event(String kind, Map<String, String> subject, int running, Strin
     return new Event("hold", Optimizer.Question.subject(service, labels), running, why);
   }
 
-  Json body() {
+  Map<String, String> check() {
     Map<String, String> check = new TreeMap<>(subject);
     check.putAll(Map.of("name", kind, "source", "swarm"));
-    return Json.of(
-        Map.of("check", check, "current_replicas", running, "reason", kind + ": " + text));
+    return check;
   }
 }

@@ -1,17 +1,15 @@
 package io.productify.swarm.optimizer;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Http;
-import io.productify.swarm.Json;
-import io.productify.swarm.Log;
+import io.productify.client.Decision;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import io.productify.client.Log;
+import io.productify.client.OptimizerClient;
+import io.productify.client.Refusal;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
-import java.io.IOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,24 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
-/**
- * The optimizer's API. Every call has a time limit, and fails with {@link Failure}. Thread-safe.
- */
+/** Asks the optimizer about the services of a swarm. Thread-safe. */
 public final class Optimizer {
-
-  private static final Duration LIMIT = Duration.ofSeconds(5);
-  private static final Pattern COUNT = Pattern.compile("0|[1-9]\\d{0,5}");
 
   /** The optimizer names wrong fields first, and an unknown engine after them. */
   private static final int TRIES = 3;
 
   private static final int MOST_REFUSED = 1000;
 
-  private final URI url;
-  private final Supplier<String> token;
+  private final OptimizerClient client;
   private final Log log;
 
   /** The labels that the optimizer has refused, each with its service and value, and why. */
@@ -115,61 +105,8 @@ public final class Optimizer {
     }
   }
 
-  /**
-   * The optimizer's answer.
-   *
-   * @param id its key in the decision log
-   * @param count the count to apply
-   * @param forecast whether it was planned from the load in Prometheus
-   * @param machinesFor the pool that needs another machine for this service, if any
-   * @param rules the warm-up of a replica, and what blocks a scale-down; missing for an engine
-   *     without signals
-   */
-  public record Decision(
-      String id,
-      int count,
-      String reason,
-      boolean forecast,
-      Optional<String> machinesFor,
-      Json rules) {
-
-    /** Returns the decision with the count kept, and why. */
-    public Decision heldAt(int kept, String why) {
-      return new Decision(id, kept, reason + "; " + why, forecast, machinesFor, rules);
-    }
-
-    static Decision of(Json answer, int wanted, boolean mayBeZero) {
-      if (answer.is("no_change")) {
-        return of(wanted, answer);
-      }
-      int count =
-          answer.list("desired").stream()
-              .findFirst()
-              .map(Json::text)
-              .filter(COUNT.asMatchPredicate())
-              .map(Integer::valueOf)
-              .filter(found -> mayBeZero || found > 0)
-              .orElseThrow(() -> new Failure("the optimizer's answer has no count above 0"));
-      // These answers hold the running count, which would cancel the replicas that are starting.
-      boolean holds = answer.is("fallback") || answer.text("engine").equals("hold");
-      return of(holds ? Math.max(wanted, count) : count, answer);
-    }
-
-    private static Decision of(int count, Json answer) {
-      return new Decision(
-          answer.text("decision_id"),
-          count,
-          answer.text("reason"),
-          answer.has("cost_breakdown"),
-          Optional.of(answer.text("hosts/pool")).filter(pool -> !pool.isEmpty()),
-          answer.at("rules"));
-    }
-  }
-
-  /** Opens no connection yet. The token is read for each request, so that it can be renewed. */
-  public Optimizer(URI url, Supplier<String> token, Log log) {
-    this.url = url;
-    this.token = token;
+  public Optimizer(OptimizerClient client, Log log) {
+    this.client = client;
     this.log = log;
   }
 
@@ -184,18 +121,20 @@ public final class Optimizer {
     }
     for (int tried = 1; ; tried++) {
       Labels labels = accepted(service);
-      Http.Answer answer = post("/optimize?dry_run=" + question.dryRun(), question.body(labels));
-      Map<String, String> wrong = wrongLabels(answer.body());
-      wrong.keySet().removeIf(label -> labels.get(label).isEmpty());
-      if (wrong.isEmpty() || tried == TRIES) {
-        return Decision.of(bodyOf(answer), service.replicas(), labels.followsNodes());
+      try {
+        return client.plan(question.body(labels), question.dryRun());
+      } catch (Refusal refusal) {
+        Map<String, String> wrong = wrongLabels(refusal, labels);
+        if (wrong.isEmpty() || tried == TRIES) {
+          throw refusal;
+        }
+        wrong.forEach(
+            (label, why) -> {
+              String cause = why.split(", known are", 2)[0];
+              refused.put(named(service, label), cause);
+              log.warn(named(service, label), "the label is ignored: it " + cause);
+            });
       }
-      wrong.forEach(
-          (label, why) -> {
-            String cause = why.split(", known are", 2)[0];
-            refused.put(named(service, label), cause);
-            log.warn(named(service, label), "the label is ignored: it " + cause);
-          });
     }
   }
 
@@ -217,29 +156,25 @@ public final class Optimizer {
     return new Labels(service).without(label -> refused.containsKey(named(service, label)));
   }
 
-  private static Map<String, String> wrongLabels(Json error) {
+  private static Map<String, String> wrongLabels(Refusal refusal, Labels labels) {
     Map<String, String> wrong = new TreeMap<>();
-    for (Json violation : error.list("violations")) {
-      wrong.put(
-          violation
-              .text("field")
-              .replace("overrides.", "")
-              .replace("check.metric_app_name", "app")
-              .replace("check.", ""),
-          violation.text("message"));
-    }
-    if (error.text("error").equals("unknown_engine")) {
-      wrong.put("engine", "must be one of " + error.at("known"));
-    }
+    refusal
+        .violations()
+        .forEach(
+            (field, why) ->
+                wrong.put(
+                    field
+                        .replace("overrides.", "")
+                        .replace("check.metric_app_name", "app")
+                        .replace("check.", ""),
+                    why));
+    wrong.keySet().removeIf(label -> labels.get(label).isEmpty());
     return wrong;
   }
 
-  /** Adds the outcome of a decision to the log. */
-  public void report(Decision decision, Json outcome) {
-    bodyOf(
-        post(
-            "/decisions/" + URLEncoder.encode(decision.id(), StandardCharsets.UTF_8) + "/outcome",
-            outcome));
+  /** Returns the client, for calls that need no labels. */
+  public OptimizerClient client() {
+    return client;
   }
 
   /** Adds to the log why a service keeps its count. Never fails. */
@@ -250,39 +185,9 @@ public final class Optimizer {
   /** Adds an event to the log. Never fails, because no move may depend on the optimizer. */
   public void record(Event event) {
     try {
-      bodyOf(post("/events", event.body()));
+      client.record(event.check(), event.running(), event.text());
     } catch (Failure e) {
       log.warn("decision log", "it lacks a " + event.kind() + ": " + Failure.explain(e));
     }
-  }
-
-  /** Asks whether a node may leave its pool, and fails with the reason if it may not. */
-  public void requireScaleIn(Json question) {
-    Json answer = bodyOf(post("/hosts/scale-in-request", question));
-    if (!answer.is("approved")) {
-      throw new Failure(answer.text("reason"));
-    }
-  }
-
-  private Http.Answer post(String path, Json body) {
-    try {
-      return Http.post(
-          URI.create(url + path),
-          Map.of("Authorization", "Bearer " + token.get()),
-          body.toString(),
-          LIMIT);
-    } catch (IOException e) {
-      throw new Failure("the optimizer at " + url + " does not answer", e);
-    }
-  }
-
-  private static Json bodyOf(Http.Answer answer) {
-    if (answer.status() == 401) {
-      throw new Failure("the optimizer refuses the token: both need the same one");
-    }
-    if (!answer.succeeded()) {
-      throw new Failure("the optimizer answered " + answer.status() + " " + answer.body());
-    }
-    return answer.body();
   }
 }

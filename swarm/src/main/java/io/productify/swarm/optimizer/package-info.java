@@ -1,4 +1,4 @@
-/** The client of the optimizer. */
+/** The requests that services and their labels make to the optimizer. */
 @NullMarked
 package io.productify.swarm.optimizer;
 

@@ -1,8 +1,8 @@
 package io.productify.swarm.pools;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import io.productify.client.Log;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
@@ -146,7 +146,9 @@ public record Machines(
     Backoff.requireOver(victim, now);
     Move move = Move.drain(victim, cluster, measured, now);
     Stream<Node> others = pool.members(cluster).stream().filter(Node::takesTasks);
-    optimizer.requireScaleIn(question(victim, others, cluster, measured).with("pool", name));
+    optimizer
+        .client()
+        .requireScaleIn(question(victim, others, cluster, measured).with("pool", name));
     mover.run(move, victim.name());
     recorded("scale-in", name, () -> giveBack(pool.scaleIn().orElseThrow(), victim, now));
     return victim.name();
@@ -186,8 +188,9 @@ public record Machines(
       Stream<Node> others =
           move.surges().stream()
               .flatMap(surge -> cluster.nodesFor(cluster.requireService(surge.service())).stream());
-      optimizer.requireScaleIn(
-          question(node, others, cluster, measured).with("capacity_only", true));
+      optimizer
+          .client()
+          .requireScaleIn(question(node, others, cluster, measured).with("capacity_only", true));
     }
     mover.run(move, node.name());
   }

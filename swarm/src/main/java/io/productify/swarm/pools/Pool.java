@@ -1,8 +1,8 @@
 package io.productify.swarm.pools;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Http;
-import io.productify.swarm.Json;
+import io.productify.client.Failure;
+import io.productify.client.Http;
+import io.productify.client.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import java.io.IOException;

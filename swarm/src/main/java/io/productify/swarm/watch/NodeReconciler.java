@@ -1,7 +1,7 @@
 package io.productify.swarm.watch;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Log;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;

@@ -1,7 +1,7 @@
 package io.productify.swarm.watch;
 
-import io.productify.swarm.Json;
-import io.productify.swarm.optimizer.Optimizer;
+import io.productify.client.Decision;
+import io.productify.client.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,17 +21,17 @@ public record Row(
     int running,
     int wanted,
     Map<String, Double> signals,
-    Optional<Optimizer.Decision> decision,
+    Optional<Decision> decision,
     String why) {
 
   /** Returns the count after the decision. */
   public int count() {
-    return decision.map(Optimizer.Decision::count).orElse(wanted);
+    return decision.map(Decision::count).orElse(wanted);
   }
 
   /** Returns the pool that needs another machine for this service, if any. */
   public Optional<String> machinesFor() {
-    return decision.flatMap(Optimizer.Decision::machinesFor);
+    return decision.flatMap(Decision::machinesFor);
   }
 
   public int measured() {

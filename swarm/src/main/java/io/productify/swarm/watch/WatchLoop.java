@@ -1,7 +1,8 @@
 package io.productify.swarm.watch;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Log;
+import io.productify.client.Decision;
+import io.productify.client.Failure;
+import io.productify.client.Log;
 import io.productify.swarm.Time;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
@@ -140,8 +141,7 @@ public final class WatchLoop {
       Optimizer.Question question =
           new Optimizer.Question(
               measurable(service), cluster, signals, reset, setup.interval(), setup.dryRun());
-      Optimizer.Decision decision =
-          stabilized(setup.optimizer().decide(question), question, one, now);
+      Decision decision = stabilized(setup.optimizer().decide(question), question, one, now);
       if (decision.rules().has("warm_up_seconds")) {
         one.warmUp = Duration.ofSeconds(decision.rules().number("warm_up_seconds"));
       }
@@ -185,8 +185,8 @@ public final class WatchLoop {
   }
 
   /** A count that a deploy has reset comes back at once. */
-  private Optimizer.Decision stabilized(
-      Optimizer.Decision decision, Optimizer.Question question, Watched one, Instant now) {
+  private Decision stabilized(
+      Decision decision, Optimizer.Question question, Watched one, Instant now) {
     Service service = question.service();
     if (question.countReset()) {
       one.stabilizer.reset();

@@ -2,10 +2,10 @@ package io.productify.swarm.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.swarm.Json;
+import io.productify.client.Decision;
+import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.docker.Service;
-import io.productify.swarm.optimizer.Optimizer;
 import io.productify.swarm.watch.Row;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,9 @@ class CommandsTest {
   }
 
   private static List<Finding> doctor(Map<String, String> labels, String rules) {
-    Optimizer.Decision decision =
-        new Optimizer.Decision("", 1, "", true, Optional.empty(), Json.parse(rules));
+    Decision decision =
+        new Decision(
+            1, "", Json.of(Map.of("cost_breakdown", Map.of(), "rules", Json.parse(rules).tree())));
     return Finding.of(
         Service.of(
             Made.service(1)

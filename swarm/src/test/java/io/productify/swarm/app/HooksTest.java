@@ -3,8 +3,8 @@ package io.productify.swarm.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.productify.swarm.Http;
-import io.productify.swarm.Log;
+import io.productify.client.Http;
+import io.productify.client.Log;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.watch.WatchLoop;
 import java.io.IOException;

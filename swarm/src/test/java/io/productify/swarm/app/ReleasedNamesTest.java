@@ -2,6 +2,7 @@ package io.productify.swarm.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.client.Seconds;
 import io.productify.swarm.Made;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;

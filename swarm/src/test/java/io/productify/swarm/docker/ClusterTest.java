@@ -2,7 +2,7 @@ package io.productify.swarm.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.swarm.Json;
+import io.productify.client.Json;
 import io.productify.swarm.Made;
 import java.util.List;
 import java.util.Map;

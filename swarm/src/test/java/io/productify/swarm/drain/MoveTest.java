@@ -3,7 +3,7 @@ package io.productify.swarm.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.swarm.Json;
+import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.metrics.Signals;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Log;
+import io.productify.client.Failure;
+import io.productify.client.Log;
 import io.productify.swarm.Made;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.docker.Cluster;

@@ -3,16 +3,15 @@ package io.productify.swarm.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.swarm.Json;
+import io.productify.client.Decision;
+import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.docker.Service;
-import io.productify.swarm.optimizer.Optimizer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +27,7 @@ class ScalerTest {
 
   private void apply(int count, Service read) {
     scaler.apply(
-        new Optimizer.Decision("id", count, "why", false, Optional.empty(), Json.parse("")),
+        new Decision(count, "why", Json.of(Map.of("decision_id", "id"))),
         read,
         swarm.state().running(read),
         swarm.now());

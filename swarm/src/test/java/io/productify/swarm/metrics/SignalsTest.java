@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.productify.swarm.Json;
-import io.productify.swarm.Log;
+import io.productify.client.Json;
+import io.productify.client.Log;
 import io.productify.swarm.Made;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;

@@ -1,11 +1,10 @@
 package io.productify.swarm.optimizer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
+import io.productify.client.Json;
 import io.productify.swarm.Made;
+import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;
@@ -18,9 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OptimizerTest {
 
@@ -66,8 +62,10 @@ class OptimizerTest {
   void aHoldIsThatOfTheContract() throws IOException {
     Service service = Service.of(Made.service(0).with("Spec/Labels/swarmctl.app", "shop@swarm"));
 
-    assertThat(Event.hold(service, new Labels(service), 0, "it was scaled to 0 by hand").body())
-        .isEqualTo(contract("event"));
+    try (ScriptedOptimizer optimizer = new ScriptedOptimizer()) {
+      optimizer.client().recordHold(service, 0, "it was scaled to 0 by hand");
+      assertThat(optimizer.sent("/events")).containsExactly(contract("event"));
+    }
   }
 
   @Test
@@ -108,32 +106,5 @@ class OptimizerTest {
         .containsEntry("load", "micrometer:cart")
         .containsEntry("load_matchers", "env=prod,uri!=/health");
     assertThat(body.texts("overrides")).containsOnlyKeys("pool");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "optimize-response, true",
-    "optimize-response-hold, false",
-    "optimize-response-no-change, false"
-  })
-  void onlyAPlanLowersTheCount(String name, boolean lowers) throws IOException {
-    assertThat(Optimizer.Decision.of(contract(name), 99, false).count() < 99).isEqualTo(lowers);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "",
-        "<html>",
-        "{\"desired\":[]}",
-        "{\"desired\":[null]}",
-        "{\"desired\":[0]}",
-        "{\"desired\":[-1]}",
-        "{\"desired\":[1.5]}",
-        "{\"desired\":[1000000]}"
-      })
-  void anOddAnswerIsNoCount(String answer) {
-    assertThatThrownBy(() -> Optimizer.Decision.of(Json.parse(answer), 3, false))
-        .isInstanceOf(Failure.class);
   }
 }

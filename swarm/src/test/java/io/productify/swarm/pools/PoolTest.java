@@ -3,8 +3,8 @@ package io.productify.swarm.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.swarm.Failure;
-import io.productify.swarm.Json;
+import io.productify.client.Failure;
+import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.docker.Cluster;
 import java.net.URI;

@@ -29,6 +29,7 @@ public record LoadSource(String name, boolean perReplica, List<Convention> conve
    * @param nameLabels labels that may hold the name of an application, at least 1; the first with
    *     data is read
    * @param scopeLabels labels that tell applications of the same name apart, such as a namespace
+   * @param namespaceLabel label with the namespace of the application, if the series have one
    * @param requests counter of requests
    * @param errors counters of failed requests; a series that several of them select counts once
    * @param responseTime empty if the source measures none
@@ -38,6 +39,7 @@ public record LoadSource(String name, boolean perReplica, List<Convention> conve
   public record Convention(
       List<String> nameLabels,
       List<String> scopeLabels,
+      Optional<String> namespaceLabel,
       Selector requests,
       List<Selector> errors,
       Optional<ResponseTime> responseTime,

@@ -15,7 +15,9 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
 
   /** Returns the series of a metric that belong to the application. */
   Selector selector(String metric) {
-    return new Selector(metric, settings.matchersOf(identity, settings.appLabel(), true));
+    return new Selector(
+        metric,
+        settings.matchersOf(identity, settings.appLabel(), Optional.of(NomadSeries.NAMESPACE)));
   }
 
   @Override

@@ -32,6 +32,7 @@ public final class LoadSourceFile {
           "requests",
           "matchers",
           "scope_labels",
+          "namespace_label",
           "errors",
           "histogram",
           "gauge",
@@ -98,11 +99,15 @@ public final class LoadSourceFile {
         name,
         Boolean.TRUE.equals(perReplica),
         list(fields.get("conventions")).stream()
-            .map(each -> convention(fields(each, CONVENTION_KEYS)))
+            .map(each -> convention(fields(each, CONVENTION_KEYS), Boolean.TRUE.equals(perReplica)))
             .toList());
   }
 
-  private static Convention convention(Map<?, ?> fields) {
+  private static Convention convention(Map<?, ?> fields, boolean perReplica) {
+    List<String> namespace = labels(fields, "namespace_label");
+    if (namespace.size() > 1) {
+      throw new IllegalArgumentException("namespace_label must be one label, was " + namespace);
+    }
     List<LabelMatcher> always =
         within("matchers", () -> LabelMatcher.parseAll(text(fields.get("matchers"))));
     Selector requests =
@@ -110,6 +115,10 @@ public final class LoadSourceFile {
     return new Convention(
         labels(fields, "name_labels"),
         labels(fields, "scope_labels"),
+        // The label namespace of a proxy is its own.
+        namespace.stream()
+            .findAny()
+            .or(() -> Optional.of(NomadSeries.NAMESPACE).filter(any -> perReplica)),
         requests,
         list(fields.get("errors")).stream()
             .map(each -> within("errors", () -> errors(text(each), requests, always)))

@@ -65,6 +65,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         new Convention(
             List.of(settings.appLabel()),
             List.of(NomadSeries.NAMESPACE),
+            Optional.of(NomadSeries.NAMESPACE),
             new Selector(settings.requestCounter(), List.of()),
             List.of(),
             Optional.empty(),

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -92,21 +93,20 @@ public record SeriesSettings(
   /**
    * Returns all conditions on the load of an application, that on its name first.
    *
-   * @param perReplica whether the series are those of its replicas: if they have a namespace, it is
-   *     then the application's, and not that of a proxy
+   * @param namespaceLabel if series have it, it must be the namespace of the application
    */
-  List<LabelMatcher> matchersOf(Identity identity, String nameLabel, boolean perReplica) {
+  List<LabelMatcher> matchersOf(
+      Identity identity, String nameLabel, Optional<String> namespaceLabel) {
     List<LabelMatcher> all = new ArrayList<>();
     all.add(named(nameLabel, identity.loadOrDefault().name()));
     matchers.forEach(text -> all.add(PromQl.configured(text)));
     all.addAll(identity.matchers());
-    if (perReplica
-        && !identity.namespace().isEmpty()
-        && all.stream().noneMatch(matcher -> matcher.label().equals(NomadSeries.NAMESPACE))) {
-      all.add(
-          new LabelMatcher(
-              NomadSeries.NAMESPACE, "=~", PromQl.literal(identity.namespace()) + "|"));
-    }
+    namespaceLabel
+        .filter(label -> !identity.namespace().isEmpty())
+        .filter(label -> all.stream().noneMatch(matcher -> matcher.label().equals(label)))
+        .ifPresent(
+            label ->
+                all.add(new LabelMatcher(label, "=~", PromQl.literal(identity.namespace()) + "|")));
     return all;
   }
 }

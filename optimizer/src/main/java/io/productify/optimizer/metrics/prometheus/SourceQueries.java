@@ -40,7 +40,7 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
         .flatMap(
             convention ->
                 convention.nameLabels().stream()
-                    .map(label -> settings.matchersOf(identity, label, source.perReplica()))
+                    .map(label -> settings.matchersOf(identity, label, convention.namespaceLabel()))
                     .map(matchers -> new Candidate(convention, matchers)));
   }
 
@@ -201,7 +201,8 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
             .flatMap(each -> each.nameLabels().stream())
             .distinct()
             .toList();
-    List<LabelMatcher> all = settings.matchersOf(identity, labels.get(0), source.perReplica());
+    List<LabelMatcher> all =
+        settings.matchersOf(identity, labels.get(0), source.conventions().get(0).namespaceLabel());
     List<LabelMatcher> further = all.subList(1, all.size());
     return "looked for %s in the label %s%s; check load and load_matchers in the policy: optimizer doctor lists the loads that Prometheus has"
         .formatted(

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -145,7 +146,9 @@ class RealSourcesTest {
           .histogram("envoy_cluster_upstream_rq_time{" + cluster + "}", 100, 400);
     }
     for (String reporter : List.of("source", "destination")) {
-      String labels = "destination_workload=meshed,reporter=" + reporter;
+      String labels =
+          "destination_workload=meshed,destination_workload_namespace=prod,namespace=istio,reporter="
+              + reporter;
       series
           .counter("istio_requests_total{response_code=200," + labels + "}", 90)
           .counter("istio_requests_total{response_code=503," + labels + "}", 4)
@@ -522,6 +525,23 @@ class RealSourcesTest {
     assertThat(read(cart("staging", "cart", "")).allocation()).hasValue(new Allocation(4000, 1000));
     assertThat(read(cart("prod", "cart", "server")).sizeDoubt()).isEmpty();
     assertThat(signals(cart("prod", "cart", "server")).whole(Signal.AVERAGE_CPU)).hasValue(10);
+  }
+
+  @Test
+  void aNamespaceSelectsTheLoadOfAMeshByTheLabelOfItsWorkload() {
+    Function<String, ScalingTarget> meshed =
+        namespace ->
+            ScalingTarget.of(
+                "",
+                new Identity(
+                    "meshed",
+                    namespace,
+                    "",
+                    Optional.of(new NamedLoad("istio", "meshed")),
+                    List.of()),
+                "");
+    assertThat(rate(meshed.apply("prod"))).isCloseTo(100, within(1e-6));
+    assertThat(read(meshed.apply("istio")).window().present()).isEmpty();
   }
 
   @Test

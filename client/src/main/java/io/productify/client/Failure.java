@@ -1,4 +1,4 @@
-package io.productify.swarm;
+package io.productify.client;
 
 import java.net.UnknownHostException;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package io.productify.swarm;
+package io.productify.client;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -11,6 +11,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /**
@@ -59,9 +60,16 @@ public record Json(JsonElement tree) {
     return at(path).text();
   }
 
-  /** Returns a whole number; 0 if it is missing, because Docker leaves out zeros. */
+  /** Returns a whole number; 0 if it is missing, because Docker and Kubernetes leave out zeros. */
   public long number(String path) {
     return at(path).tree instanceof JsonPrimitive value && value.isNumber() ? value.getAsLong() : 0;
+  }
+
+  /** Returns a number; empty if it is missing. */
+  public OptionalDouble decimal(String path) {
+    return at(path).tree instanceof JsonPrimitive value && value.isNumber()
+        ? OptionalDouble.of(value.getAsDouble())
+        : OptionalDouble.empty();
   }
 
   public boolean is(String path) {

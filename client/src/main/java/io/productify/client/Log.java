@@ -1,4 +1,4 @@
-package io.productify.swarm;
+package io.productify.client;
 
 import java.util.HashMap;
 import java.util.Map;

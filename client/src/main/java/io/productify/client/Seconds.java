@@ -1,4 +1,4 @@
-package io.productify.swarm.app;
+package io.productify.client;
 
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
@@ -6,7 +6,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Converts an option in whole seconds, which may be a duration such as {@code 1m30s}. */
-final class Seconds implements ITypeConverter<Integer> {
+public final class Seconds implements ITypeConverter<Integer> {
 
   @Override
   public Integer convert(String typed) {

@@ -1,0 +1,182 @@
+# It is a template, because Helm does not upgrade the files in crds/.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: productifyautoscalers.productify.io
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  group: productify.io
+  scope: Namespaced
+  names:
+    kind: ProductifyAutoscaler
+    plural: productifyautoscalers
+    singular: productifyautoscaler
+    shortNames: [pfy]
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      subresources:
+        status: {}
+      additionalPrinterColumns:
+        - {name: Target, type: string, jsonPath: .spec.scaleTargetRef.name}
+        - {name: Load, type: number, jsonPath: .status.requestsPerSecond}
+        - {name: Replicas, type: integer, jsonPath: .status.currentReplicas}
+        - {name: Desired, type: integer, jsonPath: .status.desiredReplicas}
+        - {name: Served, type: number, jsonPath: .status.servedPercent}
+        - {name: Measured, type: boolean, jsonPath: .status.measured}
+        - {name: Budget, type: number, jsonPath: .status.errorBudgetLeftPercent}
+        - {name: Status, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason'}
+        - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+        - {name: Reason, type: string, jsonPath: .status.reason, priority: 1}
+      schema:
+        openAPIV3Schema:
+          description: Scales a workload by its load and a service level, by a share of the nodes, or to a static count.
+          type: object
+          required: [spec]
+          properties:
+            spec:
+              type: object
+              required: [scaleTargetRef]
+              x-kubernetes-validations:
+                - rule: '[has(self.load), has(self.nodeShare), has(self.static)].exists_one(given, given)'
+                  message: set exactly one of load, nodeShare and static
+                - rule: '!has(self.load) || has(self.maxReplicas)'
+                  message: a load needs maxReplicas
+                - rule: '!has(self.minReplicas) || !has(self.maxReplicas) || self.minReplicas <= self.maxReplicas'
+                  message: minReplicas must not exceed maxReplicas
+                - rule: >-
+                    !has(self.static) || ((!has(self.minReplicas) || self.static.numServers >= self.minReplicas)
+                    && (!has(self.maxReplicas) || self.static.numServers <= self.maxReplicas))
+                  message: static.numServers must be within minReplicas and maxReplicas
+                - rule: '!has(self.static) || !has(self.behavior)'
+                  message: 'a static count is applied at once: remove behavior'
+                - rule: >-
+                    !has(self.nodeShare) || !has(self.nodeShare.minServers) || !has(self.maxReplicas)
+                    || self.nodeShare.minServers <= self.maxReplicas
+                  message: nodeShare.minServers must not exceed maxReplicas
+                - rule: '!has(self.nodeShare) || !has(self.nodeShare.minServers) || !has(self.minReplicas) || self.minReplicas == 0'
+                  message: 'below nodeShare.minServers no replica runs: remove minReplicas'
+              properties:
+                scaleTargetRef:
+                  description: A workload in this namespace that has the subresource scale.
+                  type: object
+                  required: [apiVersion, kind, name]
+                  x-kubernetes-validations:
+                    - rule: self.kind == oldSelf.kind && self.name == oldSelf.name
+                      message: 'the target cannot be changed: make another resource'
+                  properties:
+                    apiVersion: {type: string, maxLength: 253, pattern: '^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[a-z][-a-z0-9]*$'}
+                    kind: {type: string, maxLength: 63, pattern: '^[A-Za-z][-A-Za-z0-9]*$'}
+                    name: {type: string, maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'}
+                minReplicas:
+                  description: Lowest count. By default 1 with a load, else 0.
+                  type: integer
+                  minimum: 0
+                  maximum: 10000
+                maxReplicas:
+                  description: Highest count. Required with a load.
+                  type: integer
+                  minimum: 1
+                  maximum: 10000
+                load:
+                  description: Plans the fewest replicas that keep a service level.
+                  type: object
+                  required: [serviceLevel]
+                  x-kubernetes-validations:
+                    - rule: has(self.name) != has(self.query)
+                      message: set exactly one of name and query
+                    - rule: '!has(self.query) || !has(self.matchers)'
+                      message: 'matchers cannot narrow a query: write them into it'
+                  properties:
+                    name:
+                      description: Where the requests are counted, as SOURCE:NAME. optimizer doctor lists the loads in Prometheus.
+                      type: string
+                      maxLength: 512
+                      pattern: '^[a-z0-9_-]+:.+$'
+                    matchers:
+                      description: Label matchers that narrow the load, with commas.
+                      type: string
+                      maxLength: 1024
+                    query:
+                      description: The load in PromQL, as requests per second. The controller needs --allow-queries.
+                      type: string
+                      minLength: 1
+                      maxLength: 2048
+                    serviceLevel:
+                      description: Percent of the requests that must be good.
+                      type: number
+                      minimum: 1
+                      # The message of maximum would round this limit.
+                      x-kubernetes-validations:
+                        - {rule: self <= 99.999, message: should be less than or equal to 99.999}
+                    parameters:
+                      description: Planning parameters, such as latency_ms, startup_delay or schedule.
+                      type: object
+                      maxProperties: 50
+                      additionalProperties:
+                        x-kubernetes-preserve-unknown-fields: true
+                nodeShare:
+                  description: Runs replicas for a share of the schedulable nodes, and at least one.
+                  type: object
+                  required: [percentageOfNodesToUse]
+                  properties:
+                    percentageOfNodesToUse: {type: integer, minimum: 1, maximum: 100}
+                    nodeSelector:
+                      description: Only nodes with all these labels count.
+                      type: object
+                      additionalProperties: {type: string}
+                    minServers:
+                      description: If the share gives fewer replicas than this, none runs.
+                      type: integer
+                      minimum: 1
+                      maximum: 499
+                static:
+                  description: Keeps one count.
+                  type: object
+                  required: [numServers]
+                  properties:
+                    numServers: {type: integer, minimum: 0, maximum: 10000}
+                behavior:
+                  description: Ignores small and short changes. A share of the nodes has the controller's defaults, a load none.
+                  type: object
+                  properties:
+                    {{- range list "scaleUp" "scaleDown" }}
+                    {{ . }}:
+                      type: object
+                      properties:
+                        stabilizationWindowSeconds: {type: integer, minimum: 0, maximum: 86400}
+                        tolerancePercent: {type: integer, minimum: 0, maximum: 100}
+                    {{- end }}
+            status:
+              type: object
+              properties:
+                observedGeneration: {type: integer, format: int64}
+                currentReplicas: {type: integer, description: Ready pods.}
+                desiredReplicas: {type: integer, description: The count that the controller has set or accepted.}
+                reason: {type: string, description: The optimizer's reason for its count.}
+                requestsPerSecond: {type: number, description: 'The load, within a tenth.'}
+                servedPercent: {type: number, description: Good requests in the window of the service level.}
+                measured: {type: boolean, description: False if servedPercent is an estimate.}
+                errorBudgetLeftPercent: {type: number, description: Below 0 if it is overspent.}
+                scaling:
+                  description: The state of the stabilization. Missing for a static count.
+                  type: object
+                  properties:
+                    targetServers: {type: integer, description: The count once nothing holds it. Missing after an error.}
+                    stabilizationEnds: {type: string, format: date-time}
+                    message: {type: string}
+                conditions:
+                  type: array
+                  x-kubernetes-list-type: map
+                  x-kubernetes-list-map-keys: [type]
+                  items:
+                    type: object
+                    required: [type, status]
+                    properties:
+                      type: {type: string}
+                      status: {type: string, enum: ['True', 'False', Unknown]}
+                      reason: {type: string}
+                      message: {type: string}
+                      observedGeneration: {type: integer, format: int64}
+                      lastTransitionTime: {type: string, format: date-time}

@@ -1,0 +1,66 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: productify-controller
+  namespace: {{ .Release.Namespace }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: productify-controller
+rules:
+  - {apiGroups: [productify.io], resources: [productifyautoscalers], verbs: [get, list, watch]}
+  - {apiGroups: [productify.io], resources: [productifyautoscalers/status], verbs: [patch]}
+  - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list, watch]}
+  - {apiGroups: [apps], resources: [deployments/scale, statefulsets/scale], verbs: [get, patch]}
+  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list, watch]}
+  - {apiGroups: [''], resources: [nodes], verbs: [list, watch]}
+  - {apiGroups: [''], resources: [pods], verbs: [list]}
+  - {apiGroups: [''], resources: [events], verbs: [create]}
+  {{- range .Values.scaleTargets }}
+  - {apiGroups: [{{ quote .apiGroup }}], resources: [{{ quote .resource }}], verbs: [get]}
+  - {apiGroups: [{{ quote .apiGroup }}], resources: [{{ printf "%s/scale" .resource | quote }}], verbs: [get, patch]}
+  {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: productify-controller
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: productify-controller}
+subjects:
+  - {kind: ServiceAccount, name: productify-controller, namespace: {{ .Release.Namespace }}}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: productify-controller
+  namespace: {{ .Release.Namespace }}
+rules:
+  - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
+  - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [productify-controller], verbs: [get, patch]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: productify-controller
+  namespace: {{ .Release.Namespace }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: productify-controller}
+subjects:
+  - {kind: ServiceAccount, name: productify-controller, namespace: {{ .Release.Namespace }}}
+---
+# Whoever may edit a namespace may manage its resources, as with an HPA; but not their status.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: productify-edit
+  labels: {rbac.authorization.k8s.io/aggregate-to-edit: 'true'}
+rules:
+  - {apiGroups: [productify.io], resources: [productifyautoscalers], verbs: [create, update, patch, delete]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: productify-view
+  labels: {rbac.authorization.k8s.io/aggregate-to-view: 'true'}
+rules:
+  - {apiGroups: [productify.io], resources: [productifyautoscalers], verbs: [get, list, watch]}

@@ -1,0 +1,14 @@
+# The controller: docker build -f deploy/kubernetes/controller.Dockerfile -t localhost/productify/controller:0.1.0 .
+#
+# Works with a read-only root file system and without capabilities.
+
+FROM maven:3.9.9-eclipse-temurin-17 AS build
+WORKDIR /src
+COPY . .
+RUN mvn -B -ntp -q -pl kubernetes -am package -DskipTests
+
+FROM eclipse-temurin:17.0.15_6-jre-jammy
+COPY --from=build /src/kubernetes/target/dist /opt/productify-controller
+USER 10001:10001
+EXPOSE 8890
+ENTRYPOINT ["/opt/productify-controller/productify-controller"]

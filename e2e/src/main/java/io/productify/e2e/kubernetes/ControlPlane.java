@@ -1,0 +1,172 @@
+package io.productify.e2e.kubernetes;
+
+import io.productify.client.Json;
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.RealParts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.process.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPairGenerator;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/** etcd, API server, controller manager and scheduler on the loopback interface, with RBAC on. */
+final class ControlPlane {
+
+  static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** The API server records every request of this user. */
+  static final String CONTROLLER = "system:serviceaccount:productify:productify-controller";
+
+  private static final String AUDIT =
+      """
+      apiVersion: audit.k8s.io/v1
+      kind: Policy
+      omitStages: [RequestReceived]
+      rules: [{level: Request, users: ['%s']}, {level: None}]
+      """
+          .formatted(CONTROLLER);
+
+  final Scene scene;
+  final Api api;
+
+  private final int port = FreePorts.next();
+  private final Path kubeconfig;
+  private final AtomicInteger files = new AtomicInteger();
+
+  /** The exit code and the output of a command. */
+  record Result(int code, String text) {
+
+    String orThrow() {
+      if (code != 0) {
+        throw new IllegalStateException(text);
+      }
+      return text;
+    }
+  }
+
+  /** Starts all parts; they end with the scene. HPAs are evaluated every 5 s. */
+  ControlPlane(Scene scene) {
+    this.scene = scene;
+    String token = UUID.randomUUID().toString();
+    ChildProcess server = startApiServer(startEtcd(), token);
+    server.awaitLine(0, "Serving securely", LIMIT);
+    api = new Api("https://127.0.0.1:" + port, scene.path("tls/apiserver.crt"), token);
+    server.awaitReady("it was ready", LIMIT, () -> api.has("/readyz"));
+    kubeconfig = kubeconfig("admin", token, "default");
+    String shared =
+        "--kubeconfig="
+            + kubeconfig
+            + " --secure-port=0 --bind-address=127.0.0.1 --leader-elect=false --kube-api-qps=200 --kube-api-burst=200";
+    start(
+        "kube-controller-manager",
+        shared
+            + " --cloud-provider= --flex-volume-plugin-dir="
+            + scene.path("flex")
+            + " --horizontal-pod-autoscaler-sync-period=5s --controllers=deployment,replicaset,statefulset,"
+            + "horizontalpodautoscaling,serviceaccount,clusterrole-aggregation");
+    start("kube-scheduler", shared);
+    RealParts.ran("kubernetes", api.get("/version").text("gitVersion"));
+  }
+
+  private String startEtcd() {
+    String clients = "http://127.0.0.1:" + FreePorts.next();
+    String peers = "http://127.0.0.1:" + FreePorts.next();
+    start(
+            "etcd",
+            ("--name=one --data-dir=%1$s --listen-client-urls=%2$s --advertise-client-urls=%2$s --listen-peer-urls=%3$s"
+                    + " --initial-advertise-peer-urls=%3$s --initial-cluster=one=%3$s --unsafe-no-fsync")
+                .formatted(scene.path("etcd"), clients, peers))
+        .awaitReady("it was healthy", LIMIT, () -> Http.answers(clients + "/health"));
+    return clients;
+  }
+
+  private ChildProcess startApiServer(String etcd, String token) {
+    Path key = scene.write("accounts.key", privateKey());
+    return start(
+        "kube-apiserver",
+        String.join(
+            " ",
+            "--etcd-servers=" + etcd,
+            "--secure-port=" + port,
+            // Only without the endpoint reconciler may it advertise a loopback address.
+            "--bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none",
+            "--service-cluster-ip-range=127.0.26.0/24 --cert-dir=" + scene.path("tls"),
+            "--authorization-mode=RBAC --token-auth-file="
+                + scene.write("tokens.csv", token + ",admin,admin,system:masters"),
+            "--service-account-issuer=https://127.0.0.1 --service-account-key-file=" + key,
+            "--service-account-signing-key-file=" + key,
+            "--disable-admission-plugins=TaintNodesByCondition",
+            "--audit-policy-file=" + scene.write("audit.yml", AUDIT),
+            "--audit-log-path=" + scene.path("audit.log")));
+  }
+
+  private static String privateKey() {
+    try {
+      KeyPairGenerator keys = KeyPairGenerator.getInstance("RSA");
+      keys.initialize(2048);
+      return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n"
+          .formatted(
+              "PRIVATE KEY",
+              Base64.getMimeEncoder()
+                  .encodeToString(keys.generateKeyPair().getPrivate().getEncoded()));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private ChildProcess start(String program, String arguments) {
+    List<String> command = new ArrayList<>(List.of(scene.parts().kubernetes(program).toString()));
+    command.addAll(List.of(arguments.split(" ", -1)));
+    return scene.start(program, command, Map.of("HOME", scene.directory().toString()));
+  }
+
+  /** Writes the configuration of a client. */
+  Path kubeconfig(String user, String token, String namespace) {
+    return scene.write(
+        user + ".kubeconfig",
+        """
+        apiVersion: v1
+        kind: Config
+        current-context: here
+        clusters: [{name: here, cluster: {server: 'https://127.0.0.1:%s', certificate-authority: '%s'}}]
+        users: [{name: here, user: {token: '%s'}}]
+        contexts: [{name: here, context: {cluster: here, user: here, namespace: %s}}]
+        """
+            .formatted(port, scene.path("tls/apiserver.crt"), token, namespace));
+  }
+
+  /** Runs kubectl or helm as the administrator. Blanks separate the arguments. */
+  Result run(String program, String arguments) {
+    ChildProcess process = start(program, "--kubeconfig=" + kubeconfig + " " + arguments);
+    int code = process.awaitExit(LIMIT).orElseThrow();
+    return new Result(code, String.join("\n", process.log().lines()));
+  }
+
+  /** Runs {@code kubectl apply} with a manifest. */
+  Result apply(String manifest) {
+    return run(
+        "kubectl",
+        "apply -f " + scene.write("manifests/" + files.incrementAndGet() + ".yml", manifest));
+  }
+
+  /** Returns the controller's requests so far, as the API server has recorded them. */
+  List<Json> audit() {
+    try (Stream<String> lines = Files.lines(scene.path("audit.log"))) {
+      return lines.map(Json::parse).filter(request -> request.has("verb")).toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.productify.e2e.kubernetes;
+
+import io.productify.client.Json;
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.PrometheusServer;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.process.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The chart, installed by Helm. Its pods are only objects, so optimizer and controller run beside
+ * the cluster: with the chart's token, and as its service account.
+ */
+final class Installation {
+
+  static final String NAMESPACE = "productify";
+
+  final ControlPlane plane;
+  final Api api;
+  final Mesh mesh;
+  final OptimizerService optimizer;
+
+  private final Scene scene;
+  private final String token;
+  private final Path kubeconfig;
+
+  /** A controller that runs. */
+  record Controller(ChildProcess process, int port) {
+
+    Controller awaitLead() {
+      process.awaitLine(0, "reconciling every", ControlPlane.LIMIT);
+      return this;
+    }
+
+    long reconciles() {
+      return counter("pfy_controller_reconciles_total");
+    }
+
+    long counter(String series) {
+      try {
+        return Http.get("http://127.0.0.1:" + port + "/metrics")
+            .lines()
+            .filter(line -> line.startsWith(series + " "))
+            .mapToLong(line -> Long.parseLong(line.substring(series.length() + 1)))
+            .findAny()
+            .orElseThrow();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  /**
+   * @param step time between two scrapes, in whole seconds
+   * @param settings further variables of the optimizer
+   */
+  Installation(Scene scene, Duration step, Map<String, String> settings) {
+    this.scene = scene;
+    plane = new ControlPlane(scene);
+    api = plane.api;
+    scene.own(new Kubelet(api));
+    mesh = scene.own(new Mesh(api, step.getSeconds() > 5 ? step : Duration.ofMillis(250)));
+    PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", mesh.port(), step);
+    api.create(
+        "/api/v1/namespaces",
+        "metadata: {name: productify, labels: {pod-security.kubernetes.io/enforce: restricted}}");
+    helm("install", "--set prometheusUrl=" + prometheus.address()).orThrow();
+    token = token();
+    Map<String, String> all = new TreeMap<>(settings);
+    all.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
+    all.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
+    optimizer = OptimizerService.start(scene, token, all);
+    Json account =
+        api.create(
+            "/api/v1/namespaces/productify/serviceaccounts/productify-controller/token",
+            "spec: {expirationSeconds: 7200}");
+    kubeconfig = plane.kubeconfig("controller", account.text("status/token"), NAMESPACE);
+  }
+
+  ControlPlane.Result helm(String command, String options) {
+    Path chart = scene.parts().home().resolve("deploy/kubernetes/chart");
+    return plane.run(
+        "helm", "%s productify %s --namespace %s %s".formatted(command, chart, NAMESPACE, options));
+  }
+
+  /** Returns the token in the chart's Secret. */
+  String token() {
+    String encoded =
+        api.get("/api/v1/namespaces/productify/secrets/productify-token").text("data/token");
+    return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+  }
+
+  /** Starts a controller, without waiting for it. */
+  Controller startController(String... options) {
+    int port = FreePorts.next();
+    List<String> command = new ArrayList<>();
+    command.add(
+        scene.parts().home().resolve("kubernetes/target/dist/productify-controller").toString());
+    command.addAll(List.of("--address=127.0.0.1", "--port=" + port));
+    command.addAll(List.of(options));
+    Map<String, String> environment =
+        Map.of(
+            "KUBECONFIG", kubeconfig.toString(),
+            "OPTIMIZER_URL", optimizer.address(),
+            "OPTIMIZER_TOKEN_FILE", scene.write("token-" + port, token).toString(),
+            "JAVA_HOME", System.getProperty("java.home"));
+    return new Controller(scene.start("controller", command, environment), port);
+  }
+
+  /** Creates a namespace in which pods can start. */
+  void addNamespace(String name) {
+    api.create("/api/v1/namespaces", "metadata: {name: " + name + "}");
+    Await.until(
+        "its service account",
+        ControlPlane.LIMIT,
+        () -> api.has("/api/v1/namespaces/" + name + "/serviceaccounts/default"));
+  }
+
+  Workload deployment(String name) {
+    return new Workload(api, "default", "Deployment", name);
+  }
+
+  /**
+   * Returns the counts that controllers have set for a workload, as the API server recorded them.
+   */
+  List<Integer> scales(Workload workload) {
+    return plane.audit().stream()
+        .filter(
+            request ->
+                request.text("verb").equals("patch")
+                    && request.number("responseStatus/code") == 200)
+        .filter(request -> request.text("requestURI").startsWith(workload.path() + "/scale"))
+        .map(request -> (int) request.number("requestObject/spec/replicas"))
+        .toList();
+  }
+
+  /** Reads a path of the optimizer's API. */
+  Json askOptimizer(String path) {
+    try {
+      return Json.parse(Http.get(optimizer.address() + path, token));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.productify.kubernetes.app;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.productify.client.Failure;
+import io.productify.client.Log;
+import io.productify.kubernetes.cluster.Cluster;
+import io.productify.kubernetes.reconcile.Controller;
+import io.productify.kubernetes.reconcile.Planner;
+import io.productify.strategy.stabilizer.Stabilizer;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The command line. The exit code is 1 for a failure, and 2 for a wrong option. */
+@Command(
+    name = "productify-controller",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description =
+        "Scales the workloads that ProductifyAutoscalers name. It reaches the cluster as the service account of its pod, or by KUBECONFIG.")
+public final class Main implements Runnable {
+
+  private static final int API_LIMIT_MILLIS = 10_000;
+
+  @Mixin Settings settings = new Settings();
+
+  private final Log log =
+      new Log(
+          text -> System.err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + text));
+
+  public static void main(String[] arguments) {
+    System.setProperty("http.maxConnections", "8");
+    System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
+    // It warns of the version of our own resource.
+    System.setProperty(
+        "org.slf4j.simpleLogger.log.io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils",
+        "error");
+    CommandLine command =
+        new CommandLine(new Main())
+            .setParameterExceptionHandler(
+                (wrong, given) -> fail(2, wrong.getMessage() + " (see --help)"))
+            .setExecutionExceptionHandler(
+                (thrown, line, parsed) ->
+                    fail(
+                        1,
+                        thrown instanceof RuntimeException unchecked
+                            ? Failure.explain(unchecked)
+                            : thrown.toString()));
+    command
+        .getCommandSpec()
+        .version("productify-controller " + Main.class.getPackage().getImplementationVersion());
+    System.exit(command.execute(arguments));
+  }
+
+  private static int fail(int code, String message) {
+    System.err.println("productify-controller: " + Log.plain(message));
+    return code;
+  }
+
+  @Override
+  public void run() {
+    Planner planner = settings.planner(log);
+    Stabilizer.Stabilization stabilization = settings.stabilization();
+    KubernetesClient client = client();
+    Controller controller =
+        new Controller(
+            new Controller.Setup(
+                new Cluster(client), planner, stabilization, settings.clock(), log));
+    Probes.listen(settings.socket(), controller::metrics);
+    Election election = new Election(client, settings.leaseSeconds(), log);
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(controller, election)));
+    election.await();
+    CompletableFuture<?> watches = controller.start();
+    log.info("reconciling every " + settings.intervalSeconds + " s");
+    CompletableFuture.anyOf(election.lost(), watches).exceptionally(thrown -> thrown).join();
+    throw new Failure(
+        watches.isDone()
+            ? "the cluster can no longer be watched; all counts stay"
+            : "the lease could not be renewed; all counts stay until there is a new leader");
+  }
+
+  /** A request is not repeated: the next reconciliation reads again before it writes. */
+  private static KubernetesClient client() {
+    Config config = Config.autoConfigure(null);
+    if (config.getCurrentContext() == null
+        && !System.getenv().containsKey("KUBERNETES_SERVICE_HOST")) {
+      throw new Failure(
+          "there is no cluster: run in a pod, or name a file with a current context in KUBECONFIG");
+    }
+    config.setRequestTimeout(API_LIMIT_MILLIS);
+    config.setRequestRetryBackoffLimit(0);
+    return new KubernetesClientBuilder().withConfig(config).build();
+  }
+
+  /** The lease is given up last, so that two controllers never write at once. */
+  private static void stop(Controller controller, Election election) {
+    try {
+      controller.stop();
+      election.resign();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

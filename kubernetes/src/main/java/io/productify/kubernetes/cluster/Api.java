@@ -1,0 +1,64 @@
+package io.productify.kubernetes.cluster;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.utils.URLUtils;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/** Requests to the API server, as JSON. Each fails with {@link Failure}. Thread-safe. */
+record Api(KubernetesClient client) {
+
+  Json get(String path) {
+    return send(request(path));
+  }
+
+  void create(String path, Json object) {
+    send(request(path).post("application/json", object.toString()));
+  }
+
+  /** Changes an object with a merge patch, or with a JSON patch if it is a list. */
+  void patch(String path, Json patch) {
+    String type = patch.tree().isJsonArray() ? "json-patch" : "merge-patch";
+    send(
+        request(path + "?fieldManager=productify")
+            .patch("application/" + type + "+json", patch.toString()));
+  }
+
+  static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return client
+        .getHttpClient()
+        .newHttpRequestBuilder()
+        .uri(URLUtils.join(client.getMasterUrl().toString(), path))
+        .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS);
+  }
+
+  private Json send(HttpRequest.Builder request) {
+    HttpResponse<String> response;
+    try {
+      response = client.getHttpClient().sendAsync(request.build(), String.class).join();
+    } catch (CompletionException e) {
+      throw new Failure(
+          "the API server does not answer", Objects.requireNonNullElse(e.getCause(), e));
+    }
+    Json body = Json.parse(response.body());
+    if (!response.isSuccessful()) {
+      throw new ApiFailure(
+          response.code(),
+          body.has("message")
+              ? body.text("message")
+              : "the API server answered " + response.code());
+    }
+    return body;
+  }
+}

@@ -1,0 +1,75 @@
+package io.productify.kubernetes.cluster;
+
+import io.productify.client.Json;
+
+/**
+ * A {@code ProductifyAutoscaler}. The schema of the API server has checked it.
+ *
+ * @param generation rises with each change of the spec
+ * @param created RFC 3339
+ */
+public record Autoscaler(
+    Name name, String uid, long generation, String created, Target target, Json spec) {
+
+  static final String API_VERSION = "productify.io/v1alpha1";
+  static final String PLURAL = "productifyautoscalers";
+
+  /** The name of a resource in the cluster. */
+  public record Name(String namespace, String name) {
+
+    String path() {
+      return "/apis/%s/namespaces/%s/%s/%s".formatted(API_VERSION, namespace, PLURAL, name);
+    }
+
+    @Override
+    public String toString() {
+      return namespace + "/" + name;
+    }
+  }
+
+  static Autoscaler of(Json object) {
+    return new Autoscaler(
+        new Name(object.text("metadata/namespace"), object.text("metadata/name")),
+        object.text("metadata/uid"),
+        object.number("metadata/generation"),
+        object.text("metadata/creationTimestamp"),
+        Target.of(object),
+        object.at("spec"));
+  }
+
+  public boolean followsLoad() {
+    return spec.has("load");
+  }
+
+  public boolean followsNodes() {
+    return spec.has("nodeShare");
+  }
+
+  public boolean isStatic() {
+    return spec.has("static");
+  }
+
+  /** Returns the lowest count. Only with a load it is 1 by default. */
+  public int min() {
+    return spec.has("minReplicas") || !followsLoad() ? (int) spec.number("minReplicas") : 1;
+  }
+
+  /** Returns the highest count that the spec allows. */
+  public int max() {
+    if (isStatic()) {
+      return (int) spec.number("static/numServers");
+    }
+    return spec.has("maxReplicas") ? (int) spec.number("maxReplicas") : Integer.MAX_VALUE;
+  }
+
+  public boolean allows(int count) {
+    return count >= min() && count <= max();
+  }
+
+  /** Tells whether it follows the nodes, and one is among those that it counts. */
+  public boolean counts(Node node) {
+    return followsNodes()
+        && node.schedulable()
+        && node.labels().entrySet().containsAll(spec.texts("nodeShare/nodeSelector").entrySet());
+  }
+}

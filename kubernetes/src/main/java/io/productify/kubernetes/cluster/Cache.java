@@ -1,0 +1,152 @@
+package io.productify.kubernetes.cluster;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The objects of one kind, kept current by an informer. Only a small value of each is kept, and an
+ * update that leaves this value equal is no event. Thread-safe.
+ */
+final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
+
+  private static final long PAGE = 200;
+
+  private final KubernetesClient client;
+  private final Function<Json, T> parser;
+  private final Function<T, Object> indexer;
+  private final Map<String, T> values = new HashMap<>();
+  private final Map<Object, Set<T>> index = new HashMap<>();
+  private volatile Consumer<T> listener = value -> {};
+
+  /**
+   * @param indexer returns what {@link #indexedBy} finds a value by
+   */
+  Cache(KubernetesClient client, Function<Json, T> parser, Function<T, Object> indexer) {
+    super(object -> key(object.getMetadata()));
+    this.client = client;
+    this.parser = parser;
+    this.indexer = indexer;
+  }
+
+  private static String key(ObjectMeta metadata) {
+    return Objects.requireNonNullElse(metadata.getNamespace(), "") + "/" + metadata.getName();
+  }
+
+  /**
+   * Lists the objects of all namespaces, and then watches them.
+   *
+   * @param kind as in a path: {@code VERSION/PLURAL}, after the group if there is one
+   * @return completes when the watch has ended for good
+   */
+  CompletionStage<Void> start(String kind) {
+    List<String> parts = List.of(kind.split("/", -1));
+    SharedIndexInformer<GenericKubernetesResource> informer =
+        client
+            .genericKubernetesResources(
+                new ResourceDefinitionContext.Builder()
+                    .withGroup(parts.size() == 3 ? parts.get(0) : "")
+                    .withVersion(parts.get(parts.size() - 2))
+                    .withPlural(parts.get(parts.size() - 1))
+                    .build())
+            .inAnyNamespace()
+            .withLimit(PAGE)
+            .runnableInformer(0)
+            .itemStore(this)
+            .removeNamespaceIndex();
+    try {
+      informer.run();
+    } catch (KubernetesClientException e) {
+      throw new Failure(
+          "%s cannot be watched at %s: %s".formatted(kind, client.getMasterUrl(), remedy(e)));
+    }
+    return informer.stopped();
+  }
+
+  private static String remedy(KubernetesClientException failure) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return switch (cause instanceof KubernetesClientException refusal ? refusal.getCode() : 0) {
+      case 404 -> "install the chart, which defines this resource";
+      case 401, 403 -> "run with the chart's service account, which may list and watch it";
+      default -> cause.toString();
+    };
+  }
+
+  /** Passes the old and the new value of each later change to a listener. */
+  void onChange(Consumer<T> next) {
+    listener = next;
+  }
+
+  synchronized Optional<T> find(String namespace, String name) {
+    return Optional.ofNullable(values.get(namespace + "/" + name));
+  }
+
+  synchronized List<T> all() {
+    return List.copyOf(values.values());
+  }
+
+  synchronized List<T> indexedBy(Object key) {
+    return List.copyOf(index.getOrDefault(key, Set.of()));
+  }
+
+  @Override
+  public GenericKubernetesResource put(String key, GenericKubernetesResource object) {
+    T value = parser.apply(Json.parse(client.getKubernetesSerialization().asJson(object)));
+    Optional<T> before = replace(key, Optional.of(value));
+    if (!before.equals(Optional.of(value))) {
+      before.ifPresent(listener);
+      listener.accept(value);
+    }
+    // The informer itself needs no more than this.
+    GenericKubernetesResource stub = new GenericKubernetesResource();
+    stub.setMetadata(
+        new ObjectMetaBuilder()
+            .withNamespace(object.getMetadata().getNamespace())
+            .withName(object.getMetadata().getName())
+            .withUid(object.getMetadata().getUid())
+            .withResourceVersion(object.getMetadata().getResourceVersion())
+            .build());
+    return super.put(key, stub);
+  }
+
+  @Override
+  public GenericKubernetesResource remove(String key) {
+    replace(key, Optional.empty()).ifPresent(listener);
+    return super.remove(key);
+  }
+
+  private synchronized Optional<T> replace(String key, Optional<T> next) {
+    Optional<T> before = Optional.ofNullable(values.remove(key));
+    before.ifPresent(
+        old ->
+            index.computeIfPresent(
+                indexer.apply(old),
+                (any, same) -> same.remove(old) && same.isEmpty() ? null : same));
+    next.ifPresent(
+        value -> {
+          values.put(key, value);
+          index.computeIfAbsent(indexer.apply(value), any -> new HashSet<>()).add(value);
+        });
+    return before;
+  }
+}

@@ -1,0 +1,80 @@
+package io.productify.kubernetes.cluster;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.productify.client.Json;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A workload as it was read.
+ *
+ * @param path its address on the API server
+ * @param version its {@code resourceVersion}
+ * @param replicas the count that it is set to
+ * @param rollingOut whether its pods are being replaced
+ * @param size the requests of one pod
+ */
+public record Workload(
+    String path, String version, int replicas, Pods pods, boolean rollingOut, Size size) {
+
+  private static final Set<String> PROGRESSING =
+      Set.of(
+          "NewReplicaSetCreated",
+          "FoundNewReplicaSet",
+          "ReplicaSetUpdated",
+          "ProgressDeadlineExceeded");
+
+  /**
+   * The pods of a workload.
+   *
+   * @param unschedulable why one finds no node, if there is such a pod
+   */
+  public record Pods(int ready, Optional<String> unschedulable) {}
+
+  /** The CPUs and the memory that the containers of a pod request; 0 if they name none. */
+  public record Size(double cpus, long memoryBytes) {}
+
+  static Workload of(String path, Json object, int replicas, Pods pods) {
+    return new Workload(
+        path,
+        object.text("metadata/resourceVersion"),
+        replicas,
+        pods,
+        isRollingOut(object),
+        new Size(requested(object, "cpu"), (long) requested(object, "memory")));
+  }
+
+  /** Returns the ready pods, without those that a rollout adds beyond the count. */
+  public int running() {
+    return Math.min(pods.ready(), replicas);
+  }
+
+  private static double requested(Json object, String resource) {
+    return object.list("spec/template/spec/containers").stream()
+        .map(container -> container.text("resources/requests/" + resource))
+        .filter(amount -> !amount.isEmpty())
+        .mapToDouble(amount -> new Quantity(amount).getNumericalAmount().doubleValue())
+        .sum();
+  }
+
+  /** Other kinds mostly name their status as a Deployment or a StatefulSet does. */
+  static boolean isRollingOut(Json object) {
+    Json status = object.at("status");
+    // Its controller has not seen the newest spec, which may have a new template.
+    if (status.decimal("observedGeneration").orElse(Double.POSITIVE_INFINITY)
+        < object.number("metadata/generation")) {
+      return true;
+    }
+    boolean hasOldPods = status.number("updatedReplicas") < status.number("replicas");
+    if (status.has("updateRevision") && status.has("currentRevision")) {
+      // With OnDelete, the current revision may stay the old one after the last pod is replaced.
+      return !status.text("updateRevision").equals(status.text("currentRevision"))
+          && (hasOldPods || !object.text("spec/updateStrategy/type").equals("OnDelete"));
+    }
+    return (hasOldPods
+            && (status.has("updatedReplicas") || object.text("kind").equals("Deployment")))
+        || status.list("conditions").stream()
+            .filter(condition -> condition.text("type").equals("Progressing"))
+            .anyMatch(condition -> PROGRESSING.contains(condition.text("reason")));
+  }
+}

@@ -1,0 +1,56 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.Failure;
+import io.productify.kubernetes.cluster.ApiFailure;
+
+/** A resource is not scaled now. Reason and message are those of its condition {@code Ready}. */
+final class NotReady extends Failure {
+
+  private final Reason reason;
+
+  enum Reason {
+    CONFLICTING_AUTOSCALER("ConflictingAutoscaler"),
+    TARGET_NOT_FOUND("TargetNotFound"),
+    FORBIDDEN("Forbidden"),
+    API_UNAVAILABLE("ApiUnavailable"),
+    SCALED_TO_ZERO("ScaledToZero"),
+    INVALID_SPEC("InvalidSpec"),
+    OPTIMIZER_UNAVAILABLE("OptimizerUnavailable"),
+    NO_PLAN("NoPlan");
+
+    final String label;
+
+    Reason(String label) {
+      this.label = label;
+    }
+
+    /** Tells whether the count is in other hands, so that the last one must not be restored. */
+    boolean yields() {
+      return this == CONFLICTING_AUTOSCALER || this == SCALED_TO_ZERO;
+    }
+  }
+
+  NotReady(Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+  }
+
+  /** Returns the cause of any failure. Those of the optimizer have one already. */
+  static NotReady of(Failure failure) {
+    String message = Failure.explain(failure);
+    if (failure instanceof ApiFailure refusal && refusal.isNotFound()) {
+      return new NotReady(Reason.TARGET_NOT_FOUND, message + ": check scaleTargetRef");
+    }
+    if (failure instanceof ApiFailure refusal && refusal.isForbidden()) {
+      return new NotReady(
+          Reason.FORBIDDEN, message + ": add the kind to the chart's value scaleTargets");
+    }
+    return failure instanceof NotReady known
+        ? known
+        : new NotReady(Reason.API_UNAVAILABLE, message);
+  }
+
+  Reason reason() {
+    return reason;
+  }
+}

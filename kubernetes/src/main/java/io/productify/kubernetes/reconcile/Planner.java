@@ -1,0 +1,136 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.Decision;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import io.productify.client.Log;
+import io.productify.client.OptimizerClient;
+import io.productify.client.Refusal;
+import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.Node;
+import io.productify.kubernetes.cluster.Workload;
+import io.productify.kubernetes.reconcile.NotReady.Reason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Asks the optimizer for counts, and says why there is none. Thread-safe. */
+public final class Planner {
+
+  /**
+   * After a request without an answer, others fail at once for this long. Otherwise a hanging
+   * optimizer would keep all threads from restoring counts.
+   */
+  private static final Duration BACKOFF = Duration.ofSeconds(2);
+
+  private static final Map<String, String> FIELDS =
+      Map.of(
+          "check.load", "load.name",
+          "check.load_matchers", "load.matchers",
+          "check.query", "load.query",
+          "overrides.service_level", "load.serviceLevel");
+
+  private final OptimizerClient client;
+  private final Duration interval;
+  private final boolean allowsQueries;
+  private final Log log;
+  private volatile Optional<Outage> outage = Optional.empty();
+
+  private record Outage(long sinceNanos, String message) {}
+
+  /**
+   * @param interval time between two requests for a resource
+   * @param allowsQueries whether a resource may run its own PromQL, which can read all namespaces
+   */
+  public Planner(OptimizerClient client, Duration interval, boolean allowsQueries, Log log) {
+    this.client = client;
+    this.interval = interval;
+    this.allowsQueries = allowsQueries;
+    this.log = log;
+  }
+
+  Duration interval() {
+    return interval;
+  }
+
+  /** Returns the count for a workload, or fails with {@link NotReady}. */
+  Decision plan(Autoscaler resource, Workload workload, Supplier<List<Node>> nodes) {
+    if (resource.spec().has("load/query") && !allowsQueries) {
+      throw new NotReady(
+          Reason.INVALID_SPEC,
+          "load.query can read the metrics of all namespaces: use load.name, or start the controller with --allow-queries");
+    }
+    // The schema cannot look into the parameters.
+    if (resource.spec().has("load/parameters/service_level")) {
+      throw new NotReady(
+          Reason.INVALID_SPEC, "set load.serviceLevel, not load.parameters.service_level");
+    }
+    Decision decision = ask(new PlanRequest(resource, workload, interval).body(nodes));
+    boolean keeps = decision.count() == workload.replicas();
+    if (keeps ? decision.answer().is("fallback") : !resource.allows(decision.count())) {
+      throw new NotReady(
+          Reason.NO_PLAN,
+          keeps
+              ? decision.reason()
+              : "the optimizer's count " + decision.count() + " is outside the limits");
+    }
+    return decision;
+  }
+
+  private Decision ask(Json request) {
+    Optional<Outage> recent = recentOutage();
+    if (recent.isPresent()) {
+      throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, recent.get().message());
+    }
+    try {
+      return client.plan(request, false);
+    } catch (Refusal refusal) {
+      throw explained(refusal);
+    } catch (Failure failure) {
+      if (failure.getCause() instanceof IOException) {
+        outage = Optional.of(new Outage(System.nanoTime(), Failure.explain(failure)));
+      }
+      throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(failure));
+    }
+  }
+
+  private Optional<Outage> recentOutage() {
+    return outage.filter(last -> System.nanoTime() - last.sinceNanos() < BACKOFF.toNanos());
+  }
+
+  /** Names wrong fields as the spec does. */
+  static NotReady explained(Refusal refusal) {
+    if (refusal.violations().isEmpty()) {
+      return refusal.error().has("message")
+          ? new NotReady(Reason.NO_PLAN, refusal.error().text("message"))
+          : new NotReady(Reason.NO_PLAN, Failure.explain(refusal));
+    }
+    return new NotReady(
+        Reason.INVALID_SPEC,
+        refusal.violations().entrySet().stream()
+            .map(
+                wrong ->
+                    FIELDS.getOrDefault(
+                            wrong.getKey(),
+                            wrong.getKey().replace("overrides.", "load.parameters."))
+                        + " "
+                        + wrong.getValue().split(", known are", 2)[0])
+            .collect(Collectors.joining("; ")));
+  }
+
+  /** Writes to the decision log. Never fails, because no count may depend on it. */
+  void note(Consumer<OptimizerClient> write) {
+    try {
+      if (recentOutage().isEmpty()) {
+        write.accept(client);
+      }
+    } catch (Failure e) {
+      log.warn("decision log", "it lacks a row: " + Failure.explain(e));
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.Decision;
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import io.productify.client.OptimizerClient;
+import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.Cluster;
+import io.productify.kubernetes.cluster.Workload;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells of one resource: in its status, in events, in the log and in the optimizer's decision log.
+ * One thread uses it at a time.
+ */
+final class Reporter {
+
+  private final Controller.Setup setup;
+  private final Counters counters;
+  private volatile Json written;
+  private Optional<Order> open = Optional.empty();
+
+  /** A scale whose outcome is not known yet. */
+  private record Order(Decision decision, int before) {}
+
+  Reporter(Json written, Controller.Setup setup, Counters counters) {
+    this.written = written;
+    this.setup = setup;
+    this.counters = counters;
+  }
+
+  boolean isReady() {
+    return written.list("conditions").stream()
+        .anyMatch(
+            one -> one.text("type").equals(Status.READY) && one.text("status").equals("True"));
+  }
+
+  /** Writes a status if it has changed, and makes an event of each warning that begins. */
+  void publish(Autoscaler resource, Status status, Instant now) {
+    if (status.agreesWith(written, resource.followsLoad())) {
+      return;
+    }
+    List<Status.Condition> warnings = status.newWarnings(written);
+    Json body = status.body(written, now);
+    setup.cluster().writeStatus(resource, body);
+    written = body;
+    counters.statusWrites().increment();
+    for (Status.Condition warning : warnings) {
+      tell(resource, new Cluster.Event(false, warning.reason(), warning.message()));
+      // The optimizer knows of its own refusals.
+      if (status.current().isEmpty() || !status.reason().isEmpty()) {
+        record(resource, "hold", status.current().orElse(0), warning.message());
+      }
+    }
+  }
+
+  void scaled(Autoscaler resource, Workload from, Decision decision) {
+    counters.scales().increment();
+    String change = from.replicas() + " -> " + decision.count();
+    tell(resource, new Cluster.Event(true, "Scaled", change + ": " + decision.reason()));
+    open.ifPresent(order -> close(order, from, "the count was changed again"));
+    open = Optional.of(new Order(decision, from.replicas()));
+  }
+
+  void restored(Autoscaler resource, Workload from, int count) {
+    counters.scales().increment();
+    String text =
+        "%s -> %s: something else had lowered the count; leave replicas out of the manifest"
+            .formatted(from.replicas(), count);
+    tell(resource, new Cluster.Event(true, "Restored", text));
+    record(resource, "restore", from.running(), text);
+  }
+
+  /** Reports the outcome of the last scale, as soon as it is known. */
+  void follow(Workload workload) {
+    open.ifPresent(
+        order -> {
+          if (workload.replicas() != order.decision().count()) {
+            close(order, workload, "the count was changed again");
+          } else if (workload.running() == workload.replicas()) {
+            close(order, workload, "");
+          } else {
+            workload.pods().unschedulable().ifPresent(why -> close(order, workload, why));
+          }
+        });
+  }
+
+  private void close(Order order, Workload workload, String error) {
+    open = Optional.empty();
+    OptimizerClient.Outcome outcome =
+        new OptimizerClient.Outcome(
+            order.before(), order.decision().count(), workload.running(), error);
+    setup.planner().note(client -> client.report(order.decision(), outcome));
+  }
+
+  private void record(Autoscaler resource, String kind, int running, String text) {
+    setup.planner().note(client -> client.record(PlanRequest.check(resource, kind), running, text));
+  }
+
+  private void tell(Autoscaler resource, Cluster.Event event) {
+    setup
+        .log()
+        .info((event.normal() ? "" : "warning: ") + resource.name() + ": " + event.message());
+    try {
+      setup.cluster().record(resource, event, setup.clock().instant());
+    } catch (Failure e) {
+      setup.log().warn("events", "one is not recorded: " + Failure.explain(e));
+    }
+  }
+}

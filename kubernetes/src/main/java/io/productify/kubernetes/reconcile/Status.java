@@ -1,0 +1,211 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.Json;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The status of a resource.
+ *
+ * @param generation that of the spec which it describes
+ * @param current ready pods; empty if the workload could not be read
+ * @param desired the count that the controller stands for, and restores; empty if there is none
+ * @param reason that of the optimizer; empty without a plan
+ * @param scaling empty for a static count
+ */
+record Status(
+    long generation,
+    OptionalInt current,
+    OptionalInt desired,
+    String reason,
+    Figures figures,
+    Optional<Scaling> scaling,
+    List<Condition> conditions) {
+
+  static final String READY = "Ready";
+
+  /** A smaller change of the load alone is not written. */
+  private static final double LOAD_TOLERANCE = 0.1;
+
+  private static final Pattern NUMBER = Pattern.compile("\\d[\\d.,]*");
+
+  /**
+   * The load, and the promise. Each is empty while it is unknown.
+   *
+   * @param measured whether requests are counted; else the served share is an estimate
+   */
+  record Figures(
+      OptionalDouble load, OptionalDouble served, OptionalDouble budget, boolean measured) {
+
+    static final Figures UNKNOWN = of(Json.parse(""));
+
+    /** Shares are rounded down, so that a missed promise never looks kept. */
+    static Figures of(Json answer) {
+      return new Figures(
+          answer.decimal("requests_per_second").stream()
+              .map(rate -> Math.rint(100 * rate) / 100)
+              .findAny(),
+          answer.decimal("service_level/served").stream()
+              .map(share -> Math.floor(1000 * share + 1e-6) / 1000)
+              .findAny(),
+          answer.decimal("service_level/error_budget_left").stream()
+              .map(left -> Math.floor(100 * left + 1e-6))
+              .findAny(),
+          answer.is("service_level/measured"));
+    }
+
+    private boolean isNear(Figures other) {
+      return served.equals(other.served)
+          && budget.equals(other.budget)
+          && measured == other.measured
+          && load.isPresent() == other.load.isPresent()
+          && Math.abs(load.orElse(0) - other.load.orElse(0))
+              <= LOAD_TOLERANCE * other.load.orElse(0);
+    }
+  }
+
+  /**
+   * The state of the stabilization.
+   *
+   * @param target the count that is applied when nothing holds it any more; empty after an error
+   * @param ends the end of the window that holds it
+   */
+  record Scaling(OptionalInt target, Optional<Instant> ends, String message) {
+
+    static Scaling at(int target, String message) {
+      return new Scaling(OptionalInt.of(target), Optional.empty(), message);
+    }
+
+    static Scaling after(int target, Instant ends) {
+      return new Scaling(
+          OptionalInt.of(target),
+          Optional.of(ends),
+          "the stabilization window holds the count: %s after %s"
+              .formatted(target, roundedUp(ends)));
+    }
+
+    static Scaling failed(String message) {
+      return new Scaling(OptionalInt.empty(), Optional.empty(), message);
+    }
+
+    private static Instant roundedUp(Instant time) {
+      return time.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private Map<String, Object> body() {
+      Map<String, Object> body = new TreeMap<>(Map.of("message", message));
+      target.ifPresent(count -> body.put("targetServers", count));
+      ends.ifPresent(time -> body.put("stabilizationEnds", roundedUp(time).toString()));
+      return body;
+    }
+  }
+
+  /** A condition, without the time at which it began. */
+  record Condition(String type, boolean holds, String reason, String message) {
+
+    /** Tells whether an operator should hear of it. */
+    boolean isWarning() {
+      return type.equals(READY) != holds;
+    }
+
+    String status() {
+      return holds ? "True" : "False";
+    }
+  }
+
+  /** Returns the fields of the resource's status. A condition that still holds keeps its time. */
+  Json body(Json before, Instant now) {
+    Map<String, Object> body = new TreeMap<>(Map.of("observedGeneration", generation));
+    current.ifPresent(count -> body.put("currentReplicas", count));
+    desired.ifPresent(count -> body.put("desiredReplicas", count));
+    Optional.of(reason).filter(text -> !text.isEmpty()).ifPresent(text -> body.put("reason", text));
+    figures.load().ifPresent(rate -> body.put("requestsPerSecond", rate));
+    figures
+        .served()
+        .ifPresent(
+            share -> body.putAll(Map.of("servedPercent", share, "measured", figures.measured())));
+    figures.budget().ifPresent(left -> body.put("errorBudgetLeftPercent", left));
+    scaling.ifPresent(state -> body.put("scaling", state.body()));
+    body.put("conditions", conditions.stream().map(one -> body(one, before, now)).toList());
+    return Json.of(body);
+  }
+
+  private Map<String, Object> body(Condition condition, Json before, Instant now) {
+    String since =
+        like(condition, before)
+            .map(old -> old.text("lastTransitionTime"))
+            .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
+    return Map.of(
+        "type", condition.type(),
+        "status", condition.status(),
+        "reason", condition.reason(),
+        "message", condition.message(),
+        "observedGeneration", generation,
+        "lastTransitionTime", since);
+  }
+
+  private static Optional<Json> like(Condition condition, Json written) {
+    return written.list("conditions").stream()
+        .filter(
+            old ->
+                old.text("type").equals(condition.type())
+                    && old.text("status").equals(condition.status()))
+        .findAny();
+  }
+
+  /** Returns the warnings that a written status does not have yet. */
+  List<Condition> newWarnings(Json written) {
+    return conditions.stream()
+        .filter(Condition::isWarning)
+        .filter(
+            one ->
+                like(one, written).filter(old -> old.text("reason").equals(one.reason())).isEmpty())
+        .toList();
+  }
+
+  /**
+   * Tells whether a written status says the same. A measured load differs each time, so a small
+   * change of it, and of the numbers in the sentences about it, is none.
+   */
+  boolean agreesWith(Json written, boolean followsLoad) {
+    Json own = body(written, Instant.EPOCH);
+    Figures old =
+        new Figures(
+            written.decimal("requestsPerSecond"),
+            written.decimal("servedPercent"),
+            written.decimal("errorBudgetLeftPercent"),
+            written.is("measured"));
+    return followsLoad
+        ? figures.isNear(old) && withoutLoad(own).equals(withoutLoad(written))
+        : own.equals(written);
+  }
+
+  private static List<Object> withoutLoad(Json status) {
+    return List.of(
+        Stream.of(
+                "observedGeneration",
+                "currentReplicas",
+                "desiredReplicas",
+                "scaling/targetServers",
+                "scaling/stabilizationEnds")
+            .map(status::at)
+            .toList(),
+        Stream.concat(Stream.of(status), status.list("conditions").stream())
+            .map(
+                part ->
+                    part.text("type")
+                        + part.text("status")
+                        + part.text("reason")
+                        + part.text("message"))
+            .map(text -> NUMBER.matcher(text).replaceAll("#"))
+            .toList());
+  }
+}
