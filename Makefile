@@ -198,7 +198,7 @@ replay: ## compare plans at three service levels with reactive rules on recorded
 CAPACITY_TABLE = java -XX:+UseSerialGC -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.CapacityTable
 
 bench-capacity: ## play recorded traces on replicas that queue, with a learned and the best typed capacity (TRACES=dir)
-	@$(MVN) -q -pl bench -am package -DskipTests -Dspotless.check.skip=true
+	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
 	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,wc98_web_60s.csv nasa95_jul_web_60s.csv isp_uk_traffic_300s.csv azure_fleet_cpu_300s.csv)
 	@echo "== traces that no constant was chosen on"
 	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,azure_func21_bursty_60s.csv ms_mongo_app1_req_60s.csv)

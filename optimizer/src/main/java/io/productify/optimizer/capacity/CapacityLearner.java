@@ -380,7 +380,7 @@ public final class CapacityLearner {
     boolean mayRise = conditions.budgetLeft() && trial.isEmpty() && !background.isHigh(objective);
     double rise = mayRise ? Math.min(LARGEST_RISE, RISE_PER_MINUTE * sample.seconds() / 60) : 0;
     capacity = Math.min(objective.ceiling(), Math.min(goal, capacity * (1 + rise)));
-    seen.center(capacity);
+    seen.cover(capacity, curve.hasLimit() ? curve.harmful() : capacity);
   }
 
   /** A response time above the unloaded one warns that a replica is nearly full. */

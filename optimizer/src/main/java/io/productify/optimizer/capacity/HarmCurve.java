@@ -124,12 +124,22 @@ final class HarmCurve {
   /** Returns the rate at which the promise is just kept; only if there is a limit. */
   double limit() {
     double allowed = logOdds(objective.allowed());
-    int above = 0;
-    while (logOdds[above] <= allowed) {
-      above++;
-    }
+    int above = firstHarmful();
     double slope = above == 0 ? SLOPE_OF_ERRORS : slope(above - 1, above);
     return Math.exp(logRates[above] - (logOdds[above] - allowed) / slope);
+  }
+
+  /** Returns the lowest rate that has broken the promise; only if there is a limit. */
+  double harmful() {
+    return Math.exp(logRates[firstHarmful()]);
+  }
+
+  private int firstHarmful() {
+    int above = 0;
+    while (logOdds[above] <= logOdds(objective.allowed())) {
+      above++;
+    }
+    return above;
   }
 
   private double slope(int lower, int upper) {

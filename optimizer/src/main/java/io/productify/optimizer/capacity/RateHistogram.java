@@ -107,6 +107,12 @@ final class RateHistogram {
     first += shift;
   }
 
+  /** Moves the buckets to a capacity, but keeps a higher rate in them if both fit. */
+  void cover(double capacity, double rate) {
+    double lowest = rate * Math.exp(-WIDTH * (BUCKETS - BELOW_CAPACITY - 2));
+    center(Math.min(Math.max(capacity, lowest), 1.5 * capacity));
+  }
+
   /** Forgets the requests from a bucket upwards. */
   void clearFrom(int bucket) {
     for (int at = 0; at < sums.length; at++) {

@@ -87,6 +87,29 @@ class CapacityLearnerTest {
     assertThat(played.lost).isZero();
   }
 
+  /** Two replicas fail a third of 30 requests/s, and four none. */
+  @Test
+  void aLimitFarBelowTheRateOfItsHarmIsNotForgotten() {
+    CapacityLearner learner = new CapacityLearner();
+    CapacityLearner.Conditions conditions =
+        new CapacityLearner.Conditions(
+            new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY),
+            0.2,
+            0.2,
+            60,
+            false);
+    for (int step = 1; step <= 10; step++) {
+      int replicas = step == 1 ? 2 : 4;
+      learner.observe(
+          new Sample(15L * step, 15, 30, replicas, replicas, step == 1 ? 0.34 : 0, 0, 0.2, false),
+          conditions);
+    }
+
+    Capacity capacity = learner.capacity(conditions, 150).orElseThrow();
+    assertThat(capacity.basis()).isEqualTo(Capacity.Basis.LIMIT);
+    assertThat(capacity.requestsPerSecond()).isBetween(7.5, 11.0);
+  }
+
   @Test
   void aMinuteOfErrorsChangesNothing() {
     PlayedReplicas played = learned(ReplicaKind.POOL);

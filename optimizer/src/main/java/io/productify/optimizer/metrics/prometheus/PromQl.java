@@ -4,6 +4,8 @@ import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -132,18 +134,24 @@ final class PromQl {
   /**
    * Returns the longest time between two samples of a counter, at little cost. It is that of the
    * last increase of a series, unless a scrape was lost there. If all series rest or are native
-   * histograms it follows from the number of samples, which is too long for a new series.
+   * histograms it follows from the number of samples.
    */
   static String longestScrapeInterval(Selector counter) {
     String range = selector(counter) + "[10m]";
-    return Stream.concat(Stream.of(counter), nativeHistogram(counter).stream())
-        .map(series -> " or 600 / max(count_over_time(%s[10m]) > 1)".formatted(selector(series)))
-        .collect(
-            Collectors.joining(
-                "",
-                "max(idelta(%1$s) / irate(%1$s) > 0 <= 750 / count_over_time(%1$s))"
-                    .formatted(range),
-                ""));
+    Function<Selector, String> byCount =
+        series -> "600 / max(count_over_time(%s[10m]) > 1)".formatted(selector(series));
+    // A new series fills only a short range, which then bounds the interval from above.
+    Map<String, String> ranges = new TreeMap<>(Map.of("600", byCount.apply(counter)));
+    Stream.of("60", "10")
+        .forEach(
+            seconds ->
+                ranges.put(
+                    seconds,
+                    "%2$s / (max(count_over_time(%1$s[%2$ss]) > 1) - 1)"
+                        .formatted(selector(counter), seconds)));
+    return "max(idelta(%1$s) / irate(%1$s) > 0 <= 750 / count_over_time(%1$s)) or min(%2$s)"
+            .formatted(range, together(ranges))
+        + nativeHistogram(counter).map(series -> " or " + byCount.apply(series)).orElse("");
   }
 
   /** Returns a quantile of a histogram, classic or else native. */

@@ -117,7 +117,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .withUni(
             (load, present) -> {
               RateSpans spans = intervals.spans(target.app());
-              return spans.seconds() > assumed.seconds()
+              return spans.seconds() != assumed.seconds()
                   ? windows
                       .readAgain(target, grid, spans)
                       .map(again -> reading(query, again, present, spans))

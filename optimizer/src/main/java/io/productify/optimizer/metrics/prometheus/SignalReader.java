@@ -69,10 +69,16 @@ final class SignalReader {
         .onFailure(
             failure -> PrometheusClient.isTooMuch(failure) && client.dialect().equals(assumed))
         .recoverWithUni(
-            () ->
+            refusal ->
                 Uni.join()
                     .all(queries.entrySet().stream().map(one -> alone(client, one, now)).toList())
                     .andFailFast()
+                    // A store that found the whole too long names its dialect only now.
+                    .call(
+                        () ->
+                            client.dialect().equals(assumed)
+                                ? Uni.createFrom().voidItem()
+                                : Uni.createFrom().failure(refusal))
                     .map(answers -> PrometheusAnswer.joined(asked, answers)));
   }
 

@@ -74,7 +74,7 @@ final class WindowReader {
                     .orElseGet(() -> readWhole(load, whole)));
   }
 
-  /** Reads the whole window again, because its rates need a longer range. */
+  /** Reads the whole window again, because its rates need another range. */
   Uni<ScrapedLoad> readAgain(ScalingTarget target, TimeGrid whole, RateSpans spans) {
     return readWhole(new Load(target, spans), whole);
   }

@@ -11,6 +11,7 @@ import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
@@ -245,6 +246,10 @@ class RealSourcesTest {
     }
     allocation(series, "namespace=staging,job=cart,task=server,alloc_id=s", 4000);
     series.scrapedEvery(60).counter("http_requests_total{app=seldom}", 20);
+    // A new series that rests until NOW, and then counts 20 requests/s.
+    for (int second = -45; second <= 45; second += 15) {
+      series.sample("http_requests_total{app=fresh}", second, 20.0 * Math.max(0, second));
+    }
   }
 
   private static void allocation(RemoteWrite series, String labels, double mhz) {
@@ -509,6 +514,21 @@ class RealSourcesTest {
             search ->
                 assertThat(search.remedy())
                     .contains("\"shop\"", "service", "env=prod", "load_matchers"));
+  }
+
+  @Test
+  void theFirstLoadOfANewSeriesIsNotSpreadOverMinutes() {
+    PrometheusMetricsSource own = new PrometheusMetricsSource(vertx, settings, () -> {});
+    Function<Instant, MetricsWindow> read =
+        now ->
+            own.read(new MetricsQuery(target("http:fresh"), 2, now))
+                .toCompletableFuture()
+                .join()
+                .window();
+
+    assertThat(read.apply(NOW).level(Series.REQUEST_RATE)).contains(0.0);
+    assertThat(read.apply(NOW.plusSeconds(45)).level(Series.REQUEST_RATE).orElseThrow())
+        .isGreaterThan(10);
   }
 
   @Test
