@@ -40,7 +40,6 @@ final class Election {
                 new LeaderElectionConfigBuilder()
                     .withName(LEASE)
                     .withLock(new LeaseLock(namespace, LEASE, identity))
-                    .withReleaseOnCancel(true)
                     .withLeaseDuration(lease)
                     .withRenewDeadline(lease.multipliedBy(10).dividedBy(15))
                     .withRetryPeriod(lease.multipliedBy(2).dividedBy(15))
@@ -74,6 +73,13 @@ final class Election {
   /** Lets the next leader begin at once. */
   void resign() {
     campaign.cancel(true);
+    try {
+      if (won.isDone() && !lost.isDone()) {
+        elector.release();
+      }
+    } catch (KubernetesClientException e) {
+      // The lease then runs out.
+    }
   }
 
   private void stopped() {
