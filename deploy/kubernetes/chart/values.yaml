@@ -26,6 +26,9 @@ controller:
 optimizer:
   # Further variables as in a container, for example [{name: OPTIMIZER_TIMEZONE, value: Europe/Berlin}].
   env: []
+  # Files that these variables name, such as a calendar or the certificate of Prometheus.
+  volumes: []
+  volumeMounts: []
   # The decision log, error budgets and learned capacities. Without a size they are lost with the pod, unless
   # OPTIMIZER_DECISIONS_URL names a PostgreSQL.
   storage:

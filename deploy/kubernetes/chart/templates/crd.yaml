@@ -63,14 +63,14 @@ spec:
                   type: object
                   required: [apiVersion, kind, name]
                   x-kubernetes-validations:
-                    - rule: self.kind == oldSelf.kind && self.name == oldSelf.name
+                    - rule: self == oldSelf
                       message: 'the target cannot be changed: make another resource'
                   properties:
                     apiVersion: {type: string, maxLength: 253, pattern: '^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[a-z][-a-z0-9]*$'}
                     kind: {type: string, maxLength: 63, pattern: '^[A-Za-z][-A-Za-z0-9]*$'}
                     name: {type: string, maxLength: 253, pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'}
                 minReplicas:
-                  description: Lowest count. By default 1 with a load, else 0.
+                  description: Lowest count. By default 1 with a load, else 0. Most loads are not counted at 0, so nothing would start a pod again.
                   type: integer
                   minimum: 0
                   maximum: 10000
@@ -153,7 +153,7 @@ spec:
               properties:
                 observedGeneration: {type: integer, format: int64}
                 currentReplicas: {type: integer, description: Ready pods.}
-                desiredReplicas: {type: integer, description: The count that the controller has set or accepted.}
+                desiredReplicas: {type: integer, description: The count that the controller would restore.}
                 reason: {type: string, description: The optimizer's reason for its count.}
                 requestsPerSecond: {type: number, description: 'The load, within a tenth.'}
                 servedPercent: {type: number, description: Good requests in the window of the service level.}

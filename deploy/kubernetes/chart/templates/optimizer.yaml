@@ -42,8 +42,14 @@ spec:
             - {name: token, mountPath: /etc/productify, readOnly: true}
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
+            {{- range .Values.optimizer.volumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
       volumes:
         {{- include "productify.tokenVolume" . | nindent 8 }}
+        {{- range .Values.optimizer.volumes }}
+        - {{ toJson . }}
+        {{- end }}
         - name: tmp
           emptyDir: {}
         - name: data

@@ -134,6 +134,21 @@ class FaultsTest {
     assertThat(cluster.scales(busy)).isSorted().endsWith(4);
   }
 
+  @Test
+  void aFightOverTheCountIsNamedAndAMistakeByHandCanBeUndone() {
+    startController("--interval=1h").awaitLead();
+    Workload fought = cluster.deployment("fought").create(2, 0).awaitReady(2);
+    fought.autoscale("minReplicas: 2, nodeShare: {percentageOfNodesToUse: 1}").awaitCondition("Planned");
+
+    fought.scale(9);
+    fought.awaitStatus(status -> status.has("scaling/stabilizationEnds"));
+    fought.scale(1);
+    fought.awaitReady(2).scale(1);
+
+    assertThat(fought.awaitCondition("CountContested")).contains("keeps lowering");
+    assertThat(cluster.scales(fought)).containsExactly(2);
+  }
+
   /** The optimizer stands still between the controller's read and its write. */
   @Test
   void aWriteDoesNotOverwriteWhatHappenedSinceItsRead() {

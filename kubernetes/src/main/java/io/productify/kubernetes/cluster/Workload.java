@@ -17,12 +17,12 @@ import java.util.Set;
 public record Workload(
     String path, String version, int replicas, Pods pods, boolean rollingOut, Size size) {
 
+  /** Past its deadline, a rollout counts only while it has old pods. */
   private static final Set<String> PROGRESSING =
       Set.of(
           "NewReplicaSetCreated",
           "FoundNewReplicaSet",
-          "ReplicaSetUpdated",
-          "ProgressDeadlineExceeded");
+          "ReplicaSetUpdated");
 
   /**
    * The pods of a workload.

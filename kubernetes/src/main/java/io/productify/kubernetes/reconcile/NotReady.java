@@ -10,6 +10,7 @@ final class NotReady extends Failure {
 
   enum Reason {
     CONFLICTING_AUTOSCALER("ConflictingAutoscaler"),
+    COUNT_CONTESTED("CountContested"),
     TARGET_NOT_FOUND("TargetNotFound"),
     FORBIDDEN("Forbidden"),
     API_UNAVAILABLE("ApiUnavailable"),

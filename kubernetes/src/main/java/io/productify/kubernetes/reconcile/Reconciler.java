@@ -36,6 +36,7 @@ final class Reconciler {
 
   private Optional<Workload> lastRead = Optional.empty();
   private Optional<Plan> plan = Optional.empty();
+  private Optional<Instant> restoredAt = Optional.empty();
 
   /** A decision for a generation of the spec, and for a workload with a count. */
   private record Plan(Decision decision, long generation, int replicas, Instant madeAt) {}
@@ -69,7 +70,7 @@ final class Reconciler {
     try {
       requireNoRival(resource);
       workload = Optional.of(read(resource));
-      if (restore(resource, workload.get())) {
+      if (restore(resource, workload.get(), now)) {
         return setup.planner().interval();
       }
       status = scale(resource, workload.get(), now);
@@ -106,12 +107,18 @@ final class Reconciler {
   }
 
   /** Undoes a lower count, such as that of a manifest. This needs no optimizer. */
-  private boolean restore(Autoscaler resource, Workload workload) {
+  private boolean restore(Autoscaler resource, Workload workload, Instant now) {
     int count = Math.min(desired.orElse(0), resource.max());
     if (workload.replicas() >= count) {
       return false;
     }
+    if (restoredAt.filter(time -> isRecent(time, now)).isPresent()) {
+      throw new NotReady(
+          Reason.COUNT_CONTESTED,
+          "something keeps lowering the count of %s: make it leave replicas alone".formatted(resource.target()));
+    }
     write(workload, count);
+    restoredAt = Optional.of(now);
     reporter.restored(resource, workload, count);
     return true;
   }
@@ -123,13 +130,11 @@ final class Reconciler {
         stabilization.observe(resource, decision.count(), replicas, now);
     boolean waits = verdict.count() < replicas && workload.rollingOut();
     int count = waits ? replicas : verdict.count();
-    // An optimizer that only observes leaves the count to others.
-    boolean observes = decision.answer().is("no_change") && count > 0;
     Status status =
         new Status(
             resource.generation(),
             OptionalInt.of(workload.running()),
-            observes ? OptionalInt.empty() : OptionalInt.of(count),
+            desired(decision, count),
             decision.reason(),
             Status.Figures.of(decision.answer()),
             Optional.of(
@@ -142,9 +147,8 @@ final class Reconciler {
                     Status.READY, true, "Planned", "the optimizer plans the count"),
                 limit(resource, workload, waits)));
     if (count != replicas) {
-      if (count == 0) {
-        // Only the status tells a later controller whose 0 it is, also if the write's answer is
-        // lost.
+      if (count < replicas) {
+        // If this controller dies or the answer is lost, the lower count must be known as ours.
         reporter.publish(resource, status, now);
         desired = status.desired();
       }
@@ -158,6 +162,16 @@ final class Reconciler {
   }
 
   /**
+   * Returns the count to restore from now on. Replicas that others have added beyond the plan are
+   * no part of it, and an optimizer that only observes leaves the count to others.
+   */
+  private OptionalInt desired(Decision decision, int count) {
+    return decision.answer().is("no_change") && count > 0
+        ? OptionalInt.empty()
+        : OptionalInt.of(Math.min(count, Math.max(desired.orElse(count), decision.count())));
+  }
+
+  /**
    * A plan from the load lasts for the interval. With a new one after each event, a scale would
    * cause the next, and the ramp would not hold.
    */
@@ -165,12 +179,16 @@ final class Reconciler {
     plan =
         plan.filter(made -> resource.followsLoad() && made.generation() == resource.generation())
             .filter(made -> made.replicas() == workload.replicas())
-            .filter(made -> !now.isBefore(made.madeAt()) && now.isBefore(expiry(made.madeAt())));
+            .filter(made -> isRecent(made.madeAt(), now));
     if (plan.isEmpty()) {
       Decision decision = setup.planner().plan(resource, workload, setup.cluster()::nodes);
       plan = Optional.of(new Plan(decision, resource.generation(), workload.replicas(), now));
     }
     return plan.get().decision();
+  }
+
+  private boolean isRecent(Instant time, Instant now) {
+    return !now.isBefore(time) && now.isBefore(expiry(time));
   }
 
   private Instant expiry(Instant madeAt) {
@@ -207,7 +225,7 @@ final class Reconciler {
       Autoscaler resource, Optional<Workload> workload, NotReady cause, Instant now) {
     plan = Optional.empty();
     stabilization.unseen(now);
-    if (cause.reason().yields()) {
+    if (cause.reason().yields() && desired.orElse(0) > 0) {
       desired = OptionalInt.empty();
     }
     String message = Failure.explain(cause);

@@ -48,7 +48,10 @@ final class Stabilization {
             side(resource.spec().at("behavior/scaleDown"), usual.down()));
     Stabilizer.Verdict verdict =
         new Stabilizer(sides, resource.generation()).observe(state, planned, replicas, nanos(now));
-    state = Optional.of(verdict.state());
+    // Such a count stays free until it is applied, which a rollout or a conflict may delay.
+    if (planned == replicas || state.filter(known -> known.rules().equals(resource.generation())).isPresent()) {
+      state = Optional.of(verdict.state());
+    }
     if (verdict.hold().isEmpty() || !resource.allows(replicas)) {
       return new Verdict(planned, Status.Scaling.at(planned, "settled at " + planned));
     }

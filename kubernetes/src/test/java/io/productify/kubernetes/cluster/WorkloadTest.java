@@ -18,6 +18,7 @@ class WorkloadTest {
         "a spec that its controller has not seen | Deployment | observedGeneration: 1, replicas: 3, updatedReplicas: 3 | true",
         "no new pod yet | Deployment | replicas: 3 | true",
         "new pods that are not available yet | Deployment | replicas: 3, updatedReplicas: 3, conditions: [{type: Progressing, reason: ReplicaSetUpdated}] | true",
+        "pods that never all fitted | Deployment | replicas: 3, updatedReplicas: 3, conditions: [{type: Progressing, reason: ProgressDeadlineExceeded}] | false",
         "a complete rollout | Deployment | replicas: 3, updatedReplicas: 3, conditions: [{type: Progressing, reason: NewReplicaSetAvailable}] | false",
         "two revisions | StatefulSet | replicas: 3, updatedReplicas: 3, currentRevision: a, updateRevision: b | true",
         "pods that end after a scale-down | StatefulSet | replicas: 3, updatedReplicas: 2, currentRevision: a, updateRevision: a | false",
