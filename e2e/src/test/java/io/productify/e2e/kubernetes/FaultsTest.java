@@ -138,7 +138,9 @@ class FaultsTest {
   void aFightOverTheCountIsNamedAndAMistakeByHandCanBeUndone() {
     startController("--interval=1h").awaitLead();
     Workload fought = cluster.deployment("fought").create(2, 0).awaitReady(2);
-    fought.autoscale("minReplicas: 2, nodeShare: {percentageOfNodesToUse: 1}").awaitCondition("Planned");
+    fought
+        .autoscale("minReplicas: 2, nodeShare: {percentageOfNodesToUse: 1}")
+        .awaitCondition("Planned");
 
     fought.scale(9);
     fought.awaitStatus(status -> status.has("scaling/stabilizationEnds"));

@@ -19,10 +19,7 @@ public record Workload(
 
   /** Past its deadline, a rollout counts only while it has old pods. */
   private static final Set<String> PROGRESSING =
-      Set.of(
-          "NewReplicaSetCreated",
-          "FoundNewReplicaSet",
-          "ReplicaSetUpdated");
+      Set.of("NewReplicaSetCreated", "FoundNewReplicaSet", "ReplicaSetUpdated");
 
   /**
    * The pods of a workload.

@@ -115,7 +115,8 @@ final class Reconciler {
     if (restoredAt.filter(time -> isRecent(time, now)).isPresent()) {
       throw new NotReady(
           Reason.COUNT_CONTESTED,
-          "something keeps lowering the count of %s: make it leave replicas alone".formatted(resource.target()));
+          "something keeps lowering the count of %s: make it leave replicas alone"
+              .formatted(resource.target()));
     }
     write(workload, count);
     restoredAt = Optional.of(now);

@@ -49,7 +49,8 @@ final class Stabilization {
     Stabilizer.Verdict verdict =
         new Stabilizer(sides, resource.generation()).observe(state, planned, replicas, nanos(now));
     // Such a count stays free until it is applied, which a rollout or a conflict may delay.
-    if (planned == replicas || state.filter(known -> known.rules().equals(resource.generation())).isPresent()) {
+    if (planned == replicas
+        || state.filter(known -> known.rules().equals(resource.generation())).isPresent()) {
       state = Optional.of(verdict.state());
     }
     if (verdict.hold().isEmpty() || !resource.allows(replicas)) {

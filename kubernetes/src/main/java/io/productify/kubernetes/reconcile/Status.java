@@ -173,7 +173,7 @@ record Status(
 
   /**
    * Tells whether a written status says the same. A measured load differs each time, so a small
-   * change of it, and of the numbers in the sentences about it, is none.
+   * change of it, of its description and of the numbers in sentences is none.
    */
   boolean agreesWith(Json written, boolean followsLoad) {
     Json own = body(written, Instant.EPOCH);
@@ -198,13 +198,11 @@ record Status(
                 "scaling/stabilizationEnds")
             .map(status::at)
             .toList(),
-        Stream.concat(Stream.of(status), status.list("conditions").stream())
-            .map(
-                part ->
-                    part.text("type")
-                        + part.text("status")
-                        + part.text("reason")
-                        + part.text("message"))
+        Stream.concat(
+                // The first clause describes the load; the others name what bounds the count.
+                Stream.of(status.text("reason").replaceFirst("^[^;]*", "")),
+                status.list("conditions").stream()
+                    .map(one -> one.text("status") + one.text("reason") + one.text("message")))
             .map(text -> NUMBER.matcher(text).replaceAll("#"))
             .toList());
   }

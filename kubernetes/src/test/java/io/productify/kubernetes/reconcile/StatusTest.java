@@ -32,7 +32,7 @@ class StatusTest {
 
   @ParameterizedTest
   @CsvSource({
-    "109, 99.95, load is 109.0, true",
+    "109, 99.95, load is 109.0 and more than forecast, true",
     "111, 99.95, load is 111.0, false",
     "100, 99.9509, load is 100, true",
     "100, 99.9499, load is 100, false",
