@@ -71,7 +71,7 @@ final class Installation {
     plane = new ControlPlane(scene);
     api = plane.api;
     scene.own(new Kubelet(api));
-    mesh = scene.own(new Mesh(api, step.getSeconds() > 5 ? step : Duration.ofMillis(250)));
+    mesh = scene.own(new Mesh(api, step.toSeconds() > 5 ? step : Duration.ofMillis(250)));
     PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", mesh.port(), step);
     api.create(
         "/api/v1/namespaces",
