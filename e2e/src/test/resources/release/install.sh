@@ -61,12 +61,12 @@ systemctl start swarmctl
 await_log swarmctl 'all counts stay'
 curl -sf http://127.0.0.1:8889/healthz
 
-tar -xzf release/productify-controller-*-linux-*.tar.gz
+tar -xzf release/productify-controller-*-linux-*.tar.gz -C /opt
 tar -tzf release/productify-[0-9]*.tgz productify/Chart.yaml
 # With its own Java it gets as far as asking the API server.
 printf '%s\n' 'current-context: a' 'contexts: [{name: a, context: {cluster: a}}]' \
-  'clusters: [{name: a, cluster: {server: "https://127.0.0.1:1"}}]' >kubeconfig
-said=$(KUBECONFIG=kubeconfig OPTIMIZER_TOKEN=a productify-controller/productify-controller --address 127.0.0.1 2>&1) || true
+  'clusters: [{name: a, cluster: {server: "https://127.0.0.1:1"}}]' >/tmp/kubeconfig
+said=$(KUBECONFIG=/tmp/kubeconfig OPTIMIZER_TOKEN=a /opt/productify-controller/productify-controller --address 127.0.0.1 2>&1) || true
 grep 'the Lease default/productify-controller cannot be read' <<<"$said"
 
 page "remove-$form"
