@@ -15,6 +15,8 @@ import io.productify.e2e.process.Await;
 import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +65,8 @@ class RealProgramsTest {
       addresses.put(
           new Load(optimizer, "micrometer:demo", "uri=/models"), optimizer.address() + "/models");
       Http.get(optimizer.address() + "/models", TOKEN);
+      // The scrape interval is detected at the first plan, and then not for a minute.
+      Await.until("twelve scrapes of the newest series", LIMIT, () -> hasScrapes(prometheus, 12));
 
       for (Load load : addresses.keySet()) {
         Await.until("a rate of " + load.name(), LIMIT, () -> !load.rates().isEmpty());
@@ -83,6 +87,20 @@ class RealProgramsTest {
         // more.
         assertThat(load.requests()).as(load.name()).isBetween(0.75 * REQUESTS, 1.35 * REQUESTS);
       }
+    }
+  }
+
+  private static boolean hasScrapes(PrometheusServer prometheus, int scrapes) {
+    String query =
+        "count_over_time(http_server_requests_seconds_count{uri='/models'}[1m]) >= " + scrapes;
+    try {
+      String address =
+          prometheus.address()
+              + "/api/v1/query?query="
+              + URLEncoder.encode(query, StandardCharsets.UTF_8);
+      return !JSON.readTree(Http.get(address)).at("/data/result").isEmpty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
