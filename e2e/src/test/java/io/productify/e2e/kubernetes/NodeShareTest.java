@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A share of the nodes, with the worked tables of its founding document (windows of five minutes,
- * and the default tolerance of 10 %). Each test has a controller of its own.
+ * A share of the nodes, with the worked tables of its specification (windows of five minutes, and
+ * the default tolerance of 10 %). Each test has a controller of its own.
  */
 @Tag("kubernetes")
 @Execution(ExecutionMode.SAME_THREAD)
@@ -159,7 +159,7 @@ class NodeShareTest {
   }
 
   /**
-   * The document's table has 6 for half of 11 nodes, and its formula 5. With 55 % the surge passes
+   * The specified table has 6 for half of 11 nodes, and its formula 5. With 55 % the surge passes
    * the tolerance, as the table means it; the last row is its large pool.
    */
   @ParameterizedTest
