@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"os"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -93,12 +94,21 @@ func (t *timer) export(writer http.ResponseWriter) int {
 	return http.StatusOK
 }
 
-// burn uses a tenth of a core for a time.
+// burn uses a tenth of a core for a time. It counts processor time, so it gets its share on a busy machine too.
 func burn(length time.Duration) {
-	for end := time.Now().Add(length); time.Now().Before(end); time.Sleep(90 * time.Millisecond) {
-		for pause := time.Now().Add(10 * time.Millisecond); time.Now().Before(pause); {
+	for start := time.Now(); time.Since(start) < length; {
+		if processorTime() > time.Since(start)/10 {
+			time.Sleep(50 * time.Millisecond)
 		}
 	}
+}
+
+func processorTime() time.Duration {
+	var usage syscall.Rusage
+	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+		log.Fatal(err)
+	}
+	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
 func main() {

@@ -45,7 +45,7 @@ abstract class BusyStartTest {
             "cache_size = 2",
             "job = \"reports-jvm\"",
             "group = \"web\"");
-    Replica jvm = new Replica(6, Duration.ZERO, Duration.ofSeconds(1), 1500);
+    Replica jvm = new Replica(6, Duration.ZERO, Duration.ofSeconds(1), 1000);
     Job job = stand.run(JobFile.of("reports-jvm", 2, jvm, POLICIES.of(check)).with(2, "-busy=45s"));
 
     // Only replicas whose CPU and memory are measured and low get as far as this condition.
