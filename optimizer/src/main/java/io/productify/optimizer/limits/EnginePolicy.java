@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.engine.reactive.ReactivePolicy;
+import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
 import java.util.Map;
@@ -75,6 +76,14 @@ record EnginePolicy(PolicyResolver policies) {
               "%s: the engine %s does not use %s"
                   .formatted(
                       context.target().name(), context.engine().name(), String.join(", ", unused)));
+    }
+    if (context.request().options().overrides().containsKey(Parameter.LATENCY_PERCENT)
+        && context.parameters().latency().isEmpty()) {
+      policies
+          .warnings()
+          .accept(
+              "%s: latency_percent has no effect without latency_ms"
+                  .formatted(context.target().name()));
     }
   }
 }

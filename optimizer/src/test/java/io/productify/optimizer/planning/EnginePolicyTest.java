@@ -1,6 +1,7 @@
 package io.productify.optimizer.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Hybrid;
@@ -97,6 +98,20 @@ class EnginePolicyTest {
             "shop: the engine exact does not use node_class, scale_up_cpu_avg",
             "shop: min_replicas and max_replicas of the policy leave no count, and are ignored",
             "shop: the engine reactive does not use service_level");
+  }
+
+  @Test
+  void aLatencyPercentWithoutItsLimitIsNamed() {
+    Map<Parameter, Object> both =
+        Map.of(Parameter.LATENCY_PERCENT, 99.0, Parameter.LATENCY_MS, 200.0);
+    PlanRequest.Options options = new PlanRequest.Options(15, Optional.empty(), both);
+    assertThatThrownBy(() -> plan(new ExactEngine(), Map.of(), options))
+        .hasMessageContaining("latency_ms needs a histogram");
+    assertThat(warnings).isEmpty();
+
+    Map<Parameter, Object> alone = Map.of(Parameter.LATENCY_PERCENT, 99.0);
+    plan(new ExactEngine(), Map.of(), new PlanRequest.Options(15, Optional.empty(), alone));
+    assertThat(warnings).containsExactly("shop: latency_percent has no effect without latency_ms");
   }
 
   @Test
