@@ -216,3 +216,23 @@ groups:
         annotations:
           summary: 'a drain or rebalance has kept counts raised for 30 minutes'
           runbook: docs/runbook.md#productifyswarmmovestuck
+
+  - name: productify-kubernetes
+    rules:
+      - alert: ProductifyControllerDown
+        expr: max(up{job="productify-controller"}) == 0
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: 'no controller responds: no workload is scaled'
+          runbook: docs/runbook.md#productifycontrollerdown
+
+      - alert: ProductifyResourcesNotReady
+        expr: max(pfy_controller_resources{ready="false"}) > 0
+        for: 30m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'for 30 minutes some resources have not been ready, now {{ $value }}: their counts stay'
+          runbook: docs/runbook.md#productifyresourcesnotready

@@ -448,3 +448,34 @@ tests:
             exp_annotations:
               summary: 'a drain or rebalance has kept counts raised for 30 minutes'
               runbook: docs/runbook.md#productifyswarmmovestuck
+
+  - name: the controller pages when its last replica is down, and resources that stay unready are a ticket
+    interval: 1m
+    input_series:
+      - series: 'up{job="productify-controller", instance="a:8890"}'
+        values: '0x60'
+      - series: 'up{job="productify-controller", instance="b:8890"}'
+        values: '1x40 0x19'
+      - series: 'pfy_controller_resources{instance="b:8890", ready="false"}'
+        values: '2x40'
+    alert_rule_test:
+      - eval_time: 29m
+        alertname: ProductifyResourcesNotReady
+        exp_alerts: []
+      - eval_time: 31m
+        alertname: ProductifyResourcesNotReady
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'for 30 minutes some resources have not been ready, now 2: their counts stay'
+              runbook: docs/runbook.md#productifyresourcesnotready
+      - eval_time: 40m
+        alertname: ProductifyControllerDown
+        exp_alerts: []
+      - eval_time: 47m
+        alertname: ProductifyControllerDown
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: 'no controller responds: no workload is scaled'
+              runbook: docs/runbook.md#productifycontrollerdown
