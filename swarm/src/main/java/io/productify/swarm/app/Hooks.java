@@ -165,7 +165,8 @@ final class Hooks {
       throw new Failure("another scale-in is under way");
     }
     try {
-      return machines.scaleIn(pool, loop.measured(), Instant.now())
+      List<String> growing = loop.rows().stream().filter(Row::grows).map(Row::service).toList();
+      return machines.scaleIn(pool, loop.measured(), growing, Instant.now())
           + " is drained, and Heat is told to remove it";
     } finally {
       oneScaleIn.release();

@@ -11,6 +11,7 @@ import io.productify.swarm.docker.Task;
 import io.productify.swarm.drain.Backoff;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
+import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Event;
 import io.productify.swarm.optimizer.Optimizer;
@@ -134,15 +135,17 @@ public record Machines(
    * Gives a machine back: checks, victim, drain, and only then the signal. Fails with the reason if
    * the machine stays.
    *
+   * @param growing names of the services that are being scaled up
    * @return the name of the node
    */
-  public String scaleIn(String name, Signals measured, Instant now) {
+  public String scaleIn(String name, Signals measured, List<String> growing, Instant now) {
     Pool pool = pools.get(name);
     if (pool == null || pool.scaleIn().isEmpty()) {
       throw new Failure("the pools file has no scale_in_url for pool " + name);
     }
     Cluster cluster = docker.cluster();
     Node victim = victim(pool, cluster, now);
+    requireNoGrowth(name, growing, cluster);
     Backoff.requireOver(victim, now);
     Move move = Move.drain(victim, cluster, measured, now);
     Stream<Node> others = pool.members(cluster).stream().filter(Node::takesTasks);
@@ -152,6 +155,15 @@ public record Machines(
     mover.run(move, victim.name());
     recorded("scale-in", name, () -> giveBack(pool.scaleIn().orElseThrow(), victim, now));
     return victim.name();
+  }
+
+  /** Aodh repeats its alarm for some minutes after the load is back. */
+  private static void requireNoGrowth(String pool, List<String> growing, Cluster cluster) {
+    for (Service service : cluster.services()) {
+      if (growing.contains(service.name()) && new Labels(service).pool().equals(pool)) {
+        throw new Failure(service.name() + " is being scaled up, or its replicas warm up");
+      }
+    }
   }
 
   /** Without a clear refusal the node stays drained, because Heat may remove it. */

@@ -29,6 +29,11 @@ public record Row(
     return decision.map(Decision::count).orElse(wanted);
   }
 
+  /** Tells whether its count has just been raised, or its newest replicas still warm up. */
+  public boolean grows() {
+    return count() > wanted || signals.getOrDefault("warming_up", 0.0) > 0;
+  }
+
   /** Returns the pool that needs another machine for this service, if any. */
   public Optional<String> machinesFor() {
     return decision.flatMap(Decision::machinesFor);

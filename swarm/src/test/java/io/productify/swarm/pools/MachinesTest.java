@@ -3,6 +3,7 @@ package io.productify.swarm.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.ScriptedOptimizer;
@@ -59,7 +60,7 @@ class MachinesTest {
 
   private void hook(boolean alarm) {
     if (alarm) {
-      machines.scaleIn("default", measured, swarm.now());
+      machines.scaleIn("default", measured, List.of(), swarm.now());
     } else {
       machines.release("a", measured, swarm.now());
     }
@@ -104,6 +105,34 @@ class MachinesTest {
 
     assertThat(swarm.service().replicas()).isEqualTo(2);
     assertThat(server.sent("/in")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void callsThatKeepComingNeverMultiplyReplicasThatCannotStart(boolean alarm) {
+    server.answers.put(QUESTION, "{approved:true}");
+    swarm.startsOn = node -> false;
+
+    for (int call = 0; call < 4; call++) {
+      assertThatThrownBy(() -> hook(alarm)).isInstanceOf(Failure.class);
+      swarm.sleep(Duration.ofHours(2));
+    }
+
+    assertThat(swarm.highestCount()).as("the highest count").isEqualTo(3);
+    assertThat(swarm.service().replicas()).isEqualTo(2);
+  }
+
+  @Test
+  void aMachineStaysWhileAServiceOfItsPoolGrows() {
+    server.answers.put(QUESTION, "{approved:true}");
+    List<String> growing = List.of("shop_web");
+
+    assertThatThrownBy(() -> machines.scaleIn("default", measured, growing, swarm.now()))
+        .hasMessageContaining("shop_web is being scaled up");
+    assertThat(server.sent(QUESTION)).as("a yes would begin a cooldown").isEmpty();
+
+    swarm.deploy(swarm.service().spec().with("Labels/swarmctl.pool", "gpu"), "");
+    assertThat(machines.scaleIn("default", measured, growing, swarm.now())).isEqualTo("a");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.metrics.Signals;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -96,6 +97,17 @@ class WatchLoopTest {
     assertThat(lastRequest().number("signals/values/warming_up")).as("after 180 s").isEqualTo(2);
     cycle(answer);
     assertThat(lastRequest().has("signals/values/warming_up")).isFalse();
+  }
+
+  @Test
+  void aServiceGrowsFromItsScaleUpUntilItsReplicasAreWarm() {
+    List<Boolean> grows = new ArrayList<>();
+    for (int count : new int[] {10, 12, 12, 12, 11}) {
+      cycle("{desired:[" + count + "],rules:{warm_up_seconds:30}}");
+      grows.add(loop.rows().get(0).grows());
+    }
+
+    assertThat(grows).containsExactly(false, true, true, false, false);
   }
 
   /** The worked example of the plugin's stabilizer. */
