@@ -1,6 +1,7 @@
 # Adds machines from OpenStack to the autoscaler. docs/openstack.md explains it.
 #
-#   docker stack deploy -c swarmctl.yml -c openstack.yml autoscaler
+#   IMAGES=registry.example.com/productify TRAEFIK=proxy_traefik TRAEFIK_PORT=8080 \
+#     docker stack deploy --with-registry-auth -c swarmctl.yml -c openstack.yml autoscaler
 version: "3.8"
 
 services:

@@ -13,8 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files of deploy/swarm, as far as they can be tried without an OpenStack. */
 class SwarmFilesTest {
@@ -49,9 +53,18 @@ class SwarmFilesTest {
   }
 
   @Test
-  void aNewWorkerGetsTheShutdownUnitAndTheAlarmItsOwnAddress() throws IOException {
-    JsonNode template = read(shipped("heat-pool.yml"));
-    JsonNode userData = template.findValue("user_data").path("str_replace");
+  void anEditOfTheTemplateReplacesOneWorkerAtATimeAndWaitsForItToJoin() throws IOException {
+    JsonNode updates =
+        read(shipped("heat-pool.yml")).at("/resources/workers/properties/rolling_updates");
+
+    assertThat(updates.path("min_in_service").asInt()).as("workers that stay").isPositive();
+    assertThat(updates.path("max_batch_size").asInt()).isOne();
+    assertThat(updates.path("pause_time").asInt()).isGreaterThanOrEqualTo(300);
+  }
+
+  /** Returns the script that a new worker runs. */
+  private String userData() throws IOException {
+    JsonNode userData = read(shipped("heat-pool.yml")).findValue("user_data").path("str_replace");
     String script = userData.path("template").asText();
     for (Map.Entry<String, JsonNode> part : userData.path("params").properties()) {
       JsonNode file = part.getValue().path("get_file");
@@ -59,13 +72,89 @@ class SwarmFilesTest {
           script.replace(
               part.getKey(), file.isTextual() ? Files.readString(shipped(file.asText())) : "x");
     }
+    return script;
+  }
+
+  @Test
+  void aNewWorkerGetsTheShutdownUnit() throws IOException {
+    String script = userData();
 
     run(Map.of(), "sh", "-n", scene.write("user-data", script).toString());
     assertThat(script)
         .contains("ExecStop=", "/hooks/pre-terminate", "enable --now swarmctl-pre-terminate")
         .doesNotContainPattern("%\\w+%");
-    assertThat(template.findValue("alarm_actions").findValuesAsText("get_param"))
-        .doesNotContain("manager");
+  }
+
+  @Test
+  void theAlarmHasAnAddressOfItsOwn() throws IOException {
+    JsonNode actions = read(shipped("heat-pool.yml")).findValue("alarm_actions");
+
+    assertThat(actions.findValuesAsText("get_param")).doesNotContain("manager");
+  }
+
+  @Test
+  void aNewWorkerDoesNotOverwriteTheSettingsOfItsImage() throws IOException {
+    assertThat(userData())
+        .doesNotContainPattern(">\\s*/etc/docker/daemon.json")
+        .contains("/usr/local/bin/swarmctl-worker label");
+  }
+
+  /** Returns the page that a file names as its explanation. */
+  private String pageOf(String name) throws IOException {
+    String page = matches("docs/\\S+\\.md", Files.readString(shipped(name))).get(0);
+    return Files.readString(scene.parts().home().resolve(page));
+  }
+
+  private static List<String> matches(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"heat-pool.yml", "openstack.yml", "swarmctl.yml"})
+  void thePagesThatAFileNamesExist(String name) throws IOException {
+    assertThat(matches("docs/\\S+\\.md", Files.readString(shipped(name))))
+        .isNotEmpty()
+        .allSatisfy(page -> assertThat(scene.parts().home().resolve(page)).exists());
+  }
+
+  /** A variable that is left out falls back: to images that only the manager has, for one. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theDeployForOpenStackKeepsEveryVariableOfTheStack(boolean inThePage) throws IOException {
+    String text = inThePage ? pageOf("openstack.yml") : Files.readString(shipped("openstack.yml"));
+    List<String> variables = matches("(?<=\\$\\{)\\w+", Files.readString(shipped("swarmctl.yml")));
+
+    assertThat(variables).contains("IMAGES", "TRAEFIK");
+    assertThat(matches(".*docker stack deploy.*", text.replace("\\\n", "")))
+        .isNotEmpty()
+        .allSatisfy(
+            command ->
+                assertThat(command)
+                    .contains(variables.stream().map(name -> name + "=").toList())
+                    .contains("--with-registry-auth")
+                    .doesNotContain("localhost"));
+  }
+
+  @Test
+  void thePageRequiresARegistryBeforeItCreatesAPool() throws IOException {
+    String page = pageOf("openstack.yml");
+
+    assertThat(page.substring(0, page.indexOf("openstack stack create")))
+        .contains("registry", "cAdvisor");
+  }
+
+  @Test
+  void thePageSaysWhatRemovesAMachineWithoutADrain() throws IOException {
+    assertThat(pageOf("heat-pool.yml"))
+        .doesNotContain("never goes without")
+        .contains("stack update", "Nova deletes without a shutdown");
+  }
+
+  @Test
+  void thePageOnDrainsNamesTheSettingsOfTraefikThatLoseNoRequest() {
+    assertThat(scene.parts().home().resolve("docs/how-to/operate-swarm.md"))
+        .content()
+        .contains("refreshSeconds", "traefik.swarm.lbswarm", "--settle");
   }
 
   @Test
@@ -112,8 +201,11 @@ class SwarmFilesTest {
     Path file = scene.write("prometheus.yml", config);
 
     run(Map.of(), "promtool", "check", "config", file.toString());
-    String dropped = read(file).findValue("metric_relabel_configs").at("/0/regex").asText();
+    JsonNode rule = read(file).findPath("metric_relabel_configs").path(0);
+    String dropped = rule.path("regex").asText();
     assertThat("traefik_service_request_duration_seconds_sum;websocket").matches(dropped);
     assertThat("traefik_service_request_duration_seconds_sum;http").doesNotMatch(dropped);
+    assertThat("traefik_service_request_duration_seconds_count;sse").matches(dropped);
+    assertThat(rule.path("action").asText()).isEqualTo("drop");
   }
 }

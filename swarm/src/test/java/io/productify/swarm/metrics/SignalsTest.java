@@ -118,8 +118,9 @@ class SignalsTest {
         .containsEntry("request_rate", 0.0);
   }
 
-  @Test
-  void allServicesOfTraefik2AreAddedUpWithTheirConnections() {
+  @ParameterizedTest
+  @CsvSource({"@docker", "@swarm"})
+  void allServicesOfTraefik2Or3AreAddedUp(String provider) {
     Service service =
         Service.of(
             SERVICE.with(
@@ -134,12 +135,26 @@ class SignalsTest {
             List.of(),
             List.of(
                 second(
-                    "requests_total{service=\"admin@docker\"} 1",
+                    "requests_total{service=\"admin" + provider + "\"} 1",
+                    "requests_total{service=\"shop" + provider + "\"} 900")));
+
+    assertThat(measured.of(service, CLUSTER, Made.NOW, Duration.ZERO))
+        .containsEntry("request_rate", 901.0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop@docker", "shop@swarm"})
+  void theConnectionsThatTraefik2CountsAreRead(String app) {
+    Service service = Service.of(SERVICE.with("Spec/Labels/swarmctl.app", app));
+    Signals measured =
+        new Signals(
+            List.of(),
+            List.of(
+                second(
                     "requests_total{service=\"shop@docker\"} 900",
                     "open_connections{protocol=\"websocket\",service=\"shop@docker\"} 40")));
 
     assertThat(measured.of(service, CLUSTER, Made.NOW, Duration.ZERO))
-        .containsEntry("request_rate", 901.0)
         .containsEntry("connections", 40.0);
     assertThat(measured.lacksConnections()).isFalse();
     assertThat(new Signals(List.of(), List.of(second())).lacksConnections()).isTrue();
