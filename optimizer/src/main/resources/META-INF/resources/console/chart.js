@@ -10,7 +10,7 @@ const LETTER_WIDTH = 7;
 function stepsOf(series, each) {
   return (series?.replicas ?? []).map((replicas, i) => {
     const from = seconds(series.from) + i * series.step_seconds;
-    const capacity = replicas === null || each === null ? null : replicas * each;
+    const capacity = replicas === null || each === null ? null : replicas * (series.requests_per_second_per_replica?.[i] ?? each);
     return { from, to: from + series.step_seconds, replicas, capacity, load: series.load[i], low: series.low?.[i], high: series.high?.[i] };
   });
 }
@@ -100,8 +100,8 @@ function marks(events, x, width) {
   let free = 0;
   return events.map(({ at, text }) => {
     const length = text.length * LETTER_WIDTH;
-    const left = Math.max(0, Math.min(x(seconds(at)) - length / 2, width - length));
-    const fits = left >= free;
+    const left = Math.max(free, Math.min(x(seconds(at)) - length / 2, width - length));
+    const fits = left <= x(seconds(at)) && left + length <= width;
     free = fits ? left + length : free;
     return html`<path class="event" d="M${x(seconds(at))},${MARGIN.top - 6}v${HEIGHT.load + 6}"/>
       <text x="${left + length / 2}" y="12" text-anchor="middle">${fits ? text : ''}</text>`;

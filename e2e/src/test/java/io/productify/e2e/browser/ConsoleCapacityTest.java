@@ -2,7 +2,9 @@ package io.productify.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +26,7 @@ class ConsoleCapacityTest {
   }
 
   @Test
-  void showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow() {
+  void showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow() throws IOException {
     ObjectNode request = ConsoleStage.request("web", "bookshop", 11);
     request.withObject("/check").put("load", "http:bookshop");
     request.putObject("overrides").put("service_level", 99.9);
@@ -33,6 +35,11 @@ class ConsoleCapacityTest {
       stage.clock.advance(ConsoleStage.STEP);
       request.set("current_replicas", stage.ask(request).at("/desired/0"));
     }
+
+    JsonNode page = stage.get("/applications/web/bookshop");
+    assertThat(page.at("/summary/past/requests_per_second_per_replica/0").asDouble())
+        .as("the capacity at which the time before the release is drawn")
+        .isGreaterThan(page.at("/capacity/requests_per_second").asDouble() * 1.1);
 
     stage.open("#/web/bookshop", 1280, 2200);
     browser.awaitText("#capacity", "until the release at");

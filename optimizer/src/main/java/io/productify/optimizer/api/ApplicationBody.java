@@ -86,10 +86,8 @@ public record ApplicationBody(
       if (hours < 1) {
         return null;
       }
-      Timeline.Past past = view.timeline().before(now, DAY);
-      Comparison day =
-          past.replayed(
-              view.perReplica().orElseThrow(), view.projection().limits(), view.startupSeconds());
+      Timeline.Past past = view.past(now, DAY);
+      Comparison day = past.replayed(view.projection().limits(), view.startupSeconds());
       Comparison.Result actual = day.of("actual", past.replicas());
       return new ComparedBody(
           hours,

@@ -13,6 +13,7 @@ import io.productify.optimizer.serving.Timeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -90,17 +91,28 @@ public record ApplicationSummary(
    *
    * @param from beginning of the first step
    * @param load requests per second
+   * @param requestsPerSecondPerReplica missing unless the capacity of a replica has changed
    */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record PastBody(
-      String from, int stepSeconds, List<@Nullable Double> load, List<@Nullable Double> replicas) {
+      String from,
+      int stepSeconds,
+      List<@Nullable Double> load,
+      List<@Nullable Double> replicas,
+      @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable List<@Nullable Double> requestsPerSecondPerReplica) {
 
-    static PastBody of(Timeline.Past past) {
+    static PastBody of(ApplicationView view, Instant now, Duration length) {
+      Timeline.Past past = view.past(now, length);
+      double current = view.perReplica().orElse(Double.NaN);
       return new PastBody(
           AheadBody.time(past.grid().startEpochSecond()),
           past.grid().stepSeconds(),
           known(AheadBody.rounded(past.load())),
-          known(AheadBody.rounded(past.replicas())));
+          known(AheadBody.rounded(past.replicas())),
+          Arrays.stream(past.perReplica()).allMatch(each -> Double.compare(each, current) == 0)
+              ? null
+              : known(AheadBody.rounded(past.perReplica())));
     }
   }
 
@@ -116,7 +128,7 @@ public record ApplicationSummary(
         view.map(told -> OptimizeResponse.orNull(told.perReplica())).orElse(null),
         state.slo().map(ServiceLevelBody::of).orElse(null),
         view.map(told -> known(told.totals(now).saved())).orElse(null),
-        view.map(told -> PastBody.of(told.timeline().before(now, past))).orElse(null),
+        view.map(told -> PastBody.of(told, now, past)).orElse(null),
         state.projection(now).map(AheadBody::of).orElse(null));
   }
 

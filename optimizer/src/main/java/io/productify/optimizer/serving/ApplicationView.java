@@ -5,6 +5,7 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.request.PlanRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -84,6 +85,11 @@ public record ApplicationView(
             calendar,
             startupLearned,
             capacity);
+  }
+
+  /** Returns the time before a moment, at most 24 hours. */
+  public Timeline.Past past(Instant now, Duration length) {
+    return timeline.before(now, length, perReplica.orElse(Double.NaN));
   }
 
   /** Returns the sums of the last 24 hours; none if the capacity of a replica is unknown. */

@@ -48,6 +48,8 @@ public final class Timeline {
   private boolean wasRefused;
   private @Nullable PlanProjection plan;
   private @Nullable Allocation size;
+  private double lastPerReplica = Double.NaN;
+  private CapacityHistory capacities = CapacityHistory.NONE;
 
   /**
    * Something that explains a change of load or replicas.
@@ -64,13 +66,14 @@ public final class Timeline {
    * @param grid beginning of each step
    * @param load requests per second
    * @param replicas running replicas
+   * @param perReplica requests per second that one of them served
    */
-  public record Past(TimeGrid grid, double[] load, double[] replicas) {
+  public record Past(TimeGrid grid, double[] load, double[] replicas, double[] perReplica) {
 
     /** Returns the steps with known load and replicas, for a replay. */
-    public Comparison replayed(double perReplica, Limits limits, int startupSeconds) {
+    public Comparison replayed(Limits limits, int startupSeconds) {
       double[] demand = new double[load.length];
-      Arrays.setAll(demand, i -> Double.isNaN(replicas[i]) ? Double.NaN : load[i] / perReplica);
+      Arrays.setAll(demand, i -> Double.isNaN(replicas[i]) ? Double.NaN : load[i] / perReplica[i]);
       // Rounded down, in favour of the rules.
       return new Comparison(
           demand, grid.stepSeconds(), limits, startupSeconds / grid.stepSeconds());
@@ -145,6 +148,11 @@ public final class Timeline {
         current == 0
             ? size
             : decision.load().map(seen -> seen.collected().allocation()).orElse(null);
+    lastPerReplica =
+        decision
+            .loadProblem()
+            .map(posed -> posed.replica().requestsPerSecond())
+            .orElse(lastPerReplica);
     running = current;
     plan = projection;
   }
@@ -197,16 +205,18 @@ public final class Timeline {
                             known.kind().equals("capacity")
                                 && known.epochSecond() == drop.epochSecond()))
         .ifPresent(
-            drop ->
-                append(
-                    new Event(
-                        drop.epochSecond(),
-                        "capacity",
-                        "%s serves %d %% less"
-                            .formatted(
-                                drop.release() ? "Release: a replica" : "A replica",
-                                Math.round(
-                                    100 * (1 - capacity.requestsPerSecond() / drop.before()))))));
+            drop -> {
+              capacities = capacities.with(drop.epochSecond(), drop.before());
+              append(
+                  new Event(
+                      drop.epochSecond(),
+                      "capacity",
+                      "%s serves %d %% less"
+                          .formatted(
+                              drop.release() ? "Release: a replica" : "A replica",
+                              Math.round(
+                                  100 * (1 - capacity.requestsPerSecond() / drop.before())))));
+            });
   }
 
   /** A caller reports a reset or a refusal in every request until it ends. */
@@ -238,6 +248,7 @@ public final class Timeline {
     CollectedLoad collected = decision.load().get().collected();
     if (size != null && counts.current() > 0 && !size.equals(collected.allocation())) {
       note(now, "deploy", "Deploy: new size of a replica");
+      capacities = lastPerReplica > 0 ? capacities.with(now, lastPerReplica) : capacities;
     }
     int step = before.stepAt(now - 1);
     double expected = before.load()[step];
@@ -281,19 +292,21 @@ public final class Timeline {
     newestSlot = Math.max(newestSlot, slot);
   }
 
-  /** Returns the time before a moment, at most 24 hours. */
-  public synchronized Past before(Instant now, Duration length) {
+  /** Returns the time before a moment, at most 24 hours, given what a replica serves now. */
+  synchronized Past before(Instant now, Duration length, double perReplica) {
     int slots = (int) Math.max(1, length.toSeconds() / slotSeconds);
     long first = (now.getEpochSecond() - 1) / slotSeconds + 1 - slots;
     Past past =
         new Past(
             new TimeGrid(first * slotSeconds, slotSeconds, slots),
             new double[slots],
+            new double[slots],
             new double[slots]);
     for (int i = 0; i < slots; i++) {
       boolean kept = first + i <= newestSlot && first + i > newestSlot - daySlots;
       past.load()[i] = kept ? load.get(first + i) : Double.NaN;
       past.replicas()[i] = kept ? replicas.get(first + i) : Double.NaN;
+      past.perReplica()[i] = capacities.at((first + i) * slotSeconds, perReplica);
     }
     return past;
   }
@@ -315,13 +328,14 @@ public final class Timeline {
       if (!Double.isNaN(rate + count)) {
         slots++;
         ran += count;
-        peak = Math.max(peak, rate);
+        double each = capacities.at(slot * slotSeconds, perReplica);
+        peak = Math.max(peak, rate / each);
         came += rate;
-        missed += Math.max(0, rate - count * perReplica);
+        missed += Math.max(0, rate - count * each);
       }
     }
     double hours = (double) slots * slotSeconds / 3600;
-    int fixed = limits.clamp(Autoscaler.wholeReplicas(peak / perReplica));
+    int fixed = limits.clamp(Autoscaler.wholeReplicas(peak));
     return new Totals(
         hours, ran * slotSeconds / 3600, fixed * hours, came * slotSeconds, missed * slotSeconds);
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.MadeDecisions;
@@ -161,6 +162,29 @@ class ApplicationsResourceTest {
     assertThat(shop().at("/compared/reactive/replica_hours").asDouble()).isEqualTo(3);
     assertThat(shop().at("/compared/fixed/replica_hours").asDouble()).isEqualTo(3);
     assertThat(list(Map.of()).totals().saved()).isEqualTo(-1);
+  }
+
+  @Test
+  void smallerReplicasDoNotMakeThePastUnserved() {
+    for (int minute = 0; minute < 80; minute++) {
+      boolean small = minute >= 40;
+      PlanRequest plain = request("shop", small ? 6 : 3);
+      Allocation size = small ? new Allocation(250, 128 << 20) : new Allocation(500, 256 << 20);
+      PlanRequest.Reported sized =
+          new PlanRequest.Reported(Optional.empty(), Optional.of(size), false, 0, false);
+      now = now.plusSeconds(60);
+      book.decided(
+          MadeDecisions.ofLoad(
+              new PlanRequest(
+                  plain.target(), plain.check(), plain.counts(), plain.options(), sized),
+              now,
+              250));
+    }
+
+    JsonNode each = shop().at("/summary/past/requests_per_second_per_replica");
+    assertThat(each.get(1439 - 60).asDouble()).isEqualTo(100);
+    assertThat(each.get(1439).asDouble()).isEqualTo(50);
+    assertThat(shop().at("/compared/actual/served").asDouble()).isEqualTo(100);
   }
 
   @Test
