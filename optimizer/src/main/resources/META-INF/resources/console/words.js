@@ -158,8 +158,11 @@ function action({ summary, observing }) {
   if (trouble) {
     return [...TROUBLE[trouble].slice(2), STATUS[status][1]];
   }
-  if (summary.service_level?.error_budget_left < 0) {
-    return ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
+  const promise = summary.service_level;
+  if (promise?.error_budget_left < 0) {
+    return promise.measured && promise.served + promise.lost < promise.promised
+      ? ['Look at the bad requests', 'They broke the promise, and more replicas would not have helped.', 'warn']
+      : ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
   }
   return ['Nothing', max ? `It may go up to ${counted(max, 'replica')} by itself.` : 'It adds replicas without a maximum.', 'good'];
 }
