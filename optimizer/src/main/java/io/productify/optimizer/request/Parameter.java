@@ -72,9 +72,9 @@ public enum Parameter {
   TWO_STREAM(flag(), false),
   /** Requests per second that one replica serves; the ceiling where that is learned. */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
-  /** Time within which most answers must come, milliseconds; sets the capacity of a replica. */
+  /** Time within which most responses must come, milliseconds; sets the capacity of a replica. */
   LATENCY_MS(positive(1e6).in(MILLIS), null),
-  /** Share of the answers that must come within {@code latency_ms}, percent; by default 95. */
+  /** Share of the responses that must come within {@code latency_ms}, percent; by default 95. */
   LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
   /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
   LEARN_CAPACITY(flag(), null),

@@ -43,7 +43,10 @@ final class RemovalGuard {
    */
   SafePlan whileAnswersAreSlow(SafePlan safe, int count) {
     return atLeast(
-        count, safe, Correction.Kind.SLOW_ANSWERS, "answers are slow, or were with fewer");
+        count,
+        safe,
+        Correction.Kind.SLOW_ANSWERS,
+        "fewer were overloaded, or are not known to be enough");
   }
 
   private SafePlan atLeast(int count, SafePlan safe, Correction.Kind rule, String why) {

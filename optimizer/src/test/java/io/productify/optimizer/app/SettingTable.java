@@ -38,7 +38,7 @@ record SettingTable(List<Setting> settings) {
               new Spelling("", "query", "check.query", ""),
               List.of("", "", "PromQL for `load = \"query\"`; in a policy, the check's own query")),
           inCheck("namespace", "", "Its Nomad namespace"),
-          inCheck("job", "", "Its Nomad job"),
+          inCheck("job", "", "The Nomad job of the application"),
           inCheck("group", "", "Its Nomad task group"),
           inCheck("task", "", "Its Nomad task"),
           new Setting(

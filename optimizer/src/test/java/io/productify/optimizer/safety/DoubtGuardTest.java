@@ -113,7 +113,7 @@ class DoubtGuardTest {
         .containsExactly(
             new Correction(
                 Correction.Kind.SLOW_ANSWERS,
-                "no fewer than 14: answers are slow, or were with fewer"));
+                "no fewer than 14: fewer were overloaded, or are not known to be enough"));
     Fleet upTo12 = new Fleet(10, 0, new Limits(1, 12), WIDE);
     assertThat(admit(upTo12, OptionalLong.empty(), counts(10, 10, 12), slow).desired())
         .containsExactly(12, 12);

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 @ConfigMapping(prefix = "optimizer")
 public interface OptimizerConfig {
 
-  /** Bearer token that callers must send. Without it, every protected route answers 401. */
+  /** Bearer token that callers must send. Without it, every protected route returns 401. */
   Optional<String> token();
 
   /**
@@ -62,7 +62,7 @@ public interface OptimizerConfig {
   /** The decision log. */
   DecisionKeys decisions();
 
-  /** Time limit of a request in milliseconds; after it, the answer keeps the current count. */
+  /** Time limit of a request in milliseconds; after it, the response keeps the current count. */
   @WithDefault("1800")
   long requestTimeoutMs();
 
@@ -138,7 +138,7 @@ public interface OptimizerConfig {
   /** Additional request headers for Prometheus, for example {@code X-Scope-OrgID}. */
   Map<String, String> prometheusHeaders();
 
-  /** Seconds without an answer from Prometheus until the service is not ready. */
+  /** Seconds without a response from Prometheus until the service is not ready. */
   @WithDefault("60")
   int readyGraceSeconds();
 
@@ -150,7 +150,9 @@ public interface OptimizerConfig {
   @WithDefault("240")
   int trainingWindowMinutes();
 
-  /** Most seconds between two complete reads of this window; other reads fetch only its end. */
+  /**
+   * Most seconds between two complete reads of the training window; other reads fetch only its end.
+   */
   @WithDefault("600")
   int fullRefreshSeconds();
 
@@ -208,7 +210,7 @@ public interface OptimizerConfig {
 
   /**
    * Whether a policy may name its own query as its load. Every holder of the token can then read
-   * sums of all series in Prometheus.
+   * all series in Prometheus.
    */
   @WithDefault("true")
   boolean loadQuery();
@@ -425,7 +427,7 @@ public interface OptimizerConfig {
     @WithDefault("1")
     int minNodes();
 
-    /** Memory use in percent that no other node may reach after a removal. */
+    /** Memory or CPU use in percent that no other node may reach after a removal. */
     @WithDefault("65")
     double reboundThreshold();
 
