@@ -78,6 +78,11 @@ public final class ServingStates implements DecisionListener {
       shadows.put(shadow.engine(), shadow);
     }
 
+    /** An application is in the map a moment before its first request is. */
+    synchronized boolean wasAsked() {
+      return askedAt != null;
+    }
+
     synchronized ServingState state() {
       return new ServingState(
           target,
@@ -136,7 +141,7 @@ public final class ServingStates implements DecisionListener {
 
   /** Returns the state of an application; empty if it is not served. */
   public Optional<ServingState> state(String group, String app) {
-    return known(group, app).map(Application::state);
+    return known(group, app).filter(Application::wasAsked).map(Application::state);
   }
 
   /** Returns the state of the application with a key, else of the only one with such a name. */
@@ -160,6 +165,7 @@ public final class ServingStates implements DecisionListener {
       all = List.copyOf(applications.values());
     }
     return all.stream()
+        .filter(Application::wasAsked)
         .map(Application::state)
         .sorted(
             Comparator.comparing((ServingState state) -> state.target().group())

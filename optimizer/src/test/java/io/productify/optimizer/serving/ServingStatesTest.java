@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ServingStatesTest {
@@ -63,6 +64,23 @@ class ServingStatesTest {
     assertThat(book.state("", "shop")).isEmpty();
     book.shadowed(shadow("blog", 4));
     assertThat(book.states()).hasSize(1);
+  }
+
+  @Test
+  void anApplicationIsNeverSeenBeforeItsFirstRequest() {
+    ServingStates book = book();
+    CompletableFuture<Void> requests =
+        CompletableFuture.runAsync(
+            () -> {
+              for (int app = 0; app < 2000; app++) {
+                book.decided(answer(ScalingTarget.of("web", "app" + app, ""), AT, 1));
+              }
+            });
+
+    do {
+      assertThat(book.states()).allMatch(state -> state.answer().isPresent());
+    } while (!requests.isDone());
+    assertThat(requests).isCompleted();
   }
 
   @Test
