@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a replica served before it became slower or got another size. Any other change of the
+ * The capacity of a replica before it became slower or got another size. Any other change of the
  * capacity only corrects an estimate, and so holds for the past too.
  *
  * @param changes those of the last day, oldest first
