@@ -7,6 +7,7 @@ import io.productify.e2e.parts.AutoscalerAgent;
 import io.productify.e2e.parts.Http;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ReactiveEngineTest {
 
   @Test
   void withoutRestoreCountWhatAnOperatorSetsIsAdoptedWhicheverWayItGoes() {
-    try (Stage stage = Stage.shared("manual-change")) {
+    try (Stage stage = new Stage("manual-change", Map.of())) {
       // Neither hot nor idle: nothing asks for another count.
       stage.cpu(3, 50);
       GroupId shop = stage.group("shop", 3);
@@ -42,7 +43,7 @@ class ReactiveEngineTest {
 
   @Test
   void aCountThatWasResetIsRestoredInOneStep() {
-    try (Stage stage = Stage.shared("reset")) {
+    try (Stage stage = new Stage("reset", Map.of())) {
       stage.cpu(9, 50);
       GroupId shop = stage.group("shop", 9);
       AutoscalerAgent agent = stage.agent(stage.reactivePolicy(shop));
@@ -69,7 +70,7 @@ class ReactiveEngineTest {
 
   @Test
   void aGroupOfWhichNothingStaysUpIsNotScaledUntilItRunsAgain() throws IOException {
-    try (Stage stage = Stage.shared("crash-loop")) {
+    try (Stage stage = new Stage("crash-loop", Map.of())) {
       // Prometheus keeps the last values of ended allocations for a while: hot enough to be urgent.
       stage.cpu(3, 99);
       GroupId shop = stage.group("shop", 3);

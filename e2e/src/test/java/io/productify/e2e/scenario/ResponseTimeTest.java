@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.AutoscalerAgent;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class ResponseTimeTest {
 
   @Test
   void aSlowDatabaseBuysNoReplicas() {
-    try (Stage stage = Stage.shared("slow-database")) {
+    try (Stage stage = new Stage("slow-database", Map.of())) {
       stage.cpu(3, 10);
       GroupId shop = stage.group("shop", 2);
       stage.exporter.load(shop, 150);
@@ -63,7 +64,7 @@ class ResponseTimeTest {
   /** A replica answers 50 requests a second, however many wait. */
   @Test
   void anOverloadBehindAFlatCounterIsScaledOutOf() {
-    try (Stage stage = Stage.shared("hidden-overload")) {
+    try (Stage stage = new Stage("hidden-overload", Map.of())) {
       stage.cpu(3, 95);
       GroupId shop = stage.group("shop", 4);
       AtomicInteger asked = new AtomicInteger(180);

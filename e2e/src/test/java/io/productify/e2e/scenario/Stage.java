@@ -174,8 +174,11 @@ final class Stage implements AutoCloseable {
     return mark;
   }
 
-  /** Sets the processor use of the groups "web", and waits until Prometheus has it. */
+  /** Sets the processor use of all groups "web", and waits until Prometheus has it. */
   void cpu(int allocations, int percent) {
+    assertThat(logs)
+        .as("later scenarios would read this processor use: set it on a stage of its own")
+        .isEqualTo(scene.directory());
     exporter.cpu(allocations, percent);
     String use =
         "100 * max(nomad_client_allocs_cpu_total_ticks) / max(nomad_client_allocs_cpu_allocated)";
