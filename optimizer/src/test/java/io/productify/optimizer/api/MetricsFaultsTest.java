@@ -133,7 +133,7 @@ class MetricsFaultsTest {
     stub(LOAD, "[300s]", fault);
     optimize(app, 3).statusCode(200).body("desired[0]", equalTo(3));
     Prometheus.SERVER.verify(
-        1,
+        name.equals("closed") ? 2 : 1,
         getRequestedFor(urlPathEqualTo(LOAD))
             .withQueryParam("query", containing('"' + app + '"').and(containing("[300s]"))));
   }

@@ -5,10 +5,14 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClosedException;
 import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.codec.BodyCodec;
 import io.vertx.ext.web.codec.spi.BodyStream;
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a limit is reached it accepts no more data. The client then closes the connection after
  * its idle timeout, which must therefore be set.
+ *
+ * <p>Either side may close an idle connection at the moment a request takes it. So a request whose
+ * connection closes before any answer is sent once more, within the same time limit. It must
+ * therefore only read.
  */
 public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> {
 
@@ -43,6 +51,7 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
   private final List<Buffer> parts = new ArrayList<>();
   private final Promise<Buffer> whole = Promise.promise();
   private int bytes;
+  private boolean begun;
   private boolean stopped;
 
   private BoundedBody() {}
@@ -77,12 +86,31 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
       Duration limit,
       Function<HttpResponse<Buffer>, T> reader) {
     BoundedBody body = new BoundedBody();
-    Future<HttpResponse<Buffer>> answer = sending.apply(body);
+    Future<HttpResponse<Buffer>> answer =
+        sending
+            .apply(body)
+            .recover(
+                cause ->
+                    isClosed(cause) && body.isAwaited()
+                        ? sending.apply(body)
+                        : Future.failedFuture(cause));
     return Future.all(answer, body.whole.future())
         .map(both -> answer.result())
         .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
         .map(reader)
         .onComplete(done -> body.stop());
+  }
+
+  /** A reset and a broken pipe are plain I/O errors; a failure to connect has a subclass. */
+  private static boolean isClosed(Throwable cause) {
+    return cause instanceof HttpClosedException
+        || cause instanceof ClosedChannelException
+        || cause.getClass() == SocketException.class
+        || cause.getClass() == IOException.class;
+  }
+
+  private synchronized boolean isAwaited() {
+    return !begun && !stopped;
   }
 
   /** Releases the memory; later data is dropped. */
@@ -113,6 +141,9 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
 
   @Override
   public void create(Handler<AsyncResult<BodyStream<Buffer>>> handler) {
+    synchronized (this) {
+      begun = true;
+    }
     handler.handle(Future.succeededFuture(this));
   }
 

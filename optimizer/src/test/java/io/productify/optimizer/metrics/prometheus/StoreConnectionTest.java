@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -11,6 +12,13 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.mutiny.core.Vertx;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -74,6 +82,43 @@ class StoreConnectionTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> source(store.url(), DIRECT, parameters))
         .withMessageContaining("optimizer.prometheus-query-parameters");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aQueryWhoseKeptConnectionClosesIsSentAgain(boolean reset) throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+      for (int connection = 0; connection < 2; connection++) {
+        new Thread(() -> answerOnceAndClose(server, reset)).start();
+      }
+      PrometheusMetricsSource source =
+          source("http://127.0.0.1:" + server.getLocalPort(), DIRECT, "");
+
+      assertThat(answers(source)).as("on a new connection").isTrue();
+      assertThat(answers(source)).as("on the kept connection").isTrue();
+    }
+  }
+
+  /** Answers the first request of a connection, and closes it when the second has come. */
+  private static void answerOnceAndClose(ServerSocket server, boolean reset) {
+    try (Socket connection = server.accept()) {
+      connection.setSoLinger(reset, 0);
+      BufferedReader requests =
+          new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
+      skipRequest(requests);
+      String answer = "HTTP/1.1 200 OK\r\nContent-Length: " + NOTHING.length() + "\r\n\r\n";
+      connection.getOutputStream().write((answer + NOTHING).getBytes(UTF_8));
+      skipRequest(requests);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void skipRequest(BufferedReader requests) throws IOException {
+    String line = requests.readLine();
+    while (line != null && !line.isEmpty()) {
+      line = requests.readLine();
+    }
   }
 
   @Test
