@@ -8,6 +8,7 @@ import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Status;
 import io.productify.optimizer.serving.Timeline;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,16 +61,17 @@ public record ApplicationsResponse(
       Map<String, Integer> byStatus = new LinkedHashMap<>();
       Arrays.stream(Status.values()).forEach(status -> byStatus.put(status.label(), 0));
       all.forEach(state -> byStatus.merge(state.status(now).label(), 1, Integer::sum));
-      Timeline.Totals day =
-          all.stream()
-              .flatMap(state -> state.view().stream())
-              .map(view -> view.totals(now))
-              .reduce(Timeline.Totals.NONE, Timeline.Totals::plus);
-      List<Served> served =
-          all.stream()
-              .map(state -> Served.of(state, now))
-              .filter(one -> one.requests() > 0)
-              .toList();
+      Timeline.Totals day = Timeline.Totals.NONE;
+      List<Served> served = new ArrayList<>();
+      for (ServingState state : all) {
+        Timeline.Totals own =
+            state.view().map(view -> view.totals(now)).orElse(Timeline.Totals.NONE);
+        day = day.plus(own);
+        Served one = Served.of(state, own);
+        if (one.requests() > 0) {
+          served.add(one);
+        }
+      }
       return new TotalsBody(
           all.size(),
           byStatus,
@@ -91,16 +93,12 @@ public record ApplicationsResponse(
   /** The served share that the row of an application shows. */
   private record Served(double requests, double percent, boolean measured) {
 
-    static Served of(ServingState state, Instant now) {
+    static Served of(ServingState state, Timeline.Totals day) {
       return state
           .slo()
           .map(slo -> new Served(slo.windowRequests(), slo.served(), slo.measured().isPresent()))
           .orElseGet(
-              () -> {
-                Timeline.Totals day =
-                    state.view().map(view -> view.totals(now)).orElse(Timeline.Totals.NONE);
-                return new Served(day.requests(), 100 * (1 - day.missed() / day.requests()), false);
-              });
+              () -> new Served(day.requests(), 100 * (1 - day.missed() / day.requests()), false));
     }
   }
 }

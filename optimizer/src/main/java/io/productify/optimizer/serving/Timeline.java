@@ -322,9 +322,11 @@ public final class Timeline {
     double came = 0;
     double missed = 0;
     long last = Math.max(newestSlot, (now.getEpochSecond() - 1) / slotSeconds);
-    for (long slot = last + 1 - daySlots; slot <= newestSlot; slot++) {
-      double rate = load.get(slot);
-      double count = replicas.get(slot);
+    long first = last + 1 - daySlots;
+    int index = load.indexOf(first);
+    for (long slot = first; slot <= newestSlot; slot++, index = load.next(index)) {
+      double rate = load.at(index);
+      double count = replicas.at(index);
       if (!Double.isNaN(rate + count)) {
         slots++;
         ran += count;
