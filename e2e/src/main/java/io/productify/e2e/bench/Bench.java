@@ -147,6 +147,8 @@ public final class Bench {
   private void manyApplications() throws Exception {
     Map<String, String> settings = new TreeMap<>(FIFTEEN_SECOND_STEPS);
     settings.put("JAVA_TOOL_OPTIONS", "-Xmx640m");
+    // A new process that makes 16 first fits at once on two cores can exceed the default limit.
+    settings.put("OPTIMIZER_REQUEST_TIMEOUT_MS", "4000");
     try (Scene scene = new Scene(parts, "bench-many")) {
       OptimizerService optimizer = OptimizerService.start(scene, TOKEN, settings);
       for (int applications : List.of(200, 10_000)) {
