@@ -104,8 +104,17 @@ class NomadStandTest {
       visitors.awaitAllServed();
     }
 
-    assertThat(job.orders()).isNotEmpty().allMatch(order -> order.reason().contains("plan step"));
+    assertThat(job.orders()).isNotEmpty().allMatch(order -> isPlanned(order) || isCapped(order));
     assertThat(applications(load)).hasSize(1);
+  }
+
+  private static boolean isPlanned(Order order) {
+    return order.reason().contains("plan step");
+  }
+
+  /** Three lines name no limit. The agent caps a higher count, and gives its own reason. */
+  private static boolean isCapped(Order order) {
+    return order.to() == POLICIES.max() && order.reason().startsWith("capped count");
   }
 
   @Test
@@ -261,7 +270,8 @@ class NomadStandTest {
 
   @Test
   void anOrderBeforeTheOpeningCoversItBecauseItsDeploymentBlocksTheNext() {
-    Instant opening = Instant.now().plusSeconds(105).truncatedTo(ChronoUnit.MINUTES);
+    // At least 70 s from now: all tests start their jobs at once, and the optimizer is new.
+    Instant opening = Instant.now().plusSeconds(130).truncatedTo(ChronoUnit.MINUTES);
     Duration deployment = Duration.ofMinutes(3);
     String check =
         POLICIES.promise(
