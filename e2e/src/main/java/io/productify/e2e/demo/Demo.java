@@ -2,6 +2,7 @@ package io.productify.e2e.demo;
 
 import io.productify.e2e.demo.Terminal.Style;
 import io.productify.e2e.goplugin.Action;
+import io.productify.e2e.goplugin.Evaluation;
 import io.productify.e2e.goplugin.PluginException;
 import io.productify.e2e.goplugin.PluginProcess;
 import io.productify.e2e.parts.OptimizerService;
@@ -42,6 +43,8 @@ public final class Demo {
 
   /** Real time of a step, so that a fast machine does not outrun the reader. */
   private static final Duration PACE = Duration.ofMillis(35);
+
+  private static final Duration PLAN_LIMIT = Duration.ofMinutes(1);
 
   private Demo() {}
 
@@ -103,7 +106,7 @@ public final class Demo {
     long running = Day.FIRST_REPLICAS;
     for (int step = 0; step < Day.STEPS; step++) {
       long due = System.nanoTime() + PACE.toNanos();
-      Action action = plugin.run(day.evaluation(step), running);
+      Action action = awaitPlan(plugin, day.evaluation(step), running);
       long asked = action.direction() == Action.Direction.NONE ? running : action.count();
       // Removed replicas stop at once, and added ones serve from the next step on.
       replicas[step] = (double) Math.min(running, asked);
@@ -113,8 +116,25 @@ public final class Demo {
       clock.advance(Day.STEP);
     }
     // This shows the last step in the console.
-    plugin.run(day.evaluation(Day.STEPS), running);
+    awaitPlan(plugin, day.evaluation(Day.STEPS), running);
     table.summary(replicas);
+  }
+
+  /**
+   * The plugin waits for four seconds, and a slow machine may fit the trees for longer. The day's
+   * clock stands until the plan is there, so every machine plays the same day.
+   */
+  private static Action awaitPlan(PluginProcess plugin, Evaluation evaluation, long running) {
+    long deadline = System.nanoTime() + PLAN_LIMIT.toNanos();
+    Action action = plugin.run(evaluation, running);
+    while (action.meta().path("source").asText().equals("fallback")) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new NotInTimeException("no plan for a minute: " + action.reason());
+      }
+      LockSupport.parkNanos(PACE.toNanos());
+      action = plugin.run(evaluation, running);
+    }
+    return action;
   }
 
   private static void requireBuilt(Path file) throws IOException {
