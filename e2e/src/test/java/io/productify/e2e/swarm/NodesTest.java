@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -97,13 +98,14 @@ class NodesTest {
   }
 
   private static Json preTerminate(String node) {
-    // A replica that has just started is measured a cycle later.
+    // A replica that has just started is measured a cycle later, and a busy optimizer may be late.
     AtomicReference<Json> answer = new AtomicReference<>(Json.parse(""));
     swarm.await(
         "an answer",
         cluster -> {
           answer.set(daemon.hook("/hooks/pre-terminate", Map.of("node_name", node)));
-          return !String.valueOf(answer.get()).contains("is not known");
+          return Stream.of("is not known", "does not answer")
+              .noneMatch(String.valueOf(answer.get())::contains);
         });
     return Objects.requireNonNull(answer.get());
   }

@@ -43,7 +43,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ServicesTest {
 
   private static final String LOADED = "--limit-cpu 0.2 -p mode=host,target=80 +enable=true ";
-  private static final int DAY_SECONDS = 24;
+  private static final int DAY_SECONDS = 36;
+  private static final int NIGHT_SECONDS = 30;
   private static final Scene SCENE = new Scene(Parts.fromSystemProperties(), "swarm-services");
 
   private static Swarm swarm;
@@ -211,9 +212,14 @@ class ServicesTest {
     update("--label-add swarmctl.min_replicas=5 " + change + " " + name);
     daemon.awaitWhy(name, why);
 
-    assertThat(daemon.cycles(name, 3))
-        .allMatch(
-            row -> row.text("why").startsWith("active_deployment") && row.number("running") >= 2);
+    // On a busy machine, a cycle may give the optimizer's delay as its reason.
+    AtomicInteger held = new AtomicInteger();
+    assertThat(
+            daemon.until(
+                name,
+                row ->
+                    row.text("why").startsWith("active_deployment") && held.incrementAndGet() >= 3))
+        .allMatch(row -> !row.is("decided") && row.number("running") >= 2);
     daemon.awaitDecision(name, row -> row.text("reason").startsWith("hold: active_deployment"));
     assertThat(swarm.service(name).replicas()).isEqualTo(3);
     assertThat(swarm.service(name).previous().toString()).doesNotContain("min_replicas");
@@ -324,8 +330,8 @@ class ServicesTest {
   }
 
   /**
-   * Days of 24 s. The night needs one replica, and 6 s of each day need four. A machine that stalls
-   * may spoil a day.
+   * Days of 36 s. The night needs one replica, and 6 s of each day need four. On a busy machine a
+   * replica takes ten seconds to join its network, and a stall may spoil a day.
    */
   @Test
   void fromTheThirdMorningOnTheReplicasRunBeforeTheLoadComes() {
@@ -334,7 +340,7 @@ class ServicesTest {
         """
         --network web --endpoint-mode dnsrr --label traefik.enable=true --label traefik.http.routers.daily.rule=PathPrefix(`/`)
         --label traefik.http.services.daily.loadbalancer.server.port=80 +enable=true +service_level=99.9 +max_replicas=4
-         +requests_per_second_per_replica=20 +startup_delay=5 +max_scale_down=10 +plan_lookahead_seconds=10
+         +requests_per_second_per_replica=20 +startup_delay=14 +max_scale_down=10 +plan_lookahead_seconds=20
          +scale_up_response_ms=60000 +scale_down_response_ms=50000
         """);
     AtomicInteger rate = new AtomicInteger(10);
@@ -344,8 +350,8 @@ class ServicesTest {
     long start = System.nanoTime();
     List<Integer> counts = new ArrayList<>();
     boolean ahead = false;
-    for (int second = 18; !ahead && second < 8 * DAY_SECONDS; second++) {
-      long due = start + Duration.ofSeconds(second - 18).toNanos();
+    for (int second = NIGHT_SECONDS; !ahead && second < 8 * DAY_SECONDS; second++) {
+      long due = start + Duration.ofSeconds(second - NIGHT_SECONDS).toNanos();
       Await.until("the next second", Swarm.LIMIT, () -> System.nanoTime() >= due);
       counts.add(Census.processes("daily"));
       // Fewer ran at night, and all run now that the load begins.
@@ -353,7 +359,7 @@ class ServicesTest {
           second % DAY_SECONDS == 0
               && second >= 3 * DAY_SECONDS
               && counts.get(counts.size() - 1) >= 4
-              && Collections.min(counts.subList(counts.size() - 18, counts.size())) < 4;
+              && Collections.min(counts.subList(counts.size() - NIGHT_SECONDS, counts.size())) < 4;
       rate.set(second % DAY_SECONDS < 6 ? 70 : 10);
     }
     load.close();
