@@ -26,7 +26,7 @@ class LateAnswerTest {
     @Override
     public Map<String, String> getConfigOverrides() {
       return Map.of(
-          "optimizer.request-timeout-ms", "700",
+          "optimizer.request-timeout-ms", "2000",
           "optimizer.prometheus-timeout-ms", "20000");
     }
   }
@@ -37,6 +37,8 @@ class LateAnswerTest {
 
   @BeforeEach
   void aPrometheusThatHangs() {
+    // The first request of a new process spends its time on loading classes.
+    PlanAsk.running(3).engine("hold").told();
     StubbedPrometheus.serveLoad(2000);
     GATE.shut();
   }
@@ -54,7 +56,7 @@ class LateAnswerTest {
     assertThat(told.desired()).containsExactly(held, held, held, held);
     assertThat(told.fallback()).isTrue();
     assertThat(told.reason())
-        .isEqualTo("the metrics stage was late (limit 700 ms), holding " + held);
+        .isEqualTo("the metrics stage was late (limit 2000 ms), holding " + held);
     assertThat(told.body().get("engine").asText()).isEqualTo("milp");
     assertThat(told.body().has("cost_breakdown")).isFalse();
     assertThat(told.limits()).containsExactly("none");

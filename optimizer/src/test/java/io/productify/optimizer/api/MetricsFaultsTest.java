@@ -61,7 +61,8 @@ class MetricsFaultsTest {
       return Map.of(
           "optimizer.token", "right",
           "optimizer.prometheus-url", "http://127.0.0.1:" + SERVER.port(),
-          "optimizer.prometheus-timeout-ms", "1000",
+          "optimizer.prometheus-timeout-ms", "5000",
+          "optimizer.request-timeout-ms", "20000",
           "optimizer.training-window-minutes", "30",
           "optimizer.full-refresh-seconds", "0");
     }
@@ -131,7 +132,10 @@ class MetricsFaultsTest {
   void aHistoryThatCannotBeReadTakesNothingAway(String name, ResponseDefinitionBuilder fault) {
     String app = "first-" + name.replaceAll("\\W+", "-");
     stub(LOAD, "[300s]", fault);
-    optimize(app, 3).statusCode(200).body("desired[0]", equalTo(3));
+    optimize(app, 3)
+        .statusCode(200)
+        .body("desired[0]", equalTo(3))
+        .body("fallback", equalTo(false));
     Prometheus.SERVER.verify(
         name.equals("closed") ? 2 : 1,
         getRequestedFor(urlPathEqualTo(LOAD))

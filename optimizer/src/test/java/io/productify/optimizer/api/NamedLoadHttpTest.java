@@ -13,6 +13,8 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.QuarkusTestProfile;
+import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.ValidatableResponse;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +25,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests that name their load, namespace or job. The load is 400 requests a second. */
 @QuarkusTest
+@TestProfile(NamedLoadHttpTest.Patient.class)
 @WithTestResource(StubbedPrometheus.class)
 class NamedLoadHttpTest {
+
+  public static final class Patient implements QuarkusTestProfile {
+    @Override
+    public Map<String, String> getConfigOverrides() {
+      return Map.of(
+          "optimizer.prometheus-timeout-ms", "30000", "optimizer.request-timeout-ms", "60000");
+    }
+  }
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String CAPACITY = "requests_per_second_per_replica";

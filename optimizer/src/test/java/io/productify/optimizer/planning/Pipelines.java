@@ -29,6 +29,7 @@ import io.productify.optimizer.metrics.SignalSource;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
+import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanRequest.Check;
 import io.productify.optimizer.request.PlanningContext;
@@ -145,7 +146,8 @@ final class Pipelines {
       Deciders deciders,
       Executor compute) {
     return new PlanningPipeline(
-        new PlanningSettings(deciders.engines(), Map.of(), STEP_SECONDS),
+        new PlanningSettings(
+            deciders.engines(), Map.of(Parameter.MILP_TIME_LIMIT_MS, 10_000), STEP_SECONDS),
         collector(sources),
         new LimitsResolver(sources.calendars(), sources.signals().policies()),
         new TrackingForecaster(forecaster, 0.5, true),

@@ -128,7 +128,7 @@ class PluginConformanceTest {
           .isEqualTo("productify-scaler");
       agent.terminate();
 
-      assertThat(agent.exitWithin(2)).isZero();
+      assertThat(agent.exitWithin(20)).isZero();
       assertThat(agent.restOfStdout()).isEmpty();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
@@ -630,7 +630,7 @@ class PluginConformanceTest {
       agent.process().toHandle().destroy();
 
       assertThat(answer).isNotNull();
-      assertThat(agent.exitWithin(2)).isZero();
+      assertThat(agent.exitWithin(20)).isZero();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
   }

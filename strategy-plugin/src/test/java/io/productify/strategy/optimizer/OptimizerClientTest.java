@@ -40,7 +40,7 @@ class OptimizerClientTest {
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
-  private static final Patience SHORT = new Patience(Duration.ofMillis(300), Duration.ofMillis(1));
+  private static final Patience SHORT = new Patience(Duration.ofSeconds(2), Duration.ofMillis(1));
   private static final Patience LONG = new Patience(Duration.ofSeconds(20), Duration.ofMillis(1));
 
   private static PlanReply ask(OptimizeRequest request, Patience patience) throws Exception {

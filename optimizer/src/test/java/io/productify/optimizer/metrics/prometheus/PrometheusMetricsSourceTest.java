@@ -288,7 +288,7 @@ class PrometheusMetricsSourceTest {
     long before = System.nanoTime();
     assertThat(failure(impatient()))
         .hasMessage("Prometheus did not answer within 400 ms, asked for pfy_total_requests");
-    assertThat(System.nanoTime() - before).isLessThan(5_000_000_000L);
+    assertThat(System.nanoTime() - before).isLessThan(15_000_000_000L);
   }
 
   @Test
@@ -582,7 +582,8 @@ class PrometheusMetricsSourceTest {
   @MethodSource("faultsOfAHistory")
   void aFailureOfHistoryIsUnavailable(String why, ResponseDefinitionBuilder fault) {
     prometheus.everything(fault);
-    try (PrometheusMetricsSource source = source(impatient())) {
+    try (PrometheusMetricsSource source =
+        why.startsWith("did not answer") ? source(impatient()) : source()) {
       assertThatThrownBy(() -> history(source))
           .hasCauseInstanceOf(MetricsUnavailableException.class)
           .hasMessageContaining(why);

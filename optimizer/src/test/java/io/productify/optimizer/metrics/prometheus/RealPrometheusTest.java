@@ -148,15 +148,24 @@ class RealPrometheusTest {
             return Math.abs(level(window, Series.RESPONSE_TIME) - 0.25) < 1e-6
                 && Math.abs(level(window, Series.QUEUE_PROCESS_TIME) - 1.5) < 1e-6;
           });
+      // A scrape that is late moves a rate, and one that fails ends every series until the next.
+      RealPrometheus.await(
+          "the queue's rates are 3 and 2 a second",
+          () -> {
+            MetricsWindow window = read(source, DEMO).window();
+            return Math.abs(level(window, Series.QUEUE_ARRIVAL_RATE) - 3) < 0.6
+                && Math.abs(level(window, Series.QUEUE_PROCESSED_RATE) - 2) < 0.4;
+          });
       MetricsReading reading = read(source, DEMO);
-      assertThat(level(reading.window(), Series.QUEUE_ARRIVAL_RATE)).isCloseTo(3, within(0.6));
-      assertThat(level(reading.window(), Series.QUEUE_PROCESSED_RATE)).isCloseTo(2, within(0.4));
       assertThat(level(reading.window(), Series.QUEUE_WAITING)).isEqualTo(7);
       assertThat(level(reading.window(), Series.AUTHENTICATION_AWAITING_USERS)).isEqualTo(4);
       assertThat(level(reading.window(), Series.ACTIVATOR_PENDING_REQUESTS)).isEqualTo(5);
-      assertThat(reading.allocation()).hasValue(new Allocation(500, 256 * 1024 * 1024));
-      ScalingTarget anyGroup = new ScalingTarget("", "demo", "server");
-      assertThat(read(source, anyGroup).allocation()).isPresent();
+      Optional<Allocation> allocation = Optional.of(new Allocation(500, 256 * 1024 * 1024));
+      for (ScalingTarget target : List.of(DEMO, new ScalingTarget("", "demo", "server"))) {
+        RealPrometheus.await(
+            target + " has " + allocation,
+            () -> read(source, target).allocation().equals(allocation));
+      }
       ScalingTarget otherGroup = new ScalingTarget("db", "demo", "server");
       assertThat(read(source, otherGroup).allocation()).isEmpty();
     }
