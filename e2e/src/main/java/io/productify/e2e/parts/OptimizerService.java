@@ -2,6 +2,9 @@ package io.productify.e2e.parts;
 
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ public final class OptimizerService {
           "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "40");
 
   private final Scene scene;
+  private final String token;
   private final int port = FreePorts.next();
   private final Map<String, String> environment;
   private final String decisions;
@@ -25,6 +29,7 @@ public final class OptimizerService {
 
   private OptimizerService(Scene scene, String token, Map<String, String> settings) {
     this.scene = scene;
+    this.token = token;
     this.environment = new TreeMap<>(COMPRESSED_TIME);
     this.decisions =
         settings.getOrDefault(
@@ -65,6 +70,22 @@ public final class OptimizerService {
           () -> Http.answers(address() + "/health/ready"));
     }
     return started;
+  }
+
+  /** Sends the contract's request as a dry run to engines, so that their classes are loaded. */
+  public void dryRun(String... engines) {
+    try {
+      String request =
+          Files.readString(scene.parts().home().resolve("docs/contract/optimize-request.json"));
+      for (String engine : engines) {
+        Http.postJson(
+            address() + "/optimize?dry_run=true",
+            token,
+            request.replaceFirst("\\{", "{\"engine\": \"%s\",".formatted(engine)));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the optimizer did not answer a dry run", e);
+    }
   }
 
   public int port() {

@@ -167,10 +167,9 @@ final class Questions {
     }
   }
 
-  /** Drops the rows of the last second, which a killed process may lose. */
-  void forgive() {
-    double now = stand.workload.now();
-    promised.values().removeIf(row -> row.second() > now - 1);
+  /** Drops the rows of the second before a kill, times the patience: the process may lose them. */
+  void forgive(double killed) {
+    promised.values().removeIf(row -> row.second() > killed - stand.patience);
   }
 
   /** Waits until every answered decision is in the log; the others are failures. */

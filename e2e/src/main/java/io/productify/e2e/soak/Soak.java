@@ -134,9 +134,10 @@ public record Soak(
   private void endure(Fault fault, double seconds, Stand stand, Questions questions) {
     Journal journal = stand.journal;
     journal.began(fault);
+    double began = stand.workload.now();
     Runnable mend = fault.begin(stand);
     if (fault.isOverAtOnce()) {
-      questions.forgive();
+      questions.forgive(began);
     } else {
       sleep(seconds);
     }

@@ -17,7 +17,8 @@ class BrowserTest {
       <div style="width: 3000px">wide</div><p>moved</p>
       <script>
         console.error('a complaint');
-        setTimeout(() => document.querySelector('div').style.height = '400px', 200);
+        let height = 0;
+        setInterval(() => document.querySelector('div').style.height = `${height = 400 - height}px`, 200);
       </script>
       """;
 

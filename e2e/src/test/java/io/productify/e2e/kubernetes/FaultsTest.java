@@ -136,6 +136,8 @@ class FaultsTest {
 
   @Test
   void aFightOverTheCountIsNamedAndAMistakeByHandCanBeUndone() {
+    // After a first plan that is late, the next would come in an hour.
+    cluster.optimizer.dryRun("milp");
     startController("--interval=1h").awaitLead();
     Workload fought = cluster.deployment("fought").create(2, 0).awaitReady(2);
     fought

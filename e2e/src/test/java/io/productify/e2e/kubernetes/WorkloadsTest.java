@@ -47,6 +47,8 @@ class WorkloadsTest {
                 "OPTIMIZER_TRAINING_WINDOW_MINUTES", "5",
                 "OPTIMIZER_REQUEST_TIMEOUT_MS", "4000"));
     cluster.startController("--interval=1s", "--lease-duration=1m").awaitLead();
+    // The first plan of an optimizer may be late, and the controller would tell every resource.
+    cluster.optimizer.dryRun("milp", "reactive");
   }
 
   @AfterAll

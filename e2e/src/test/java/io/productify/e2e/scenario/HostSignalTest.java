@@ -66,8 +66,10 @@ class HostSignalTest {
       stage.cpu(3, 99);
       Await.until("that a machine is ordered", Stage.LIMIT, () -> !machines.orders().isEmpty());
       assertThat(machines.orders()).containsExactly(4);
-      assertThat(stage.value("pfy_host_capacity_shortfall_replicas{pool=\"default\"}"))
-          .isEqualTo("2");
+      Await.until(
+          "a shortfall of two replicas",
+          Stage.LIMIT,
+          () -> stage.value("pfy_host_capacity_shortfall_replicas{pool=\"default\"}").equals("2"));
       assertThat(stage.cluster.calls(shop)).as("while allocations are rejected").isEmpty();
 
       stage.exporter.rejected(0);

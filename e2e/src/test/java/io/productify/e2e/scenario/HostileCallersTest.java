@@ -47,6 +47,9 @@ class HostileCallersTest {
             Map.of(
                 "OPTIMIZER_ONLY_TEST_DATA",
                 "true",
+                // On a busy machine, Vert.x would add the lines of a stack trace to the log.
+                "QUARKUS_VERTX_WARNING_EXCEPTION_TIME",
+                "1H",
                 "OPTIMIZER_TOKEN_FILE",
                 scene.write(TOKEN_FILE, TOKEN).toString()));
   }
@@ -80,8 +83,8 @@ class HostileCallersTest {
     assertThat(status("")).isEqualTo(401);
     scene.write(TOKEN_FILE, TOKEN);
     assertThat(status(TOKEN)).isEqualTo(422);
+    optimizer.process().awaitLine(0, "optimizer.token-file cannot be read", LIMIT);
     assertThat(optimizer.process().log().lines())
-        .anyMatch(line -> line.contains("optimizer.token-file cannot be read"))
         .noneMatch(line -> line.contains("is set: every request"))
         .noneMatch(line -> line.contains("then-this-one") || line.contains(TOKEN));
   }

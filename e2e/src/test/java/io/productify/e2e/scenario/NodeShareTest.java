@@ -29,10 +29,10 @@ class NodeShareTest {
       int cordoned = agent.log().mark();
       stage.cluster.eligible("cache-1", false);
       agent.awaitEvaluation(CACHE, cordoned, line -> line.to() == 3);
-      assertThat(
-              agent.evaluations(CACHE, cordoned).stream().takeWhile(line -> line.to() != 3).count())
-          .as("answers that still go by eight nodes: on its way, and from a plan of that second")
-          .isLessThanOrEqualTo(2);
+      assertThat(agent.evaluations(CACHE, cordoned).stream().takeWhile(line -> line.to() != 3))
+          .filteredOn(line -> line.meta().contains("source:fresh"))
+          .as("plans that still go by eight nodes: one may be on its way")
+          .hasSizeLessThanOrEqualTo(1);
       stage.awaitCount(CACHE, count -> count == 3);
 
       stage.cluster.eligible("cache-2", false);

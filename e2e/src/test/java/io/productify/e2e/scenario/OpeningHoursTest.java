@@ -38,7 +38,7 @@ class OpeningHoursTest {
                   .setText("cooldown_on_scale_up", "1s")
                   .set(
                       "cache_size",
-                      "1\n        override_startup_delay = 3\n        override_max_scale_down = 20"))
+                      "1\n        override_startup_delay = 6\n        override_max_scale_down = 20"))
           .awaitEvaluation(shop, 0, line -> line.reason().contains("learning"));
 
       List<Long> atOpening = new CopyOnWriteArrayList<>();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.AutoscalerAgent;
 import io.productify.e2e.parts.EvaluationLine;
+import io.productify.e2e.process.Await;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,10 @@ class OptimizerHangingTest {
               });
       assertThat(stage.cluster.calls(stuck)).isEmpty();
       // Each evaluation of the first takes more than 4 s; the other is evaluated every second.
-      assertThat(agent.evaluations(well, 0).size()).isGreaterThanOrEqualTo(2 * held.size());
+      Await.until(
+          "twice as many evaluations of the other policy",
+          Stage.LIMIT,
+          () -> agent.evaluations(well, 0).size() >= 2 * agent.evaluations(stuck, 0).size());
 
       hanging.plan(9);
       stage.awaitCount(stuck, count -> count == 9);

@@ -118,7 +118,7 @@ class OptimizerUnderFireTest {
   void answersOfPrometheusThatNeverEndAreUnavailableMetrics() throws Exception {
     try (ServerSocket prometheus = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
       threads.execute(() -> answerWithoutEnd(prometheus));
-      OptimizerService optimizer = reading(prometheus, "-Xmx128m");
+      OptimizerService optimizer = reading(prometheus, Duration.ofSeconds(3), "-Xmx128m");
       for (int round = 0; round < 3; round++) {
         for (HttpResponse<String> answer : planAtOnce(optimizer, 20)) {
           assertThat(answer.statusCode() == 503 || answer.body().contains("\"desired\":[5"))
@@ -134,11 +134,11 @@ class OptimizerUnderFireTest {
   @Test
   void whatIsUnderWayIsAnsweredBeforeItEnds() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
-      OptimizerService optimizer = reading(silent, "");
-      // The first request takes longer than those after it.
+      OptimizerService optimizer = reading(silent, Duration.ofSeconds(30), "");
+      // The first request takes longer than those after it. It counts for as long as its read.
       plan(optimizer, "first");
       List<CompletableFuture<HttpResponse<String>>> underWay = begin(optimizer, 8);
-      Await.until("eight requests under way", LIMIT, () -> eightAreUnderWay(optimizer));
+      Await.until("nine requests under way", LIMIT, () -> nineAreUnderWay(optimizer));
       optimizer.process().signal("TERM");
       Await.until(
           "that it is not ready",
@@ -151,23 +151,24 @@ class OptimizerUnderFireTest {
     }
   }
 
-  private OptimizerService reading(ServerSocket prometheus, String javaOptions) {
+  private OptimizerService reading(
+      ServerSocket prometheus, Duration readLimit, String javaOptions) {
     return optimizer(
         Map.of(
             "OPTIMIZER_PROMETHEUS_URL",
             "http://127.0.0.1:" + prometheus.getLocalPort(),
             "OPTIMIZER_PROMETHEUS_TIMEOUT_MS",
-            "3000",
+            Long.toString(readLimit.toMillis()),
             "OPTIMIZER_REQUEST_TIMEOUT_MS",
             "2000",
             "OPTIMIZER_JAVA_OPTS",
             javaOptions));
   }
 
-  private static boolean eightAreUnderWay(OptimizerService optimizer) {
+  private static boolean nineAreUnderWay(OptimizerService optimizer) {
     try {
       return Http.get(optimizer.address() + "/metrics")
-          .contains("pfy_optimizer_requests_under_way 8.0");
+          .contains("pfy_optimizer_requests_under_way 9.0");
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -94,9 +94,10 @@ class OutageTest {
     stage.prometheus.kill();
     EvaluationLine held =
         agent.awaitEvaluation(
-            hasty, agent.log().mark(), line -> line.meta().contains("source:fallback"));
+            hasty, agent.log().mark(), line -> line.reason().contains("503 metrics_unavailable"));
+    assertThat(held.meta()).contains("source:fallback");
     assertThat(held.to()).isEqualTo(held.from());
-    assertThat(held.reason()).contains("503 metrics_unavailable", "holding " + held.from());
+    assertThat(held.reason()).contains("holding " + held.from());
 
     stage.prometheus.restart();
     stage.exporter.load(hasty, 950);
@@ -113,7 +114,10 @@ class OutageTest {
         Stage.LIMIT,
         () -> optimize(hot, 3).at("/desired/0").asInt() == 4);
     stage.optimizer.process().close();
-    stage.optimizer.restart();
+    // Its first answer counts, and a late one would not name the cooldown.
+    stage.optimizer.restartWith(
+        Map.of(
+            "OPTIMIZER_REQUEST_TIMEOUT_MS", "25000", "OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "20000"));
 
     JsonNode answer = optimize(hot, 4);
     assertThat(answer.path("desired")).hasSize(1).allMatch(count -> count.asInt() == 4);

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.AutoscalerAgent;
-import io.productify.e2e.parts.Http;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -69,7 +66,7 @@ class ReactiveEngineTest {
   }
 
   @Test
-  void aGroupOfWhichNothingStaysUpIsNotScaledUntilItRunsAgain() throws IOException {
+  void aGroupOfWhichNothingStaysUpIsNotScaledUntilItRunsAgain() {
     try (Stage stage = new Stage("crash-loop", Map.of())) {
       // Prometheus keeps the last values of ended allocations for a while: hot enough to be urgent.
       stage.cpu(3, 99);
@@ -77,13 +74,7 @@ class ReactiveEngineTest {
       stage.cluster.running(shop, 0);
       // The first answer of an optimizer can be late, and the plugin would then start one replica
       // by itself.
-      String request =
-          Files.readString(
-              stage.scene.parts().home().resolve("docs/contract/optimize-request.json"));
-      Http.postJson(
-          stage.optimizer.address() + "/optimize?dry_run=true",
-          stage.token,
-          request.replaceFirst("\\{", "{\"engine\": \"reactive\","));
+      stage.optimizer.dryRun("reactive");
       AutoscalerAgent agent = stage.agent(stage.reactivePolicy(shop));
       AtomicInteger held = new AtomicInteger();
       agent.awaitEvaluation(

@@ -153,14 +153,19 @@ class SeveralOptimizersTest {
       exporter.replicas(id, 4);
       exporter.load(id, STEADY_LOAD);
     }
-    Map<String, String> settings = PostgresqlServer.start(scene).settings();
+    Map<String, String> settings = new HashMap<>(PostgresqlServer.start(scene).settings());
+    settings.put("OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "3000");
     PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", exporter.port());
     List<CompletableFuture<OptimizerService>> starting =
         Stream.generate(
                 () -> started(() -> OptimizerService.reading(scene, TOKEN, prometheus, settings)))
             .limit(3)
             .toList();
-    return starting.stream().map(CompletableFuture::join).toList();
+    List<OptimizerService> optimizers = starting.stream().map(CompletableFuture::join).toList();
+    // A first request can keep an optimizer from its health check, and HAProxy would move its
+    // share.
+    optimizers.forEach(optimizer -> optimizer.dryRun("reactive", "exact"));
+    return optimizers;
   }
 
   private static <T> CompletableFuture<T> started(Supplier<T> work) {

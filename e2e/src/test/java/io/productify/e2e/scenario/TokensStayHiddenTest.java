@@ -61,9 +61,9 @@ class TokensStayHiddenTest {
               with(token, MISTAKEN, stage.policy(mistaken)));
 
       EvaluationLine held =
-          agent.awaitEvaluation(wrong, 0, line -> line.meta().contains("source:fallback"));
+          agent.awaitEvaluation(wrong, 0, line -> line.reason().contains("refused the token"));
+      assertThat(held.meta()).contains("source:fallback");
       assertThat(held.to()).isEqualTo(held.from());
-      assertThat(held.reason()).containsIgnoringCase("token");
       // The agent is healthy before its plugin is, and until then ends on the signal to reload.
       int loud =
           stage.reload(

@@ -44,13 +44,15 @@ class UnusableAnswerTest {
       OptimizerDouble optimizer = stage.scene.own(new OptimizerDouble());
       optimizer.answer(NO_COUNTS);
       GroupId reports = stage.group("reports", new CountLimits(0, 10), 0);
-      stage.exporter.pending(reports, 1);
       AutoscalerAgent agent =
           stage.agent(
               optimizer.askedBy(
                   stage
                       .policy("scale-from-zero.hcl", "reports", reports)
                       .setText("cooldown_on_scale_up", "2s")));
+      // The first answer of a new plugin may be a time-out.
+      agent.awaitEvaluation(reports, 0, line -> line.reason().contains("no desired counts"));
+      stage.exporter.pending(reports, 1);
       ScaleCall started = stage.awaitCount(reports, count -> count == 1);
       assertThat(started.message())
           .contains("optimizer's answer has no desired counts, starting 1 for the demand seen");

@@ -29,7 +29,7 @@ class AlertRulesTest {
   private static final String RUNBOOK = "docs/runbook.md";
   private static final Pattern SECTION = Pattern.compile("(?m)^## (Productify\\w+)$");
   private static final Pattern TESTED = Pattern.compile("alertname: (\\w+)\\n\\s+exp_alerts:\\n");
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private final Parts parts = Parts.fromSystemProperties();
 

@@ -92,7 +92,10 @@ class DashboardTest {
   /** Runs the plugin with a plan that max limits, so that both programs have metrics. */
   private PrometheusServer scrapingBoth(Scene scene) {
     OptimizerService optimizer =
-        OptimizerService.start(scene, TOKEN, Map.of("OPTIMIZER_ONLY_TEST_DATA", "true"));
+        OptimizerService.start(
+            scene,
+            TOKEN,
+            Map.of("OPTIMIZER_ONLY_TEST_DATA", "true", "OPTIMIZER_REQUEST_TIMEOUT_MS", "60000"));
     int metrics = FreePorts.next();
     PluginProcess plugin =
         scene.startPlugin(

@@ -7,7 +7,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Ten faults of {@code make soak} with a fixed seed, and with patience for a slow machine. */
+/**
+ * The first faults of {@code make soak} with a fixed seed, and with patience for a slow machine.
+ */
 @Tag("alone")
 class SoakTest {
 

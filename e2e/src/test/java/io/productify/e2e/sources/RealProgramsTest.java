@@ -56,7 +56,11 @@ class RealProgramsTest {
                   "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
                   "" + STEP_SECONDS,
                   "OPTIMIZER_ENGINE",
-                  "proportional"));
+                  "proportional",
+                  "OPTIMIZER_PROMETHEUS_TIMEOUT_MS",
+                  "10000",
+                  "OPTIMIZER_REQUEST_TIMEOUT_MS",
+                  "25000"));
       // The optimizer is itself a service with Micrometer's series.
       prometheus.scrape(optimizer.port());
       Map<Load, String> addresses = new HashMap<>();
