@@ -106,7 +106,7 @@ final class ReporterScan {
     before.ifPresent(known -> now = known.copy());
     Optional<Expectation> first = Optional.empty();
     int next = 0;
-    for (int i = before.isPresent() || reporters.proxies() ? 0 : start(counts.get(0));
+    for (int i = before.isPresent() || reporters.proxies() ? 0 : begin(counts.get(0));
         i < rates.length;
         i++) {
       long at = grid.epochSecondAt(i);
@@ -125,16 +125,23 @@ final class ReporterScan {
   }
 
   /**
-   * Returns the last point before the first request at which no replica was missing. Fewer
-   * reporters before it may have been fewer replicas.
+   * Returns the point at which a pass without a memory begins: the last one before the first
+   * request at which no replica was missing. Fewer reporters before it may have been fewer
+   * replicas. Replicas that have never had a rate may just have been added, so then it begins early
+   * enough to know the load before them.
    */
-  private int start(Count first) {
+  private int begin(Count first) {
     int[] counts = reporters.counts();
     int point = Math.min(counts.length - 1, grid.nearestIndex(first.sinceEpochSecond()));
     if (point <= 0) {
       return 0;
     }
     int whole = Math.min(first.replicas(), Arrays.stream(counts, 0, point + 1).max().orElse(0));
+    if (whole < first.replicas()) {
+      now.addedEpochSecond = first.toldEpochSecond();
+      int firstWhole = (int) Arrays.stream(counts).takeWhile(count -> count < whole).count();
+      point = Math.max(firstWhole, point - reporters.memorySteps());
+    }
     while (counts[point] < whole) {
       point--;
     }

@@ -92,6 +92,14 @@ class RealReportersTest {
           .without(ago -> ago > 60)
           .counter("http_requests_total{app=grown,instance=i" + i + "}", 10);
     }
+    for (int ago = 900; ago >= 0; ago -= 15) {
+      for (int i = 0; i < 5; i++) {
+        series.sample(
+            "http_requests_total{app=fallen,instance=i" + i + "}",
+            -ago,
+            1e6 - 10 * ago - 8 * Math.max(0, ago - 120));
+      }
+    }
     series.without(ago -> ago < 120).counter("pfy_total_requests{app=blue}", 70);
     series.without(ago -> ago > 90).counter("pfy_total_requests{app=green}", 140);
     series.to(prometheus);
@@ -160,6 +168,25 @@ class RealReportersTest {
     read("http:grown", 7, 120);
     assertThat(read("http:grown", 10, 0).quality().doubt())
         .hasValue("7 of 10 replicas are measured");
+  }
+
+  /** Five reporters fall from 18 to 10 requests a second, as they do when four replicas join. */
+  @ParameterizedTest
+  @ValueSource(ints = {105, 90, 75})
+  void theFirstRequestMayComeJustAfterAScaleUp(int secondsAgo) {
+    assertThat(read("http:fallen", 9, secondsAgo).quality().doubt())
+        .hasValue("new replicas may not be measured yet");
+  }
+
+  @Test
+  void reportersThatStayFewerThanTheReplicasAreCollectors() {
+    for (int ago = 105; ago > 0; ago -= 15) {
+      read("http:fallen", 9, ago);
+    }
+    MetricsWindow window = read("http:fallen", 9, 0);
+    assertThat(window.quality().doubt()).as("a load that has fallen").isEmpty();
+    assertThat(newest(window)).isCloseTo(50, within(1e-4));
+    assertThat(read("http:once", 20, 0).quality().doubt()).as("a steady load").isEmpty();
   }
 
   @Test
