@@ -195,7 +195,9 @@ class NomadStandTest {
     }
   }
 
+  /** It runs alone: while dozens of replicas start, a small machine answers fewer requests. */
   @Test
+  @ResourceLock("prometheus")
   void replicasThatLoseTheirScrapeLowerNoCountAndFailNoRequest() {
     Policies upToSeven = new Policies(1, 7, STEP, STEP);
     String check = upToSeven.promise("micrometer:ledger", "max = 7");
@@ -292,7 +294,9 @@ class NomadStandTest {
     }
 
     assertThat(job.isDeploying()).as("Nomad still refuses a second order").isTrue();
+    // Until Nomad has begun the deployment, the agent may repeat its order.
     assertThat(job.orders())
+        .filteredOn(order -> order.to() != order.from())
         .singleElement()
         .satisfies(
             order -> {
@@ -303,9 +307,11 @@ class NomadStandTest {
 
   @Test
   void aCountThatJobRunHasResetComesBackInOneOrder() {
-    // By its ramp alone, a plan would add one replica at a time.
+    // By its ramp alone, a plan would add one replica at a time. It removes none if the load dips.
     String scaling =
-        POLICIES.of(POLICIES.promise("traefik:news@nomad", "override_max_scale_up = 1"));
+        POLICIES.of(
+            POLICIES.promise(
+                "traefik:news@nomad", "override_max_scale_up = 1", "override_max_scale_down = 0"));
     // The deployment outlasts the plan that was made before it.
     Replica replica = new Replica(REPLICA.queue(), STEP, Duration.ofSeconds(15), 100);
     Job job = stand.run(JobFile.of("news", 6, replica, scaling));
