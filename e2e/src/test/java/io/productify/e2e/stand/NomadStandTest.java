@@ -307,11 +307,17 @@ class NomadStandTest {
 
   @Test
   void aCountThatJobRunHasResetComesBackInOneOrder() {
-    // By its ramp alone, a plan would add one replica at a time. It removes none if the load dips.
+    // By its ramp alone, a plan would add one replica at a time. Before the reset it can neither
+    // add
+    // nor remove one: an order at the same moment would overwrite the reset.
+    Policies upToSix = new Policies(1, 6, STEP, STEP);
     String scaling =
-        POLICIES.of(
-            POLICIES.promise(
-                "traefik:news@nomad", "override_max_scale_up = 1", "override_max_scale_down = 0"));
+        upToSix.of(
+            upToSix.promise(
+                "traefik:news@nomad",
+                "max = 6",
+                "override_max_scale_up = 1",
+                "override_max_scale_down = 0"));
     // The deployment outlasts the plan that was made before it.
     Replica replica = new Replica(REPLICA.queue(), STEP, Duration.ofSeconds(15), 100);
     Job job = stand.run(JobFile.of("news", 6, replica, scaling));
@@ -321,7 +327,7 @@ class NomadStandTest {
 
       stand.run(JobFile.of("news", 1, replica, scaling));
       Await.until("an order after the reset", LIMIT, () -> orderFromOne(job).isPresent());
-      assertThat(orderFromOne(job).orElseThrow().to()).isGreaterThanOrEqualTo(6);
+      assertThat(orderFromOne(job).orElseThrow().to()).isEqualTo(6);
       awaitReplicas(job, 6);
       visitors.awaitAllServed();
     }
