@@ -213,9 +213,10 @@ public final class CapacityLearner {
         : conditions.usualSeconds();
   }
 
+  /** At a replica that is nearly idle no request waits, however much its response time varies. */
   private boolean isFarSlower(Sample sample, Conditions conditions) {
-    return Math.min(sample.responseSeconds(), conditions.waitingSeconds())
-        > FAR * unloadedSeconds(conditions);
+    double seconds = Math.min(sample.responseSeconds(), conditions.waitingSeconds());
+    return seconds > FAR * unloadedSeconds(conditions) && sample.rate() * seconds >= IN_PROGRESS;
   }
 
   /** Returns the lost requests. */

@@ -158,6 +158,23 @@ class CapacityLearnerTest {
     assertThat(capacity.badShare().applyAsDouble(1.1)).isGreaterThan(0.5);
   }
 
+  /** The first replica gets only health checks; at the second, 0.8 requests are in progress. */
+  @ParameterizedTest
+  @CsvSource({"1, 0.00003, false", "10, 0.02, true"})
+  void fourTimesTheResponseTimeStartsATrialOnlyWhereRequestsCanWait(
+      double rate, double usualSeconds, boolean tried) {
+    CapacityLearner learner = new CapacityLearner();
+    Objective objective = new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY);
+    for (int minute = 1; minute <= 11; minute++) {
+      double seconds = minute < 11 ? usualSeconds : 4 * usualSeconds;
+      learner.observe(
+          new Sample(60L * minute, 60, rate, 1, 1, 0, 0, seconds, false),
+          new CapacityLearner.Conditions(objective, usualSeconds, seconds, 120, true));
+    }
+
+    assertThat(learner.trialReplicas(rate)).isEqualTo(tried ? 2 : 0);
+  }
+
   @Test
   void whatIsSavedInATrialIsReadAgain() {
     PlayedReplicas played = learned(ReplicaKind.SINGLE);
