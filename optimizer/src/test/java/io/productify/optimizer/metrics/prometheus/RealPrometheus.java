@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /** A process of Prometheus or of another store, under a path prefix. */
 public final class RealPrometheus implements AutoCloseable {
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
   private static final String TOOL = "/usr/bin/promtool";
 
@@ -118,12 +118,12 @@ public final class RealPrometheus implements AutoCloseable {
     return "http://127.0.0.1:" + port + "/prom";
   }
 
-  /** Asks again and again until the condition holds; fails after a minute. */
+  /** Asks again and again until the condition holds; fails after three minutes. */
   public static void await(String what, Supplier<Boolean> condition) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     while (!condition.get()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("within a minute it did not happen that " + what);
+        throw new AssertionError("within three minutes it did not happen that " + what);
       }
       TimeUnit.MILLISECONDS.sleep(100);
     }

@@ -3,17 +3,12 @@ package io.productify.optimizer.metrics.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.sun.net.httpserver.HttpServer;
 import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Signal;
 import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
@@ -36,6 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RealSignalsTest {
 
   @Parameter Store store;
+
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
 
   /**
    * The second allocation's limit is what a kernel says where there is none. Of those of 128 GiB
@@ -78,25 +75,18 @@ class RealSignalsTest {
 
   @TempDir private Path directory;
   private final Vertx vertx = Vertx.vertx();
-  private HttpServer exporter;
   private RealPrometheus prometheus;
 
   @BeforeEach
-  void start() throws IOException {
-    byte[] body = SERIES.getBytes(StandardCharsets.UTF_8);
-    exporter = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    exporter.createContext(
-        "/metrics",
-        exchange -> {
-          exchange.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4");
-          exchange.sendResponseHeaders(200, body.length);
-          exchange.getResponseBody().write(body);
-          exchange.close();
-        });
-    exporter.start();
-    prometheus =
-        new RealPrometheus(
-            store, Files.createTempDirectory(directory, "store"), exporter.getAddress().getPort());
+  void start() throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(store, directory);
+    RemoteWrite series = new RemoteWrite(NOW);
+    SERIES
+        .replace("\"", "")
+        .lines()
+        .map(line -> line.split(" ", -1))
+        .forEach(line -> series.gauge(line[0], Double.parseDouble(line[1])));
+    series.to(prometheus);
   }
 
   /** A busy machine is no fault of a query. */
@@ -109,18 +99,15 @@ class RealSignalsTest {
 
   @AfterEach
   void stop() {
-    exporter.stop(0);
     prometheus.close();
     vertx.closeAndAwait();
   }
 
   @Test
-  void everySignalIsWhatTheSeriesSay() throws InterruptedException {
+  void everySignalIsWhatTheSeriesSay() {
     try (PrometheusSignals signals =
         new PrometheusSignals(
             vertx, patient(prometheus.url()), SignalSettings.defaults(), () -> {})) {
-      RealPrometheus.await("rates are known", () -> values(signals).containsKey(Signal.THROTTLE));
-      RealPrometheus.await("changes are known", () -> values(signals).containsKey(Signal.FAILED));
       Map<Signal, Double> values = values(signals);
       assertThat(values.get(Signal.AVERAGE_CPU)).isEqualTo(70, within(1e-9));
       assertThat(values.get(Signal.MAX_CPU)).isEqualTo(90, within(1e-9));
@@ -141,9 +128,9 @@ class RealSignalsTest {
       assertThat(values(signals, "none")).doesNotContainKey(Signal.ROOM);
       // Nobody was answered in the window: a mean of nothing is no mean.
       assertThat(values).doesNotContainKey(Signal.RESPONSE_MS);
-      assertThat(signals.usage("default", Instant.now()).toCompletableFuture().join())
+      assertThat(signals.usage("default", NOW).toCompletableFuture().join())
           .isEqualTo(Map.of("n1", NodeUsage.of(300, 1000).withCpu(Use.UNKNOWN)));
-      assertThat(signals.nodes(Instant.now()).toCompletableFuture().join()).hasSize(1);
+      assertThat(signals.nodes(NOW).toCompletableFuture().join()).hasSize(1);
     }
   }
 
@@ -153,7 +140,7 @@ class RealSignalsTest {
 
   private static Map<Signal, Double> values(PrometheusSignals signals, String group) {
     return signals
-        .read(new ScalingTarget(group, "shop", "server"), Instant.now())
+        .read(new ScalingTarget(group, "shop", "server"), NOW)
         .toCompletableFuture()
         .join()
         .values();
