@@ -167,7 +167,7 @@ final class Questions {
     }
   }
 
-  /** Drops the rows of the second before a kill, times the patience: the process may lose them. */
+  /** Drops the rows that a killed process may lose: its last second, more on a slow machine. */
   void forgive(double killed) {
     promised.values().removeIf(row -> row.second() > killed - stand.patience);
   }

@@ -162,8 +162,7 @@ class SeveralOptimizersTest {
             .limit(3)
             .toList();
     List<OptimizerService> optimizers = starting.stream().map(CompletableFuture::join).toList();
-    // A first request can keep an optimizer from its health check, and HAProxy would move its
-    // share.
+    // A slow first request can fail a health check, and HAProxy would move applications.
     optimizers.forEach(optimizer -> optimizer.dryRun("reactive", "exact"));
     return optimizers;
   }

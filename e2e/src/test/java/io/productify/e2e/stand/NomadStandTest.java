@@ -307,9 +307,8 @@ class NomadStandTest {
 
   @Test
   void aCountThatJobRunHasResetComesBackInOneOrder() {
-    // By its ramp alone, a plan would add one replica at a time. Before the reset it can neither
-    // add
-    // nor remove one: an order at the same moment would overwrite the reset.
+    // By its ramp alone, a plan would add one replica at a time. The limits allow no order before
+    // the reset, because one at the same moment would overwrite it.
     Policies upToSix = new Policies(1, 6, STEP, STEP);
     String scaling =
         upToSix.of(
