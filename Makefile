@@ -23,7 +23,7 @@ help-all: help ## also list the other targets and the benchmarks
 demo: ## build, then play a day of a shop in half a minute (DEMO_ARGS="--help")
 	@echo "building (a minute or two the first time) ..." >&2
 	@$(QUICK_BUILD)
-	@$(E2E) io.productify.e2e.demo.Demo $(DEMO_ARGS)
+	@optimizer/target/quarkus-app/optimizer demo $(DEMO_ARGS)
 
 demo-swarm: ## scale a real service on a swarm of three nodes on this machine (needs root and Go)
 	@echo "building (a few minutes the first time) ..." >&2

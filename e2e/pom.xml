@@ -33,7 +33,7 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- For the reactive rules and the recording of the demo. The optimizer itself runs as the process it ships. -->
+      <!-- For the reactive rules. The optimizer itself runs as the process it ships. -->
       <groupId>io.productify</groupId>
       <artifactId>optimizer</artifactId>
       <version>${project.version}</version>

@@ -9,13 +9,15 @@ import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.recorded.Trace;
 import io.productify.optimizer.metrics.recorded.TraceFile;
 import io.productify.optimizer.metrics.recorded.UnreadableTraceException;
-import io.productify.optimizer.metrics.simulated.ReplicaKind;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.RateService;
+import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.tools.backtest.Contender;
-import io.productify.optimizer.tools.backtest.PlayedService;
-import io.productify.optimizer.tools.backtest.PlayedTrace;
 import io.productify.optimizer.tools.backtest.Replay;
 import io.productify.optimizer.tools.backtest.Service;
 import java.nio.file.Path;
@@ -163,9 +165,9 @@ public final class CapacityTable {
         OptionalDouble.empty(),
         events
             ? List.of(
-                new Service.Release(secondAt(0.55), 0.7), new Service.Release(secondAt(0.8), 1))
+                new Event(Fault.RELEASE, 0.7, secondAt(0.55), secondAt(0.8) - secondAt(0.55)),
+                new Event(Fault.FAILING_DEPENDENCY, 0.5, secondAt(0.7), 1800))
             : List.of(),
-        events ? List.of(new Service.Failure(secondAt(0.7), 1800, 0.5)) : List.of(),
         true,
         guess);
   }
@@ -203,7 +205,7 @@ public final class CapacityTable {
   }
 
   private Score score(int[] replicas, Service service) {
-    PlayedService replicasOf = new PlayedService(service, played);
+    RateService replicasOf = service.playing(played, false);
     double cost = 0;
     double requests = 0;
     double bad = 0;

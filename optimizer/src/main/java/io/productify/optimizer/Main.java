@@ -7,6 +7,7 @@ import io.productify.optimizer.tools.command.Calibrate;
 import io.productify.optimizer.tools.command.Decisions;
 import io.productify.optimizer.tools.command.Doctor;
 import io.productify.optimizer.tools.command.SelectOrder;
+import io.productify.optimizer.tools.demo.Demo;
 import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -36,6 +37,7 @@ public final class Main {
     return new CommandLine(new Optimizer())
         .addSubcommand(new Serve())
         .addSubcommand(new Doctor(Clock.systemUTC()))
+        .addSubcommand(new Demo())
         .addSubcommand(new DemoExporter())
         .addSubcommand(new SelectOrder())
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))

@@ -8,8 +8,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -20,6 +22,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateChanges;
+import io.productify.optimizer.time.SystemScheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +48,8 @@ class ArchitectureTest {
     ROOT + "tools",
     ROOT + "tools.command..",
     ROOT + "tools.exporter..",
+    ROOT + "tools.demo..",
+    ROOT + "simulation.prometheus..",
     ROOT + "metrics.http..",
     ROOT + "metrics.prometheus..",
     ROOT + "metrics.recorded..",
@@ -86,7 +91,10 @@ class ArchitectureTest {
                   ROOT + "app..",
                   ROOT + "api..",
                   ROOT + "tools.command..",
+                  ROOT + "tools.demo..",
                   ROOT + "tools.exporter.."))
+          .and()
+          .doNotBelongToAnyOf(SystemScheduler.class)
           .should()
           .callMethod(Instant.class, "now")
           .orShould()
@@ -100,6 +108,19 @@ class ArchitectureTest {
           .orShould()
           .dependOnClassesThat()
           .areAssignableTo(Clock.class);
+
+  /** A timer beside the scheduler would make a simulation depend on the machine's speed. */
+  @ArchTest
+  static final ArchRule TIMERS_GO_THROUGH_THE_SCHEDULER =
+      noClasses()
+          .that(
+              resideOutsideOfPackages(
+                  ROOT + "time", ROOT + "api..", ROOT + "decisions.sql..", ROOT + "metrics.http.."))
+          .should()
+          .callMethodWhere(
+              JavaCall.Predicates.target(
+                  HasName.Predicates.nameMatching(
+                      "orTimeout|completeOnTimeout|delayedExecutor|delayIt|ifNoItem")));
 
   @ArchTest
   static final ArchRule NO_CYCLES = slices().matching(ROOT + "(**)").should().beFreeOfCycles();
@@ -136,6 +157,7 @@ class ArchitectureTest {
   /** Each package may use only those before it. */
   private static final List<String> LAYERS =
       List.of(
+          "time",
           "metrics",
           "forecast",
           "headroom",
@@ -154,6 +176,7 @@ class ArchitectureTest {
           "decisions",
           "api",
           "app",
+          "simulation",
           "tools");
 
   private static String[] packages(List<String> layers) {

@@ -89,7 +89,8 @@ final class Replayed implements FitListener {
   private void ensemble() {
     HistorySource source =
         (target, points) -> CompletableFuture.completedStage(trace.read(points, now));
-    TreeCache trees = new TreeCache(source, TreeCache.DEFAULT_POINTS, this::fitTrees, 1);
+    TreeCache trees =
+        new TreeCache(source, TreeCache.DEFAULT_POINTS, TreeCache.Runner.on(this::fitTrees), 1);
     FitCache cache =
         new FitCache(
             new EnsembleFitter(ForecastSettings.DEFAULT, trees::treesFor),

@@ -2,7 +2,6 @@ package io.productify.e2e.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.e2e.demo.Demo;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
@@ -34,17 +33,7 @@ class DemoPicture {
     try (Scene scene = new Scene(parts, "demo-picture")) {
       Browser browser = scene.own(Browser.start(scene.path("pictures")));
       ChildProcess demo =
-          scene.start(
-              "demo",
-              List.of(
-                  parts.java(),
-                  "-Dproductify.home=" + parts.home(),
-                  "-Dproductify.work=" + scene.path("work"),
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  Demo.class.getName(),
-                  "--stay"),
-              Map.of());
+          scene.start("demo", List.of(parts.optimizer().toString(), "demo", "--stay"), Map.of());
       Matcher console = CONSOLE.matcher(demo.awaitLine(0, CONSOLE.pattern(), LIMIT));
       assertThat(console.find()).isTrue();
       // The night ends: the load is still low, and the plan goes ahead of it.

@@ -6,7 +6,6 @@ import io.productify.optimizer.engine.policy.NearestName;
 import io.productify.optimizer.nodes.NodeDemand;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.OverloadedException;
-import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.request.PlanRequest;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,15 +46,14 @@ public final class OptimizeResource {
   private static final double NEAR_MISS = 0.65;
 
   private final RequestReader reader;
-  private final PlanningDispatcher dispatcher;
+  private final Planner planner;
   private final Outcomes outcomes;
   private final NodeDemand nodes;
 
-  OptimizeResource(
-      RequestReader reader, PlanningDispatcher dispatcher, Outcomes outcomes, NodeDemand nodes) {
+  OptimizeResource(RequestReader reader, Planner planner, Outcomes outcomes, NodeDemand nodes) {
     this.nodes = nodes;
     this.reader = reader;
-    this.dispatcher = dispatcher;
+    this.planner = planner;
     this.outcomes = outcomes;
   }
 
@@ -125,7 +123,7 @@ public final class OptimizeResource {
     return reader
         .planRequest(body, tokenInHeader)
         .ifNoItem()
-        .after(dispatcher.timeLimit())
+        .after(planner.timeLimit())
         .failWith(() -> new OverloadedException("too many bodies wait to be read"))
         .map(request -> dryRun ? request.asDryRun() : request)
         .chain(request -> plan(request, arrivedNanos))
@@ -148,7 +146,7 @@ public final class OptimizeResource {
   }
 
   private Uni<Decision> plan(PlanRequest request, long arrivedNanos) {
-    return Uni.createFrom().completionStage(() -> dispatcher.answer(request, arrivedNanos));
+    return Uni.createFrom().completionStage(() -> planner.answer(request, arrivedNanos));
   }
 
   private RestResponse<OptimizeResponse> respond(OptimizeResponse body, boolean tokenInHeader) {

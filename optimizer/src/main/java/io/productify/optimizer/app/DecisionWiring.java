@@ -17,6 +17,7 @@ import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateStore;
+import io.productify.optimizer.time.Scheduler;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -75,7 +76,7 @@ class DecisionWiring {
 
   @Produces
   @Singleton
-  Store store(Clock clock) {
+  Store store(Scheduler scheduler) {
     OptimizerConfig.DecisionKeys keys = config.decisions();
     Optional<Database> database =
         DecisionKeysReader.store(
@@ -86,7 +87,7 @@ class DecisionWiring {
         new LogWriter.Settings(
             keys.queue(), Duration.ofDays(keys.retentionDays()), config.servingCapacity(), FLUSH);
     return new Store(
-        database.map(place -> new LogWriter(place, settings, clock, System::nanoTime)));
+        database.map(place -> new LogWriter(place, settings, scheduler, scheduler::nanoTime)));
   }
 
   void close(@Disposes Store store) {

@@ -11,12 +11,12 @@ import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;
+import io.productify.optimizer.time.Scheduler;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /** Builds the forecast from its configuration. */
@@ -34,20 +34,32 @@ class ForecastWiring {
 
   @Produces
   @Singleton
-  FitCache fits(FitListener listener, MetricsSource source) {
-    return new FitCache(fitter(source), config.fitCacheCapacity(), listener, System::nanoTime);
+  TreeCache.Runner treeFits() {
+    // A test clock does not wait for a thread, and its results must be repeatable.
+    boolean testClock = config.onlyTestData() && config.testClockFile().isPresent();
+    return TreeCache.Runner.on(testClock ? Runnable::run : new TreeThread(treeCapacity()));
   }
 
-  private EnsembleFitter fitter(MetricsSource source) {
+  /** The cache of the fits reports an invalid capacity. */
+  private int treeCapacity() {
+    return Math.max(1, config.fitCacheCapacity());
+  }
+
+  @Produces
+  @Singleton
+  FitCache fits(
+      FitListener listener, MetricsSource source, TreeCache.Runner treeFits, Scheduler scheduler) {
+    return new FitCache(
+        fitter(source, treeFits), config.fitCacheCapacity(), listener, scheduler::nanoTime);
+  }
+
+  private EnsembleFitter fitter(MetricsSource source, TreeCache.Runner treeFits) {
     if (!(source instanceof HistorySource histories)) {
       return new EnsembleFitter(settings(config));
     }
-    // The cache of the fits reports an invalid capacity.
-    int capacity = Math.max(1, config.fitCacheCapacity());
-    // A test clock does not wait for a thread, and its results must be repeatable.
-    boolean testClock = config.onlyTestData() && config.testClockFile().isPresent();
-    Executor executor = testClock ? Runnable::run : new TreeThread(capacity);
-    TreeCache trees = new TreeCache(histories, config.treeHistoryPoints(), executor, capacity);
+
+    TreeCache trees =
+        new TreeCache(histories, config.treeHistoryPoints(), treeFits, treeCapacity());
     return new EnsembleFitter(settings(config), trees::treesFor);
   }
 

@@ -29,6 +29,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.health.Readiness;
@@ -111,10 +112,14 @@ class GuardWiring {
               throw new IllegalArgumentException(
                   "optimizer.nodes-from must be nomad or prometheus, was " + config.nodesFrom());
         };
+    return signalCollector(signals, new NodeShare(nodes, metrics::warn), metrics::warn);
+  }
+
+  SignalCollector signalCollector(
+      SignalSource signals, SignalCollector.NodeTargets nodes, Consumer<String> warnings) {
     Supplier<PolicyCatalog> policies =
         config.policyFile().map(PolicyFile::at).orElse(() -> PolicyCatalog.EMPTY);
-    return new SignalCollector(
-        signals, new NodeShare(nodes, metrics::warn), new PolicyResolver(policies, metrics::warn));
+    return new SignalCollector(signals, nodes, new PolicyResolver(policies, warnings));
   }
 
   @Produces

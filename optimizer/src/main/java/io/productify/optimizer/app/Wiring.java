@@ -36,6 +36,8 @@ import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.safety.SafetyShell;
 import io.productify.optimizer.serving.ServingStates;
 import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.time.Scheduler;
+import io.productify.optimizer.time.SystemScheduler;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -48,6 +50,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -73,6 +76,12 @@ class Wiring {
         .filter(file -> config.onlyTestData())
         .map(file -> new FileClock(Path.of(file)).withZone(ZoneOffset.UTC))
         .orElseGet(Clock::systemUTC);
+  }
+
+  @Produces
+  @Singleton
+  Scheduler scheduler(Clock clock) {
+    return new SystemScheduler(clock);
   }
 
   @Produces
@@ -139,12 +148,16 @@ class Wiring {
   @Produces
   @Singleton
   PlanningDispatcher dispatcher(
-      PlanningPipeline pipeline, Threads threads, Clock clock, MeterRegistry meters) {
+      PlanningPipeline pipeline,
+      Threads threads,
+      Clock clock,
+      Scheduler scheduler,
+      MeterRegistry meters) {
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
             pipeline,
-            new PlanningDispatcher.Bounds(config.maxQueuedRequests(), config.requestTimeoutMs()),
-            new PlanningDispatcher.Clocks(DecisionWiring.stamps(clock), System::nanoTime),
+            bounds(),
+            new PlanningDispatcher.Clocks(DecisionWiring.stamps(clock), scheduler),
             threads.late());
     Gauge.builder("pfy_optimizer_requests_under_way", dispatcher, PlanningDispatcher::underWay)
         .description("different planning requests that are not answered yet")
@@ -156,18 +169,36 @@ class Wiring {
     return dispatcher;
   }
 
+  PlanningDispatcher.Bounds bounds() {
+    return new PlanningDispatcher.Bounds(config.maxQueuedRequests(), config.requestTimeoutMs());
+  }
+
+  @Produces
+  @Singleton
+  PlanningSettings settings(EngineRegistry engines) {
+    return new PlanningSettings(
+        engines, parameters(config), PrometheusWiring.window(config).stepSeconds());
+  }
+
   @Produces
   @Singleton
   PlanningPipeline pipeline(
-      EngineRegistry engines,
+      PlanningSettings settings,
       MetricsCollector collector,
       Forecaster forecaster,
       SafetyShell shell,
       Committer committer,
       Threads threads) {
-    PlanningSettings settings =
-        new PlanningSettings(
-            engines, parameters(config), PrometheusWiring.window(config).stepSeconds());
+    return pipelineOn(threads.compute(), settings, collector, forecaster, shell, committer);
+  }
+
+  PlanningPipeline pipelineOn(
+      Executor compute,
+      PlanningSettings settings,
+      MetricsCollector collector,
+      Forecaster forecaster,
+      SafetyShell shell,
+      Committer committer) {
     CostModel costs =
         new CostModel(
             new CostModel.Coefficients(config.costCpuCapacity(), config.costMemCapacity()),
@@ -181,7 +212,7 @@ class Wiring {
         new Sizer(PrometheusWiring.demandModel(config), costs),
         new PlanGuard(shell),
         committer,
-        threads.compute());
+        compute);
   }
 
   /**
@@ -232,10 +263,11 @@ class Wiring {
       MetricsSource source,
       Calendars calendars,
       SignalCollector signals,
-      Objectives.Source objectives) {
+      Objectives.Source objectives,
+      Scheduler scheduler) {
     return new MetricsCollector(
         new MetricsCollector.Sources(
-            source, histories(source), calendars::forApp, signals, objectives),
+            source, histories(source, scheduler), calendars::forApp, signals, objectives),
         new ReadingRules(
             PrometheusWiring.series(config).requestCounter(), config.stalenessSeconds()),
         new MetricsCollector.Defaults(
@@ -244,7 +276,7 @@ class Wiring {
             new Allocation(config.fallbackCpuAlloc(), config.fallbackMemAlloc())));
   }
 
-  private HistoryMemory histories(MetricsSource source) {
+  private HistoryMemory histories(MetricsSource source, Scheduler scheduler) {
     HistorySource histories =
         source instanceof HistorySource both
             ? both
@@ -258,7 +290,7 @@ class Wiring {
         histories,
         settings,
         config.servingCapacity(),
-        PrometheusWiring.endpoint(config).patience());
+        PrometheusWiring.endpoint(config).patience(scheduler));
   }
 
   @Produces

@@ -70,4 +70,9 @@ public final class SimulatedReplicas {
     }
     ready -= left;
   }
+
+  /** Removes replicas that serve. */
+  public void crash(int replicas) {
+    ready = Math.max(0, ready - replicas);
+  }
 }

@@ -5,16 +5,15 @@ import io.productify.optimizer.request.LateException;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.StageTimer;
+import io.productify.optimizer.time.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -55,9 +54,9 @@ public final class PlanningDispatcher {
    * Sources of time and of decision ids.
    *
    * @param stamps gives each decision its time and id
-   * @param nanoTime a monotonic clock, nanoseconds
+   * @param scheduler ends a request at its time limit
    */
-  public record Clocks(Supplier<DecisionStamp> stamps, LongSupplier nanoTime) {}
+  public record Clocks(Supplier<DecisionStamp> stamps, Scheduler scheduler) {}
 
   /**
    * @param pipeline answers the requests
@@ -75,7 +74,7 @@ public final class PlanningDispatcher {
 
   /** Answers a request that arrives now. */
   public CompletionStage<Decision> answer(PlanRequest request) {
-    return answer(request, clocks.nanoTime().getAsLong());
+    return answer(request, clocks.scheduler().nanoTime());
   }
 
   /**
@@ -104,16 +103,17 @@ public final class PlanningDispatcher {
   }
 
   private CompletableFuture<Decision> begin(PlanRequest request, long arrivedNanos) {
-    StageTimer timer = new StageTimer(clocks.nanoTime(), arrivedNanos, bounds.timeLimitMillis());
+    StageTimer timer =
+        new StageTimer(clocks.scheduler()::nanoTime, arrivedNanos, bounds.timeLimitMillis());
     PlanningContext context = pipeline.settings().context(request, clocks.stamps().get(), timer);
     admit(context);
     CompletableFuture<Decision> planned =
         CompletableFuture.completedFuture(context)
             .thenCompose(pipeline::plan)
             .whenComplete((plan, failure) -> admitted.decrementAndGet());
-    return planned
-        .copy()
-        .orTimeout(Math.max(0, timer.remainingMillis()), TimeUnit.MILLISECONDS)
+    return clocks
+        .scheduler()
+        .within(Duration.ofMillis(Math.max(0, timer.remainingMillis())), planned.copy())
         .exceptionallyAsync(failure -> lateOrFailed(context, failure), late)
         .thenCompose(pipeline.committer()::flush);
   }

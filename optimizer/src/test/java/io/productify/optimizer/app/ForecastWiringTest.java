@@ -11,6 +11,7 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings.Transform;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
 import io.productify.optimizer.forecast.sarimax.SeasonalOrder;
+import io.productify.optimizer.time.SystemScheduler;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.Map;
@@ -116,7 +117,13 @@ class ForecastWiringTest {
   void refusesACacheOfNothing(String capacity) {
     ForecastWiring wiring =
         new ForecastWiring(config(Map.of("optimizer.fit-cache-capacity", capacity)));
-    assertThatThrownBy(() -> wiring.fits(new FitListener() {}, query -> new CompletableFuture<>()))
+    assertThatThrownBy(
+            () ->
+                wiring.fits(
+                    new FitListener() {},
+                    query -> new CompletableFuture<>(),
+                    wiring.treeFits(),
+                    SystemScheduler.DEFAULT))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("optimizer.fit-cache-capacity must be at least 1, was " + capacity);
   }

@@ -3,7 +3,7 @@ package io.productify.optimizer.capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.productify.optimizer.metrics.simulated.ReplicaKind;
+import io.productify.optimizer.simulation.service.ReplicaKind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

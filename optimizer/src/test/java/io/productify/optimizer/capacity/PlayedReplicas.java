@@ -1,8 +1,8 @@
 package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.metrics.LatencyObjective;
-import io.productify.optimizer.metrics.simulated.ReplicaKind;
-import io.productify.optimizer.metrics.simulated.ReplicaModel;
+import io.productify.optimizer.simulation.service.ReplicaKind;
+import io.productify.optimizer.simulation.service.ReplicaModel;
 import java.util.Optional;
 
 /** A learner beside replicas that queue, whose count follows it with one step of delay. */

@@ -11,6 +11,7 @@ import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.time.SystemScheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +108,7 @@ class ObserveModeTest {
                 Runnable::run),
             new PlanningDispatcher.Bounds(10, 20),
             new PlanningDispatcher.Clocks(
-                () -> new DecisionStamp("id", Pipelines.NOW), System::nanoTime),
+                () -> new DecisionStamp("id", Pipelines.NOW), SystemScheduler.DEFAULT),
             Runnable::run);
     Decision late =
         dispatcher.answer(Pipelines.request(30, ONE_TO_TWENTY)).toCompletableFuture().join();

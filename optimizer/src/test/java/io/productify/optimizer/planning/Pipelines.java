@@ -36,6 +36,7 @@ import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.request.StageTimer;
 import io.productify.optimizer.safety.SafetyShell;
+import io.productify.optimizer.simulation.VirtualScheduler;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
@@ -113,7 +114,8 @@ final class Pipelines {
     return new PlanningDispatcher(
         pipeline(source(window(250)), deciders, Runnable::run),
         new PlanningDispatcher.Bounds(100, AN_HOUR_MILLIS),
-        new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", NOW), () -> 0),
+        new PlanningDispatcher.Clocks(
+            () -> new DecisionStamp("id", NOW), new VirtualScheduler(Pipelines.NOW)),
         Runnable::run);
   }
 

@@ -13,6 +13,9 @@ import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.simulation.VirtualScheduler;
+import io.productify.optimizer.time.SystemScheduler;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class PlanningDispatcherTest {
@@ -101,14 +103,16 @@ class PlanningDispatcherTest {
 
   @Test
   void aRequestThatThePipelineFindsLateIsAHoldTooAndNoFailure() throws Exception {
-    AtomicLong aMinuteACall = new AtomicLong();
+    VirtualScheduler time = new VirtualScheduler(Pipelines.NOW);
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
-            Pipelines.pipeline(Pipelines.source(Pipelines.window(900))),
+            Pipelines.pipeline(
+                query -> {
+                  time.spend(Duration.ofMinutes(1));
+                  return Pipelines.source(Pipelines.window(900)).read(query);
+                }),
             new PlanningDispatcher.Bounds(10, 59_000),
-            new PlanningDispatcher.Clocks(
-                () -> new DecisionStamp("id", Pipelines.NOW),
-                () -> aMinuteACall.addAndGet(60_000_000_000L)),
+            new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", Pipelines.NOW), time),
             Runnable::run);
     Decision answer = dispatcher.answer(request(5)).toCompletableFuture().get();
     assertThat(answer.desired()).containsExactly(5, 5, 5, 5);
@@ -140,7 +144,7 @@ class PlanningDispatcherTest {
             Pipelines.pipeline(source, deciders, Runnable::run),
             new PlanningDispatcher.Bounds(10, LONG_ENOUGH_MILLIS),
             new PlanningDispatcher.Clocks(
-                () -> new DecisionStamp("id", Pipelines.NOW), System::nanoTime),
+                () -> new DecisionStamp("id", Pipelines.NOW), SystemScheduler.DEFAULT),
             Runnable::run);
     dispatcher.answer(request(3));
     dispatcher.answer(request(3));
@@ -166,7 +170,8 @@ class PlanningDispatcherTest {
         Pipelines.pipeline(source),
         new PlanningDispatcher.Bounds(maxUnderWay, timeLimitMillis),
         new PlanningDispatcher.Clocks(
-            () -> new DecisionStamp("decision " + decisions++, Pipelines.NOW), System::nanoTime),
+            () -> new DecisionStamp("decision " + decisions++, Pipelines.NOW),
+            SystemScheduler.DEFAULT),
         Runnable::run);
   }
 

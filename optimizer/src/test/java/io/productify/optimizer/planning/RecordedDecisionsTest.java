@@ -20,6 +20,7 @@ import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanRequest.Check;
 import io.productify.optimizer.request.Stage;
+import io.productify.optimizer.simulation.VirtualScheduler;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateRecord;
 import java.util.ArrayList;
@@ -170,7 +171,8 @@ class RecordedDecisionsTest {
     return new PlanningDispatcher(
         pipeline,
         new PlanningDispatcher.Bounds(underWay, 3_600_000),
-        new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", Pipelines.NOW), () -> 0),
+        new PlanningDispatcher.Clocks(
+            () -> new DecisionStamp("id", Pipelines.NOW), new VirtualScheduler(Pipelines.NOW)),
         Runnable::run);
   }
 

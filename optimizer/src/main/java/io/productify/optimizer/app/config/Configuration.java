@@ -2,13 +2,16 @@ package io.productify.optimizer.app.config;
 
 import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.ConfigValidationException;
+import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /** Sets up the reading of the configuration, in the same way for the service and for commands. */
 public final class Configuration implements SmallRyeConfigBuilderCustomizer {
@@ -45,6 +48,16 @@ public final class Configuration implements SmallRyeConfigBuilderCustomizer {
       throw new IllegalArgumentException(
           e.getProblem(0).getMessage().replaceFirst("^[\\w.]+Exception: ", ""), e);
     }
+  }
+
+  /** Returns the defaults with some keys, whatever the environment and the files say. */
+  public static OptimizerConfig of(Map<String, String> keys) {
+    return new SmallRyeConfigBuilder()
+        .addDefaultInterceptors()
+        .withSources(new PropertiesConfigSource(keys, "given", ConfigSource.DEFAULT_ORDINAL))
+        .withMapping(OptimizerConfig.class)
+        .build()
+        .getConfigMapping(OptimizerConfig.class);
   }
 
   private static SmallRyeConfigBuilder builder() {

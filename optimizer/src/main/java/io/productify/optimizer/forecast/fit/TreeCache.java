@@ -13,13 +13,16 @@ import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Keeps the boosted trees of each application, and has an executor fit new ones. A fit reads weeks
- * of load at the step of the window, and drops them afterwards. Thread-safe.
+ * Keeps the boosted trees of each application, and has a runner fit new ones. A fit reads weeks of
+ * load at the step of the window, and drops them afterwards. Thread-safe.
  */
 public final class TreeCache {
 
@@ -40,10 +43,21 @@ public final class TreeCache {
 
   private final HistorySource source;
   private final int points;
-  private final Executor executor;
+  private final Runner runner;
 
   /** By application. */
   private final Map<String, Slot> slots;
+
+  /** Port: runs fits in the background. A fit waits until its load is read. */
+  public interface Runner {
+    void run(
+        Supplier<CompletableFuture<LoadWindow>> read, Consumer<CompletableFuture<LoadWindow>> fit);
+
+    /** Returns a runner whose threads wait for the load. */
+    static Runner on(Executor executor) {
+      return (read, fit) -> executor.execute(() -> fit.accept(read.get()));
+    }
+  }
 
   /** The part of a task that a fit needs; a waiting fit holds no load. */
   private record Order(ScalingTarget target, TimeGrid window, LocalCalendar calendar) {}
@@ -63,18 +77,17 @@ public final class TreeCache {
 
   /**
    * @param points most points of history that a fit reads; 0 for no trees
-   * @param executor runs the fits, which wait for the source; results are repeatable if it runs
-   *     them at once
+   * @param runner runs the fits
    * @param capacity applications at most, at least 1
    */
-  public TreeCache(HistorySource source, int points, Executor executor, int capacity) {
+  public TreeCache(HistorySource source, int points, Runner runner, int capacity) {
     if (points < 0 || points > MOST_POINTS) {
       throw new IllegalArgumentException(
           "optimizer.tree-history-points must be 0 to " + MOST_POINTS + ", was " + points);
     }
     this.source = source;
     this.points = points;
-    this.executor = executor;
+    this.runner = runner;
     this.slots = BoundedMap.leastRecentlyUsed(capacity);
   }
 
@@ -90,7 +103,7 @@ public final class TreeCache {
     Slot slot = slotFor(new Order(task.target(), window, task.past().calendar()));
     if (startsWaiting(slot)) {
       try {
-        executor.execute(() -> fit(slot));
+        runner.run(() -> read(newest(slot)), load -> fit(slot, load));
       } catch (RejectedExecutionException full) {
         keep(slot, Optional.empty(), RETRY_SECONDS);
       }
@@ -114,15 +127,16 @@ public final class TreeCache {
     return starts;
   }
 
-  private void fit(Slot slot) {
-    Order order;
-    synchronized (this) {
-      order = slot.newest;
-    }
+  private synchronized Order newest(Slot slot) {
+    return slot.newest;
+  }
+
+  private void fit(Slot slot, CompletableFuture<LoadWindow> load) {
+    Order order = newest(slot);
     Optional<TreeModel> model = Optional.empty();
     int pauseSeconds = REFIT_SECONDS;
     try {
-      model = TreeModel.fit(read(order), order.calendar(), order.window().length());
+      model = TreeModel.fit(load.join(), order.calendar(), order.window().length());
     } catch (CompletionException unreadable) {
       // The source has reported its failure.
       pauseSeconds = RETRY_SECONDS;
@@ -139,28 +153,31 @@ public final class TreeCache {
   }
 
   /** Reads the load up to the end of the window, without the calendar's events. */
-  private LoadWindow read(Order order) {
+  private CompletableFuture<LoadWindow> read(Order order) {
     TimeGrid window = order.window();
     int step = window.stepSeconds();
     double[] rates = new double[Math.min(points, LONGEST_SECONDS / step)];
     Arrays.fill(rates, Double.NaN);
     TimeGrid grid =
         new TimeGrid(window.epochSecondAt(window.length() - rates.length), step, rates.length);
+    CompletableFuture<Void> parts = CompletableFuture.completedFuture(null);
     for (int first = 0; first < rates.length; first += POINTS_OF_A_QUERY) {
       TimeGrid part =
           new TimeGrid(
               grid.epochSecondAt(first), step, Math.min(POINTS_OF_A_QUERY, rates.length - first));
-      Optional<double[]> read =
-          source
-              .rates(order.target(), part)
-              .toCompletableFuture()
-              .join()
-              .column(Series.REQUEST_RATE);
-      if (read.isPresent()) {
-        System.arraycopy(read.get(), 0, rates, first, part.length());
-      }
+      int at = first;
+      parts =
+          parts
+              .thenCompose(done -> source.rates(order.target(), part))
+              .thenAccept(
+                  read ->
+                      read.column(Series.REQUEST_RATE)
+                          .ifPresent(
+                              column -> System.arraycopy(column, 0, rates, at, part.length())));
     }
-    return new LoadWindow(grid, new EventScaling(order.calendar()).usual(grid, rates))
-        .fromFirstSample();
+    return parts.thenApply(
+        done ->
+            new LoadWindow(grid, new EventScaling(order.calendar()).usual(grid, rates))
+                .fromFirstSample());
   }
 }

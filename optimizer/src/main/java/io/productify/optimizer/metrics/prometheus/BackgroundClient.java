@@ -1,7 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.smallrye.mutiny.Uni;
-import io.vertx.mutiny.core.Vertx;
 import java.util.function.BiFunction;
 
 /**
@@ -15,17 +14,18 @@ final class BackgroundClient implements AutoCloseable {
   /** After a restart, the histories of thousands of applications wait here. */
   private static final long PATIENCE_MILLIS = 600_000;
 
-  private final PrometheusClient client;
-  private final ReadingQueue queue = new ReadingQueue(READS_AT_ONCE, PATIENCE_MILLIS);
+  private final QueryApi client;
+  private final ReadingQueue queue;
 
-  BackgroundClient(Vertx vertx, PrometheusSettings settings, Runnable onAnswer) {
+  BackgroundClient(QueryApi.Connector connector, PrometheusSettings settings) {
     Endpoint endpoint = settings.endpoint();
     int timeoutMs = Math.max(endpoint.timeoutMs(), settings.limits().backgroundTimeoutMs());
-    this.client = new PrometheusClient(vertx, endpoint.at(endpoint.url(), timeoutMs), onAnswer);
+    this.client = connector.open(endpoint.at(endpoint.url(), timeoutMs));
+    this.queue = new ReadingQueue(READS_AT_ONCE, PATIENCE_MILLIS, connector.scheduler());
   }
 
   /** Runs queries in the dialect of the store, as soon as it is their turn. */
-  <T> Uni<T> run(BiFunction<PrometheusClient, Dialect, Uni<T>> queries) {
+  <T> Uni<T> run(BiFunction<QueryApi, Dialect, Uni<T>> queries) {
     return queue.run(() -> client.inDialect(dialect -> queries.apply(client, dialect)));
   }
 

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * @param nativeHistograms {@code histogram_count} and {@code histogram_sum}: Prometheus 2.40
  * @param dottedLabels names of labels in quotes: Prometheus 3
  */
-record Dialect(boolean nativeHistograms, boolean dottedLabels) {
+public record Dialect(boolean nativeHistograms, boolean dottedLabels) {
 
   /** Assumed until the store refuses a query. */
   static final Dialect NEWEST = new Dialect(true, true);

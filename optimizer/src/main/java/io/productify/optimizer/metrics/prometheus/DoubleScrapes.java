@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.Comparator;
@@ -47,12 +48,12 @@ final class DoubleScrapes {
 
   private static final long PATIENCE_MILLIS = 60_000;
 
-  private final PrometheusClient client;
+  private final QueryApi client;
   private final SeriesSettings series;
   private final int scrapeSeconds;
 
   /** One query at a time, since no request waits for the answer. */
-  private final ReadingQueue queue = new ReadingQueue(1, PATIENCE_MILLIS);
+  private final ReadingQueue queue;
 
   private final OnceLog log = new OnceLog(Logger.getLogger(DoubleScrapes.class));
 
@@ -106,7 +107,8 @@ final class DoubleScrapes {
     }
   }
 
-  DoubleScrapes(PrometheusClient client, PrometheusSettings settings) {
+  DoubleScrapes(QueryApi client, PrometheusSettings settings, Scheduler scheduler) {
+    this.queue = new ReadingQueue(1, PATIENCE_MILLIS, scheduler);
     this.client = client;
     this.series = settings.series();
     this.scrapeSeconds = settings.window().scrapeIntervalSeconds();

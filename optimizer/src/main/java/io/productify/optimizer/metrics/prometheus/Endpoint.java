@@ -1,18 +1,17 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.http.Connection;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.productify.optimizer.time.Scheduler;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,9 +73,8 @@ public record Endpoint(
   }
 
   /** Returns an executor that runs each task after the time limit. */
-  public Executor patience() {
-    return CompletableFuture.delayedExecutor(
-        timeoutMs, TimeUnit.MILLISECONDS, Infrastructure.getDefaultExecutor());
+  public Executor patience(Scheduler scheduler) {
+    return scheduler.after(Duration.ofMillis(timeoutMs));
   }
 
   /** Returns this endpoint with another address and time limit. */

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads the nodes from the host metrics of Nomad's clients. A partial answer is a failure. */
-record NodeReader(PrometheusClient client, SignalSettings settings) {
+record NodeReader(QueryApi client, SignalSettings settings) {
 
   static final String ACTIVE = "node_status=\"ready\",node_scheduling_eligibility=\"eligible\"";
 

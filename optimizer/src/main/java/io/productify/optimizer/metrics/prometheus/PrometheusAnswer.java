@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param series the series of the answer, perhaps none
  * @param warnings warnings about a partial answer, without remarks on the query
  */
-record PrometheusAnswer(List<String> asked, List<SampleSeries> series, List<String> warnings) {
+public record PrometheusAnswer(
+    List<String> asked, List<SampleSeries> series, List<String> warnings) {
 
   /** An answer without series. */
   static final PrometheusAnswer NONE = new PrometheusAnswer(List.of(), List.of(), List.of());

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * HTTP client of the query API. Every fault becomes a {@link MetricsUnavailableException}, whose
  * message holds no credential and no text from the server.
  */
-final class PrometheusClient implements AutoCloseable {
+final class PrometheusClient implements QueryApi {
 
   /** Further queries wait for a connection. */
   static final int CONNECTIONS = 64;
@@ -86,8 +86,8 @@ final class PrometheusClient implements AutoCloseable {
     this.web = WebClient.create(vertx.getDelegate(), options);
   }
 
-  /** Returns the dialect that the store is known or assumed to understand. */
-  Dialect dialect() {
+  @Override
+  public Dialect dialect() {
     return Objects.requireNonNull(dialect.get());
   }
 
@@ -95,7 +95,8 @@ final class PrometheusClient implements AutoCloseable {
    * Runs queries, and runs them again if the store turns out to lack a part of their dialect. A
    * store that calls them invalid in words of its own gets them once without native histograms.
    */
-  <T> Uni<T> inDialect(Function<Dialect, Uni<T>> queries) {
+  @Override
+  public <T> Uni<T> inDialect(Function<Dialect, Uni<T>> queries) {
     Dialect assumed = dialect();
     return queries
         .apply(assumed)
@@ -119,13 +120,9 @@ final class PrometheusClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Asks for the samples on every point of a grid. An empty or partial answer is a success; another
-   * status than 200 or another kind of answer is a failure.
-   *
-   * @param asked names of the metrics, for messages
-   */
-  Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
+  /** Another status than 200, or another kind of answer, is a failure. */
+  @Override
+  public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
     Map<String, String> parameters =
         Map.of(
             "query", promQl,
@@ -135,8 +132,8 @@ final class PrometheusClient implements AutoCloseable {
     return ask(asked, true, grid.length() >= FEWEST_COMPRESSED_POINTS, parameters);
   }
 
-  /** Asks for the samples at one moment, with the same failures as {@link #range}. */
-  Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
+  @Override
+  public Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
     return ask(
         asked, false, true, Map.of("query", promQl, "time", Long.toString(at.getEpochSecond())));
   }

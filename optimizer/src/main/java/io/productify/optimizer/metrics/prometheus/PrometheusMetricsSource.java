@@ -39,7 +39,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private static final int READINGS_AT_ONCE = 10;
 
   private final PrometheusSettings settings;
-  private final PrometheusClient client;
+  private final QueryApi client;
   private final BackgroundClient background;
   private final ReadingQueue queue;
   private final ScrapeIntervals intervals;
@@ -65,17 +65,24 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
    */
   public PrometheusMetricsSource(
       Vertx vertx, PrometheusSettings settings, SignalSettings signalNames, Runnable onAnswer) {
+    this(QueryApi.Connector.http(vertx, onAnswer), settings, signalNames);
+  }
+
+  /** Creates a source that reads through a connector. */
+  public PrometheusMetricsSource(
+      QueryApi.Connector connector, PrometheusSettings settings, SignalSettings signalNames) {
     this.settings = settings;
-    this.client = new PrometheusClient(vertx, settings.endpoint(), onAnswer);
-    this.background = new BackgroundClient(vertx, settings, onAnswer);
-    this.queue = new ReadingQueue(READINGS_AT_ONCE, settings.endpoint().timeoutMs());
+    this.client = connector.open(settings.endpoint());
+    this.background = new BackgroundClient(connector, settings);
+    this.queue =
+        new ReadingQueue(READINGS_AT_ONCE, settings.endpoint().timeoutMs(), connector.scheduler());
     this.intervals = new ScrapeIntervals(settings);
-    this.windows = new WindowReader(client, background, settings);
+    this.windows = new WindowReader(client, background, settings, connector);
     this.signals = new SignalReader(settings, signalNames);
     this.histories = new HistoryReader(background, settings.series());
     this.withoutErrors =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
-    this.doubleScrapes = new DoubleScrapes(client, settings);
+    this.doubleScrapes = new DoubleScrapes(client, settings, connector.scheduler());
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.productify.optimizer.metrics.SignalSource;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -42,21 +44,29 @@ public final class PrometheusSignals
 
   private final SignalSettings settings;
   private final PrometheusSettings prometheus;
-  private final PrometheusClient client;
+  private final QueryApi client;
   private final BackgroundClient background;
   private final SignalReader signals;
   private final NodeReader nodes;
   private final ScrapeIntervals intervals;
   private final Duration soon;
+  private final Scheduler scheduler;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
 
   /** Opens no connection yet. */
   public PrometheusSignals(
       Vertx vertx, PrometheusSettings prometheus, SignalSettings settings, Runnable onAnswer) {
+    this(QueryApi.Connector.http(vertx, onAnswer), prometheus, settings);
+  }
+
+  /** Creates a source that reads through a connector. */
+  public PrometheusSignals(
+      QueryApi.Connector connector, PrometheusSettings prometheus, SignalSettings settings) {
+    this.scheduler = connector.scheduler();
     this.settings = settings;
     this.prometheus = prometheus;
-    this.client = new PrometheusClient(vertx, prometheus.endpoint(), onAnswer);
-    this.background = new BackgroundClient(vertx, prometheus, onAnswer);
+    this.client = connector.open(prometheus.endpoint());
+    this.background = new BackgroundClient(connector, prometheus);
     this.signals = new SignalReader(prometheus, settings);
     this.nodes = new NodeReader(client, settings);
     this.intervals = new ScrapeIntervals(prometheus);
@@ -64,7 +74,7 @@ public final class PrometheusSignals
   }
 
   Executor patience() {
-    return prometheus.endpoint().patience();
+    return prometheus.endpoint().patience(scheduler);
   }
 
   private SignalQueries queries(Dialect dialect) {
@@ -110,20 +120,19 @@ public final class PrometheusSignals
         SignalReader.OF_ALLOCATIONS.contains(signal)
             ? " unless %s > 1".formatted(queries.jobs(target))
             : "";
-    return Optional.ofNullable(queries.of(target).get(signal))
-        .map(query -> find(signal.label(), query + ofOneJob, now))
-        .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
-        .ifNoItem()
-        .after(soon)
-        .recoverWithItem(PrometheusAnswer.NONE)
-        .map(
-            answer -> {
-              double value = value(answer.series());
-              return answer.whole() && value >= 0
-                  ? OptionalDouble.of(value)
-                  : OptionalDouble.empty();
-            })
-        .subscribeAsCompletionStage();
+    CompletableFuture<OptionalDouble> read =
+        Optional.ofNullable(queries.of(target).get(signal))
+            .map(query -> find(signal.label(), query + ofOneJob, now))
+            .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
+            .map(
+                answer -> {
+                  double value = value(answer.series());
+                  return answer.whole() && value >= 0
+                      ? OptionalDouble.of(value)
+                      : OptionalDouble.empty();
+                })
+            .subscribeAsCompletionStage();
+    return scheduler.within(soon, read).exceptionally(late -> OptionalDouble.empty());
   }
 
   /** Returns the first value of some series; {@code NaN} if there is none. */
@@ -175,7 +184,7 @@ public final class PrometheusSignals
   }
 
   private static Uni<UsageHistory> history(
-      PrometheusClient client, Map<Usage, String> asked, TimeGrid grid) {
+      QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
     List<Uni<Map.Entry<Usage, double[]>>> columns =
         asked.entrySet().stream()
             .map(query -> column(client, query.getKey(), query.getValue(), grid))
@@ -192,7 +201,7 @@ public final class PrometheusSignals
   }
 
   private static Uni<Map.Entry<Usage, double[]>> column(
-      PrometheusClient client, Usage usage, String query, TimeGrid grid) {
+      QueryApi client, Usage usage, String query, TimeGrid grid) {
     double unit =
         switch (usage) {
           case RESPONSE_SECONDS -> SECONDS_PER_MILLI;

@@ -1,13 +1,14 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ final class ReadingQueue {
 
   private final int most;
   private final long patienceMillis;
+  private final Scheduler scheduler;
   private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
   private int running;
 
@@ -27,7 +29,8 @@ final class ReadingQueue {
    * @param most readings at once, at least 1
    * @param patienceMillis longest wait for the start of a reading, milliseconds
    */
-  ReadingQueue(int most, long patienceMillis) {
+  ReadingQueue(int most, long patienceMillis, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.most = most;
     this.patienceMillis = patienceMillis;
   }
@@ -49,7 +52,7 @@ final class ReadingQueue {
       return CompletableFuture.completedStage(null);
     }
     CompletableFuture<Void> permit =
-        new CompletableFuture<Void>().orTimeout(patienceMillis, TimeUnit.MILLISECONDS);
+        scheduler.within(Duration.ofMillis(patienceMillis), new CompletableFuture<>());
     waiting.add(permit);
     return permit;
   }

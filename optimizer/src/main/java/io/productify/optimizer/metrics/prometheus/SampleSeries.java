@@ -12,7 +12,7 @@ import java.util.Map;
  * @param epochSeconds time of each sample, UTC epoch seconds
  * @param values value of each sample, {@code NaN} where it is missing
  */
-record SampleSeries(Map<String, String> labels, double[] epochSeconds, double[] values) {
+public record SampleSeries(Map<String, String> labels, double[] epochSeconds, double[] values) {
 
   /**
    * Seconds after its last sample in which a series counts as interrupted and not as ended: the

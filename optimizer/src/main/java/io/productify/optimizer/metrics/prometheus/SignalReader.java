@@ -62,7 +62,7 @@ final class SignalReader {
    * @param asked names of the metrics, for messages
    */
   Uni<PrometheusAnswer> ask(
-      PrometheusClient client, List<String> asked, Map<String, String> queries, Instant now) {
+      QueryApi client, List<String> asked, Map<String, String> queries, Instant now) {
     Dialect assumed = client.dialect();
     return client
         .instant(asked, PromQl.together(queries), now)
@@ -83,7 +83,7 @@ final class SignalReader {
   }
 
   private Uni<PrometheusAnswer> alone(
-      PrometheusClient client, Map.Entry<String, String> query, Instant now) {
+      QueryApi client, Map.Entry<String, String> query, Instant now) {
     return orNothing(
         query.getKey(),
         client.instant(List.of(query.getKey()), PromQl.together(Map.ofEntries(query)), now));

@@ -25,11 +25,11 @@ final class WindowReader {
   private static final int PART_POINTS = 240;
   private static final int WHOLE_READS_AT_ONCE = 3;
 
-  private final PrometheusClient client;
+  private final QueryApi client;
   private final BackgroundClient background;
   private final SeriesSettings series;
   private final WindowCache windows;
-  private final Duration patience;
+  private final Uni<Void> patience;
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
   private final Set<String> filling = ConcurrentHashMap.newKeySet();
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
@@ -41,13 +41,18 @@ final class WindowReader {
     }
   }
 
-  WindowReader(PrometheusClient client, BackgroundClient background, PrometheusSettings settings) {
+  WindowReader(
+      QueryApi client,
+      BackgroundClient background,
+      PrometheusSettings settings,
+      QueryApi.Connector connector) {
     this.client = client;
     this.background = background;
     this.series = settings.series();
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
-    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    this.patience =
+        connector.delay(Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2));
   }
 
   Uni<ScrapedLoad> read(ScalingTarget target, TimeGrid whole, RateSpans spans) {
@@ -95,7 +100,7 @@ final class WindowReader {
             .any()
             .of(
                 atOnce.onFailure(PrometheusClient::isTooMuch).recoverWithUni(inParts),
-                Uni.createFrom().voidItem().onItem().delayIt().by(patience).replaceWith(inParts));
+                patience.replaceWith(inParts));
     return Uni.createFrom()
         .deferred(
             () ->
@@ -132,7 +137,7 @@ final class WindowReader {
     return client.inDialect(dialect -> query(client, load, grid, dialect));
   }
 
-  private Uni<ScrapedLoad> query(PrometheusClient by, Load load, TimeGrid grid, Dialect dialect) {
+  private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid, Dialect dialect) {
     LoadQueries ofLoad = LoadQueries.of(series, load.target(), dialect);
     Map<String, String> queries = new LinkedHashMap<>();
     ofLoad

@@ -9,18 +9,33 @@ import java.util.Optional;
  *
  * @param scrapeIntervalSeconds the usual time between two scrapes, which is the shortest step, 1 to
  *     3600 seconds
- * @param trainingWindowMinutes length of the window, 1 to 44640 minutes (31 days)
+ * @param stepSeconds time between two points of the window
+ * @param points length of the window
  * @param fullRefreshSeconds longest time between two reads of the whole window, 0 to 86400 seconds;
  *     in between only its end is read
  */
 public record WindowSettings(
-    int scrapeIntervalSeconds, int trainingWindowMinutes, int fullRefreshSeconds) {
+    int scrapeIntervalSeconds, int stepSeconds, int points, int fullRefreshSeconds) {
 
   private static final int MOST_POINTS = 10_000;
 
+  /**
+   * Creates the configured window.
+   *
+   * @param trainingWindowMinutes its length, 1 to 44640 minutes (31 days)
+   */
+  public WindowSettings(
+      int scrapeIntervalSeconds, int trainingWindowMinutes, int fullRefreshSeconds) {
+    this(
+        scrapeIntervalSeconds,
+        step(scrapeIntervalSeconds, trainingWindowMinutes),
+        Math.max(
+            1, trainingWindowMinutes * 60 / step(scrapeIntervalSeconds, trainingWindowMinutes)),
+        fullRefreshSeconds);
+  }
+
   public WindowSettings {
     requireWithin("scrape-interval-seconds", scrapeIntervalSeconds, 1, 3600);
-    requireWithin("training-window-minutes", trainingWindowMinutes, 1, 44_640);
     requireWithin("full-refresh-seconds", fullRefreshSeconds, 0, 86_400);
   }
 
@@ -36,8 +51,8 @@ public record WindowSettings(
     return new WindowSettings(15, 240, 600);
   }
 
-  /** Returns the seconds between two points of the window. */
-  public int stepSeconds() {
+  private static int step(int scrapeIntervalSeconds, int trainingWindowMinutes) {
+    requireWithin("training-window-minutes", trainingWindowMinutes, 1, 44_640);
     int windowSeconds = trainingWindowMinutes * 60;
     return Math.max(scrapeIntervalSeconds, (windowSeconds + MOST_POINTS - 1) / MOST_POINTS);
   }
@@ -62,7 +77,7 @@ public record WindowSettings(
   }
 
   TimeGrid gridEndingAt(Instant now) {
-    int points = Math.max(1, trainingWindowMinutes * 60 / stepSeconds());
+
     return TimeGrid.endingAt(now, stepSeconds(), points);
   }
 }

@@ -1,17 +1,14 @@
 package io.productify.optimizer.metrics.recorded;
 
 import io.productify.optimizer.metrics.Allocation;
-import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
-import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.metrics.simulated.DemoShop;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -26,8 +23,7 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>A recording is played in a loop, also before {@code start}: its last row is the newest one at
  * {@code start}. An application gets the recording with its own name, or else the diurnal one. As
- * in Nomad, there is no allocation while no replica runs. If the policy of {@code bookshop} names a
- * load, its requests are served by a {@link DemoShop}, and their outcomes are counted.
+ * in Nomad, there is no allocation while no replica runs.
  */
 public final class RecordedMetricsSource implements MetricsSource, HistorySource {
 
@@ -36,16 +32,10 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
       List.of("diurnal", "bursty", "idle", "queue-heavy", "cold-start", "bookshop");
 
   private static final double LAST_ROW_SECONDS = 60;
-  private static final int MOST_SHOPS = 10_000;
 
   private final RecordedSettings settings;
   private final Instant start;
   private final Map<String, Recording> recordings = new LinkedHashMap<>();
-
-  /** The newest requests for outcomes, because they alone tell how many replicas served. */
-  private final Map<ScalingTarget, Told> counts = BoundedMap.leastRecentlyUsed(MOST_SHOPS);
-
-  private record Told(long epochSecond, int running, int served) {}
 
   /**
    * Loads all recordings, which takes seconds.
@@ -71,34 +61,7 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
             ? Optional.empty()
             : recording.allocation(position(grid.endEpochSecond()));
     return CompletableFuture.completedFuture(
-        new MetricsReading(new MetricsWindow(grid, columns), allocation)
-            .with(query.outcomes().flatMap(asked -> outcomes(query, grid))));
-  }
-
-  @Override
-  public boolean countsErrors(ScalingTarget target) {
-    return target.name().equals("bookshop") && target.identity().load().isPresent();
-  }
-
-  /** Removed replicas stop at once, and added ones serve from the next step on. */
-  private synchronized Optional<Outcomes> outcomes(MetricsQuery query, TimeGrid grid) {
-    long end = grid.endEpochSecond();
-    int running = query.currentReplicas();
-    Told told =
-        counts.merge(
-            query.target(),
-            new Told(end, running, running),
-            (before, now) ->
-                before.epochSecond() == end
-                    ? before
-                    : new Told(end, running, Math.min(before.running(), running)));
-    double rate = recordingOf(query.target()).value(Series.REQUEST_RATE, position(end));
-    return Optional.of(
-        DemoShop.outcomes(
-            (long) Math.floor(position(end) / LAST_ROW_SECONDS),
-            grid.stepSeconds(),
-            rate,
-            told.served()));
+        new MetricsReading(new MetricsWindow(grid, columns), allocation));
   }
 
   /**

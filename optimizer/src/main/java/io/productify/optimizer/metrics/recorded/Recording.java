@@ -21,7 +21,7 @@ import tech.tablesaw.io.csv.CsvReadOptions;
  *
  * <p>An empty cell is a missing sample.
  */
-final class Recording {
+public final class Recording {
 
   private static final int ROW_SECONDS = 60;
 
@@ -42,7 +42,7 @@ final class Recording {
   }
 
   /** Loads {@code recorded/<name>.csv} from the class path; slow the first time. */
-  static Recording load(String name) {
+  public static Recording load(String name) {
     String path = "/recorded/" + name + ".csv";
     try (InputStream in = Recording.class.getResourceAsStream(path)) {
       if (in == null) {
@@ -59,7 +59,7 @@ final class Recording {
   }
 
   /** Returns the value of a series at a position, {@code NaN} where it is missing. */
-  double value(Series series, double second) {
+  public double value(Series series, double second) {
     double[] column = columns.get(series);
     if (column == null) {
       throw new IllegalArgumentException("no column for " + series);

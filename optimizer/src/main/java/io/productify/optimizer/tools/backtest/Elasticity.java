@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 

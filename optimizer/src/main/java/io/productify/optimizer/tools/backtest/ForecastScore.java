@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -80,7 +81,13 @@ public final class ForecastScore {
    * @param forecast covers at least {@value #FARTHEST} steps
    */
   void add(long madeEpochSecond, int planned, Forecast forecast) {
-    int step = played.grid().nearestIndex(madeEpochSecond);
+    // The optimizer dates a step at a multiple of its length.
+    int step =
+        played
+            .grid()
+            .nearestIndex(
+                madeEpochSecond
+                    + Math.floorMod(played.grid().startEpochSecond(), played.stepSeconds()));
     median[step - played.first()] = forecast.median(0);
     upper[step - played.first()] = forecast.upper()[0];
     TreeSet<Integer> horizons = new TreeSet<>();

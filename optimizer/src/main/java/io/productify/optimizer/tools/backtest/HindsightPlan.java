@@ -9,6 +9,8 @@ import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Ramp;
 import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.RateService;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -54,11 +56,14 @@ final class HindsightPlan {
   }
 
   private Ledger booked(int[] counts) {
-    Ledger ledger = new Ledger(played, setup, new PlayedService(setup.service(), played));
+    Ledger ledger = new Ledger(played, setup);
+    RateService service = setup.service().playing(played, false);
     for (int i = 1; i < counts.length; i++) {
       int step = played.first() + i - 1;
       ledger.changed(counts[i] - counts[i - 1], played.grid().epochSecondAt(step));
       ledger.served(step, counts[i], 1);
+      ledger.lost(
+          service.play(played.grid().epochSecondAt(step), played.stepSeconds(), counts[i]), 1);
     }
     return ledger;
   }

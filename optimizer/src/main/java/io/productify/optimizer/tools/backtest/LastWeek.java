@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.baseline.Snapshot;
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import java.util.OptionalInt;
 
 /**

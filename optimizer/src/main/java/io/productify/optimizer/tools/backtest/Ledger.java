@@ -1,6 +1,8 @@
 package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.engine.Prices;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.Traffic;
 
 /**
  * Ledger of one autoscaler: adds up service, changes and cost. Amounts of work are in
@@ -13,7 +15,7 @@ public final class Ledger {
   private final PlayedTrace played;
   private final Prices prices;
   private final boolean carried;
-  private final PlayedService service;
+  private final boolean counted;
   private double replicaCost = Replay.Model.DEFAULT.replicaCost();
   private final int[] replicas;
   private final double[] deficit;
@@ -40,16 +42,16 @@ public final class Ledger {
    * @param carried whether unserved work waits for the next step instead of being lost
    */
   Ledger(PlayedTrace played, Prices prices, boolean carried) {
-    this(played, prices, carried, new PlayedService(Service.IDEAL, played));
+    this(played, prices, carried, false);
   }
 
-  Ledger(PlayedTrace played, Replay.Setup setup, PlayedService service) {
-    this(played, setup.prices(), setup.carried(), service);
+  Ledger(PlayedTrace played, Replay.Setup setup) {
+    this(played, setup.prices(), setup.carried(), setup.service().isCounted());
     this.replicaCost = setup.model().replicaCost();
   }
 
-  Ledger(PlayedTrace played, Prices prices, boolean carried, PlayedService service) {
-    this.service = service;
+  private Ledger(PlayedTrace played, Prices prices, boolean carried, boolean counted) {
+    this.counted = counted;
     this.played = played;
     this.prices = prices;
     this.carried = carried;
@@ -97,10 +99,7 @@ public final class Ledger {
     double work = arriving + waiting / share;
     double missing = Math.max(0, work - ready);
     demand += arriving * share;
-    bad +=
-        service.service().isCounted() && arriving > 0
-            ? arriving * share * service.answers(step, ready).badShare()
-            : 0;
+
     capacity += ready * share;
     served += (work - missing) * share;
     deficit[step - played.first()] += missing * share;
@@ -112,6 +111,11 @@ public final class Ledger {
     } else {
       shortfallCost += priceOfShortfall(arriving, missing) * share;
     }
+  }
+
+  /** Records the requests that clients lost in a part of a step. */
+  void lost(Traffic traffic, double share) {
+    bad += traffic.lost() > 0 ? traffic.lost() / played.requestsPerSecondPerReplica() * share : 0;
   }
 
   /** Load without any replica costs the hard price of one more replica. */
@@ -147,12 +151,12 @@ public final class Ledger {
    * slow. The errors of a failing dependency are left out.
    */
   public double goodShare() {
-    return service.service().isCounted() && demand > 0 ? 1 - bad / demand : 1 - unservedShare();
+    return counted && demand > 0 ? 1 - bad / demand : 1 - unservedShare();
   }
 
   /** Tells whether the replicas are other than ideal, so that served load may be bad. */
   public boolean isCounted() {
-    return service.service().isCounted();
+    return counted;
   }
 
   /** Tells whether at least a share of the requests was good, percent. */

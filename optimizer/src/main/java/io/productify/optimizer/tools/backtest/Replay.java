@@ -7,48 +7,48 @@ import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Forecaster;
-import io.productify.optimizer.forecast.ensemble.EnsembleFitter;
-import io.productify.optimizer.forecast.ensemble.ForecastSettings;
-import io.productify.optimizer.forecast.fit.FitCache;
-import io.productify.optimizer.forecast.fit.FitListener;
-import io.productify.optimizer.forecast.fit.LoadForecaster;
-import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.simulated.ReplicaKind;
-import io.productify.optimizer.planning.TrackingForecaster;
+import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.simulation.Installation;
+import io.productify.optimizer.simulation.SimulatedPlugin;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.ReplicaKind;
+import io.productify.optimizer.state.StateStore;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * START of a backtest. Plays a recorded load to several autoscalers as if it happened now, and
- * compares the results. The engines run in the classes that serve requests; only time, metrics and
- * replicas are simulated. The same inputs give the same result, except for the time that plans
- * take.
+ * compares the results. Each runs in a coarse {@code Simulation}. The same inputs give the same
+ * result, except for the time that plans take.
  */
 public final class Replay {
-
-  /** Default of the service: a fit is replaced when its error has doubled. */
-  private static final double DRIFT_REFIT_THRESHOLD = 0.5;
 
   /** Replicas that queue are so busy at the start, which harms no request. */
   private static final double FIRST_UTILIZATION = 0.5;
 
   private final PlayedTrace played;
   private final Setup setup;
-  private final PlayedService service;
+
   private final LongSupplier nanoTime;
   private final ForecastScore score;
-  private final TrackingForecaster forecasting;
-  private final List<Agent> agents;
-  private final List<Agent> rules;
+  private final Hooks hooks;
+  private final List<ContenderRun> agents;
+  private Optional<SharedForecasts> forecasts = Optional.empty();
   private OptionalInt cacheSeconds = OptionalInt.empty();
 
   /**
@@ -57,10 +57,11 @@ public final class Replay {
    * @param replicaCost cost units of one replica for one step, at least 0
    * @param windowPoints newest points of the load that a forecast reads, at least 1
    * @param surgeGuard whether a load above the forecast is planned for at once
+   * @param zone of the calendar, and of the times in reasons
    */
-  public record Model(double replicaCost, int windowPoints, boolean surgeGuard) {
+  public record Model(double replicaCost, int windowPoints, boolean surgeGuard, ZoneId zone) {
 
-    public static final Model DEFAULT = new Model(1, 960, true);
+    public static final Model DEFAULT = new Model(1, 960, true, ZoneOffset.UTC);
 
     public Model {
       if (!(replicaCost >= 0) || Double.isInfinite(replicaCost)) {
@@ -146,7 +147,7 @@ public final class Replay {
     }
 
     /** Returns the resolution of the simulation, seconds: the shorter of step and interval. */
-    private int tickSeconds(int stepSeconds) {
+    int tickSeconds(int stepSeconds) {
       int shorter = Math.min(evaluationSeconds, stepSeconds);
       if (Math.max(evaluationSeconds, stepSeconds) % shorter != 0) {
         throw new IllegalArgumentException(
@@ -160,30 +161,56 @@ public final class Replay {
   /**
    * @param contenders at least one; all engines must have the same {@code cache_size}
    * @param nanoTime measures how long planning takes
-   * @throws IllegalArgumentException if they do not
+   * @throws IllegalArgumentException if they do not, or if the evaluation interval does not fit the
+   *     steps
    */
   public Replay(
       PlayedTrace played, Setup setup, List<Contender> contenders, LongSupplier nanoTime) {
-    this(played, setup, contenders, nanoTime, UnaryOperator.identity());
+    this(
+        played,
+        setup,
+        contenders,
+        nanoTime,
+        new Hooks(UnaryOperator.identity(), Installation.Setup::unobserved));
   }
+
+  /** The parts of an engine's {@link Installation.Setup} that the caller chooses. */
+  private record Hooks(
+      UnaryOperator<Forecaster> forecasts, Function<StateStore, Committer> committers) {}
 
   private Replay(
       PlayedTrace played,
       Setup setup,
       List<Contender> contenders,
       LongSupplier nanoTime,
-      UnaryOperator<Forecaster> kept) {
+      Hooks hooks) {
     this.played = played;
     this.setup = setup;
-    this.service = new PlayedService(setup.service(), played);
     this.nanoTime = nanoTime;
+    this.hooks = hooks;
     this.score = new ForecastScore(played);
-    this.forecasting = forecasting(kept);
-    this.agents = contenders.stream().map(contender -> new Agent(contender, this)).toList();
-    this.rules =
-        setup.carried()
-            ? List.of()
-            : Contender.reactiveRules().stream().map(rule -> new Agent(rule, this)).toList();
+    this.agents = contenders.stream().map(contender -> new ContenderRun(contender, this)).toList();
+  }
+
+  /** Returns a replay of one engine whose decisions go to the listeners of a running service. */
+  public static Replay observed(
+      PlayedTrace played, Setup setup, Contender engine, Committer committer) {
+    return new Replay(
+        played,
+        setup,
+        List.of(engine),
+        () -> 0,
+        new Hooks(UnaryOperator.identity(), store -> committer));
+  }
+
+  /** Returns the optimizer of a contender that is an engine. */
+  public Installation installation(int contender) {
+    return agents.get(contender).installation();
+  }
+
+  /** Returns the ledger of a contender, which grows with each step. */
+  public Ledger ledger(int contender) {
+    return agents.get(contender).row().ledger();
   }
 
   /**
@@ -209,32 +236,33 @@ public final class Replay {
                 fresh.expire(target);
               }
             };
-    Agent agent = new Replay(played, setup, List.of(engine), () -> 0, kept).agents.get(0);
+    ContenderRun agent =
+        new Replay(
+                played,
+                setup,
+                List.of(engine),
+                () -> 0,
+                new Hooks(kept, Installation.Setup::unobserved))
+            .agents.get(0);
     for (int step = played.first(); step < played.end(); step++) {
-      agent.play(step, played.grid().epochSecondAt(step), true, 1);
+      agent.play(step);
     }
     return agent.row().ledger();
   }
 
-  private TrackingForecaster forecasting(UnaryOperator<Forecaster> kept) {
-    FitListener ignored = new FitListener() {};
-    SimulatedPrometheus source = new SimulatedPrometheus(played, setup.cpuPercentAtCapacity());
-    TreeCache trees = new TreeCache(source, TreeCache.DEFAULT_POINTS, Runnable::run, 1);
-    FitCache fits =
-        new FitCache(
-            new EnsembleFitter(ForecastSettings.DEFAULT, trees::treesFor), 1, ignored, nanoTime);
-    return new TrackingForecaster(
-        kept.apply(new SharedForecasts(new LoadForecaster(fits, ignored), score)),
-        DRIFT_REFIT_THRESHOLD,
-        setup.model().surgeGuard());
+  /** The forecaster of the first engine serves all. */
+  private Forecaster shared(Forecaster own) {
+    forecasts = forecasts.or(() -> Optional.of(new SharedForecasts(own, score, nanoTime)));
+    return hooks.forecasts().apply(forecasts.orElseThrow());
+  }
+
+  /** Returns a monotonic clock that stands still during forecasts. */
+  long nanosBesideForecasts() {
+    return nanoTime.getAsLong() - forecasts.map(SharedForecasts::spentNanos).orElse(0L);
   }
 
   PlayedTrace played() {
     return played;
-  }
-
-  PlayedService service() {
-    return service;
   }
 
   Setup setup() {
@@ -251,7 +279,11 @@ public final class Replay {
       throw new IllegalArgumentException("the engines of a replay must have one cache_size");
     }
     cacheSeconds = OptionalInt.of(options.cacheSeconds());
-    return new SimulatedPlugin(new SimulatedOptimizer(this, forecasting, nanoTime), options, setup);
+    return new SimulatedPlugin(
+        new TraceInstallation(played, setup).start(this::shared, hooks.committers()),
+        options,
+        setup.limits(),
+        setup.startupSeconds());
   }
 
   /** Adds what a policy for replicas that are not ideal says, unless it is set. */
@@ -260,12 +292,13 @@ public final class Replay {
       return typed;
     }
     double level = new PlanningParameters(setup.parameters(), typed.overrides()).serviceLevel();
+    OptionalDouble latency = setup.service().playing(played, false).replicas().latencySeconds();
     Map<Parameter, Object> policy = new EnumMap<>(Parameter.class);
     policy.put(Parameter.LEARN_CAPACITY, setup.service().learned());
     if (!setup.service().learned()) {
       policy.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, played.requestsPerSecondPerReplica());
-    } else if (level > 0 && service.latencySeconds().isPresent()) {
-      policy.put(Parameter.LATENCY_MS, 1000 * service.latencySeconds().getAsDouble());
+    } else if (level > 0 && latency.isPresent()) {
+      policy.put(Parameter.LATENCY_MS, 1000 * latency.getAsDouble());
       policy.put(Parameter.LATENCY_PERCENT, level);
     }
     policy.keySet().removeAll(setup.parameters().keySet());
@@ -278,30 +311,24 @@ public final class Replay {
    * Plays all steps.
    *
    * @param progress receives the number of steps played so far
-   * @throws IllegalArgumentException if the evaluation interval does not fit the steps
    */
   public ReplayReport run(IntConsumer progress) {
-    int tick = setup.tickSeconds(played.stepSeconds());
+    List<ContenderRun> rules =
+        setup.carried()
+            ? List.of()
+            : Contender.reactiveRules().stream().map(rule -> new ContenderRun(rule, this)).toList();
+    List<ContenderRun> all = Stream.concat(agents.stream(), rules.stream()).toList();
     for (int step = played.first(); step < played.end(); step++) {
-      play(step, tick);
+      for (ContenderRun each : all) {
+        each.play(step);
+      }
       progress.accept(step + 1 - played.first());
     }
     return new ReplayReport(
         played,
-        agents.stream().map(Agent::row).toList(),
+        agents.stream().map(ContenderRun::row).toList(),
         new HindsightPlan(played, setup).row(),
-        rules.stream().map(Agent::row).toList(),
+        rules.stream().map(ContenderRun::row).toList(),
         score);
-  }
-
-  private void play(int step, int tick) {
-    double share = (double) tick / played.stepSeconds();
-    long begin = played.grid().epochSecondAt(played.first());
-    for (int second = 0; second < played.stepSeconds(); second += tick) {
-      long now = played.grid().epochSecondAt(step) + second;
-      boolean due = (now - begin) % setup.evaluationSeconds() == 0;
-      agents.forEach(agent -> agent.play(step, now, due, share));
-      rules.forEach(rule -> rule.play(step, now, due, share));
-    }
   }
 }

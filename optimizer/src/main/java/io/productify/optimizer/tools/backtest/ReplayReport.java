@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.backtest;
 
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,10 @@
 package io.productify.optimizer.tools.backtest;
 
-import io.productify.optimizer.metrics.simulated.ReplicaKind;
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.fault.Events;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.RateService;
+import io.productify.optimizer.simulation.service.ReplicaKind;
 import java.util.List;
 import java.util.OptionalDouble;
 
@@ -8,43 +12,39 @@ import java.util.OptionalDouble;
  * The simulated service of a replay: how its replicas take load, and what happens to them.
  *
  * @param latencySeconds answers that take longer are bad; by default those of the kind
- * @param releases by their time
+ * @param events releases and failures of a dependency, from the first step that is played
  * @param guess what the optimizer first believes a replica to serve, as a share of its throughput;
  *     empty if it begins with the running replicas, or does not learn
  */
 public record Service(
     ReplicaKind kind,
     OptionalDouble latencySeconds,
-    List<Release> releases,
-    List<Failure> failures,
+    List<Event> events,
     boolean learned,
     OptionalDouble guess) {
 
   /** Ideal replicas whose capacity is typed, and nothing happens to them. */
   public static final Service IDEAL =
       new Service(
-          ReplicaKind.IDEAL,
-          OptionalDouble.empty(),
-          List.of(),
-          List.of(),
-          false,
-          OptionalDouble.empty());
+          ReplicaKind.IDEAL, OptionalDouble.empty(), List.of(), false, OptionalDouble.empty());
+
+  Events eventsOf(PlayedTrace played) {
+    return new Events(played.grid().epochSecondAt(played.first()), events);
+  }
 
   /**
-   * A release.
+   * Returns this service under the load of a trace.
    *
-   * @param second since the first step that is played
-   * @param speed its throughput divided by that of the first release, above 0
+   * @param carried whether unserved work waits for the next step
    */
-  public record Release(long second, double speed) {}
-
-  /**
-   * A failure of a dependency.
-   *
-   * @param second since the first step that is played
-   * @param share of the requests that it fails
-   */
-  public record Failure(long second, long lengthSeconds, double share) {}
+  public RateService playing(PlayedTrace played, boolean carried) {
+    OptionalDouble latency =
+        latencySeconds.isPresent()
+            ? latencySeconds
+            : kind.latencySeconds(played.requestsPerSecondPerReplica());
+    return new RateService(
+        played, new RateService.Replicas(kind, latency, isCounted(), carried), eventsOf(played));
+  }
 
   /** Tells whether requests are counted with their errors, unlike in a recorded load. */
   public boolean isCounted() {

@@ -6,6 +6,7 @@ import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Makes each forecast once for all engines of a replay. Each engine gets the forecast that it would
@@ -18,17 +19,21 @@ final class SharedForecasts implements Forecaster {
   private final Map<ForecastTask.Wanted, Forecast> ofThisMoment = new HashMap<>();
   private long moment = Long.MIN_VALUE;
   private boolean drifted;
+  private final LongSupplier nanoTime;
+  private long spentNanos;
 
   /**
    * @param score receives the first forecast of each time
    */
-  SharedForecasts(Forecaster forecaster, ForecastScore score) {
+  SharedForecasts(Forecaster forecaster, ForecastScore score, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.forecaster = forecaster;
     this.score = score;
   }
 
   @Override
   public Forecast forecast(ForecastTask task) {
+    long began = nanoTime.getAsLong();
     long asked = task.load().grid().endEpochSecond();
     if (asked != moment) {
       ofThisMoment.clear();
@@ -44,7 +49,13 @@ final class SharedForecasts implements Forecaster {
     if (first) {
       score.add(asked, task.wanted().horizonSteps(), forecaster.forecast(farther(task)));
     }
+    spentNanos += nanoTime.getAsLong() - began;
     return forecast;
+  }
+
+  /** Returns the time that all forecasts have taken. */
+  long spentNanos() {
+    return spentNanos;
   }
 
   /** Every engine notices the same drift, and only the first one of a moment ends the models. */

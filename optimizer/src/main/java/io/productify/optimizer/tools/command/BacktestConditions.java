@@ -14,6 +14,7 @@ import io.productify.optimizer.tools.backtest.Contender;
 import io.productify.optimizer.tools.backtest.Replay;
 import io.productify.optimizer.tools.backtest.Service;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -311,6 +312,6 @@ final class BacktestConditions {
             playedSeconds,
             new PlanningParameters(configured, Map.of())
                 .latency().stream().mapToDouble(LatencyObjective::seconds).findAny()),
-        new Replay.Model(replicaCost, windowPoints, surgeGuard));
+        new Replay.Model(replicaCost, windowPoints, surgeGuard, ZoneOffset.UTC));
   }
 }

@@ -3,9 +3,9 @@ package io.productify.optimizer.tools.command;
 import static io.productify.optimizer.tools.command.TextTable.decimal;
 import static io.productify.optimizer.tools.command.TextTable.percent;
 
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.tools.backtest.ForecastScore;
 import io.productify.optimizer.tools.backtest.Ledger;
-import io.productify.optimizer.tools.backtest.PlayedTrace;
 import io.productify.optimizer.tools.backtest.ReplayReport;
 import io.productify.optimizer.tools.backtest.ReplayReport.Row;
 import java.io.IOException;

@@ -3,13 +3,16 @@ package io.productify.optimizer.tools.command;
 import static io.productify.optimizer.tools.Tool.require;
 
 import io.productify.optimizer.engine.policy.Durations;
-import io.productify.optimizer.metrics.simulated.ReplicaKind;
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.tools.backtest.Service;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
@@ -71,9 +74,10 @@ final class ServiceOptions {
                         new IllegalArgumentException(
                             "--replica must be ideal, pool, single or shedding, was " + kind)),
             OptionalDouble.empty(),
-            releases.stream().map(text -> release(parts("--release", text, 2), seconds)).toList(),
-            failures.stream()
-                .map(text -> failure(parts("--dependency-failure", text, 3), seconds))
+            Stream.concat(
+                    releases.stream().map(text -> release(parts("--release", text, 2), seconds)),
+                    failures.stream()
+                        .map(text -> failure(parts("--dependency-failure", text, 3), seconds)))
                 .toList(),
             guess != null,
             guess == null || guess.isEmpty()
@@ -81,12 +85,7 @@ final class ServiceOptions {
                 : OptionalDouble.of(share("--learn-capacity", guess, 100)));
     return service.isCounted()
         ? new Service(
-            service.kind(),
-            latencySeconds,
-            service.releases(),
-            service.failures(),
-            service.learned(),
-            service.guess())
+            service.kind(), latencySeconds, service.events(), service.learned(), service.guess())
         : service;
   }
 
@@ -98,20 +97,23 @@ final class ServiceOptions {
     return parts;
   }
 
-  private static Service.Release release(List<String> parts, long seconds) {
-    return new Service.Release(
+  private static Event release(List<String> parts, long seconds) {
+    return new Event(
+        Fault.RELEASE,
+        parts.size() > 1 ? share("the speed of --release", parts.get(1), 100) : DEFAULT_SPEED,
         when("--release", parts.get(0), seconds),
-        parts.size() > 1 ? share("the speed of --release", parts.get(1), 100) : DEFAULT_SPEED);
+        Event.LASTING);
   }
 
-  private static Service.Failure failure(List<String> parts, long seconds) {
+  private static Event failure(List<String> parts, long seconds) {
     String option = "--dependency-failure";
-    return new Service.Failure(
+    return new Event(
+        Fault.FAILING_DEPENDENCY,
+        parts.size() > 2 ? share("the share of " + option, parts.get(2), 1) : DEFAULT_FAILING,
         when(option, parts.get(0), seconds),
         duration(
             "the length of " + option + " must be a time such as 30m",
-            parts.size() > 1 ? parts.get(1) : "30m"),
-        parts.size() > 2 ? share("the share of " + option, parts.get(2), 1) : DEFAULT_FAILING);
+            parts.size() > 1 ? parts.get(1) : "30m"));
   }
 
   private static long when(String option, String text, long seconds) {

@@ -64,7 +64,7 @@ class TreeCacheTest {
   }
 
   private TreeCache cache(Executor executor) {
-    return new TreeCache(this::read, TreeCache.DEFAULT_POINTS, executor, 1);
+    return new TreeCache(this::read, TreeCache.DEFAULT_POINTS, TreeCache.Runner.on(executor), 1);
   }
 
   private ForecastTask task(int secondsAfterNoon) {
@@ -178,7 +178,9 @@ class TreeCacheTest {
   @Test
   void nothingIsReadWithoutALongHistoryOrWithZeroPoints() {
     assertThat(cache(Runnable::run).treesFor(Loads.task(task(0).load(), 1))).isEmpty();
-    assertThat(new TreeCache(this::read, 0, Runnable::run, 1).treesFor(task(0))).isEmpty();
+    assertThat(
+            new TreeCache(this::read, 0, TreeCache.Runner.on(Runnable::run), 1).treesFor(task(0)))
+        .isEmpty();
     assertThat(queries).isEmpty();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.time.SystemScheduler;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ class ReadingQueueTest {
 
   @Test
   void limitsTheNumberOfConcurrentReadings() {
-    ReadingQueue queue = new ReadingQueue(2, 60_000);
+    ReadingQueue queue = new ReadingQueue(2, 60_000, SystemScheduler.DEFAULT);
     var unused = List.of(read(queue), read(queue), read(queue), read(queue));
     assertThat(begun).hasSize(2);
 
@@ -40,7 +41,7 @@ class ReadingQueueTest {
 
   @Test
   void aReadingThatWaitsTooLongFails() {
-    ReadingQueue queue = new ReadingQueue(1, 1);
+    ReadingQueue queue = new ReadingQueue(1, 1, SystemScheduler.DEFAULT);
     CompletableFuture<String> first = read(queue);
     assertThatThrownBy(() -> read(queue).join())
         .hasCauseInstanceOf(MetricsUnavailableException.class)

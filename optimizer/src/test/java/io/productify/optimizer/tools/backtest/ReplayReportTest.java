@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.backtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.tools.backtest.ReplayReport.Row;
 import java.util.List;
 import java.util.Optional;

@@ -15,6 +15,7 @@ import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.recorded.Trace;
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

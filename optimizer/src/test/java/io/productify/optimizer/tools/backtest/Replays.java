@@ -11,6 +11,7 @@ import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,0 +1,99 @@
+package io.productify.e2e.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The demo as {@code make demo} runs it. */
+class DemoTest {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  private final Parts parts = Parts.fromSystemProperties();
+  private final Scene scene = new Scene(parts, "demo-test");
+
+  @AfterEach
+  void stop() {
+    scene.close();
+  }
+
+  @Test
+  @Tag("real-chromium")
+  void playsTheDayAsTheQuickStartShowsItAndTheConsoleAgrees() throws IOException {
+    ChildProcess demo = demo("--stay");
+    demo.awaitLine(0, "^fixed count", LIMIT);
+
+    List<String> lines = demo.log().lines();
+    assertThat(lines.get(0))
+        .matches("console: http://127\\.0\\.0\\.1:\\d+/#/web/shop\\?token=\\w+");
+    assertThat(String.join("\n", lines))
+        .containsSubsequence(
+            "before the load", "has opened", "leaves out the errors of the database")
+        .doesNotContain("\u001b");
+    List<String> closing = lines.subList(lines.size() - 3, lines.size());
+    assertThat(Files.readString(parts.home().resolve("docs/tutorials/demo.md"))).contains(closing);
+
+    // The optimizer has found the slower release by itself, and blames no replica for the database.
+    String[] address = lines.get(0).split(" |/#|=", -1);
+    JsonNode page =
+        new ObjectMapper().readTree(Http.get(address[1] + "/applications/web/shop", address[3]));
+    assertThat(page.at("/capacity/drop/release").asBoolean()).isTrue();
+    assertThat(page.at("/summary/service_level/served").asDouble()).isLessThan(99);
+    assertThat(100 - page.at("/summary/service_level/lost").asDouble())
+        .isCloseTo(Double.parseDouble(closing.get(0).split(" +", -1)[1]), within(0.05));
+
+    assertThat(
+            Http.postJson(
+                    address[1] + "/optimize?dry_run=true",
+                    address[3],
+                    page.get("request").toString())
+                .body())
+        .as("the console's what-if")
+        .contains("until the release at");
+
+    showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(lines.get(0).split(" ", -1)[1]);
+  }
+
+  private void showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(String console) {
+    Browser browser = scene.own(Browser.start(scene.path("pictures")));
+    browser.open(console, 1280, 2200);
+    browser.awaitText("#capacity", "until the release at");
+    assertThat(browser.all("#capacity circle")).isNotEmpty();
+    assertThat(browser.text("#answers")).contains("good", "lost for lack of replicas");
+    assertThat(browser.text("main")).doesNotContain("NaN", "undefined", "null", "Invalid");
+    assertThat(browser.complaints()).isEmpty();
+    browser.picture("capacity");
+
+    browser.open(console.replace("web/shop", ""), 1280, 900);
+    browser.awaitText("#totals", "measured");
+    assertThat(browser.text("#list")).contains(browser.find("#totals .value").getText());
+  }
+
+  @Test
+  void refusesOptionsItDoesNotKnow() {
+    ChildProcess demo = demo("--speed", "2");
+
+    assertThat(demo.awaitExit(LIMIT)).hasValue(2);
+    assertThat(demo.log().lines()).singleElement().asString().contains("--speed");
+  }
+
+  private ChildProcess demo(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(parts.optimizer().toString(), "demo"));
+    command.addAll(List.of(arguments));
+    return scene.start("demo", command, Map.of("TZ", "UTC"));
+  }
+}

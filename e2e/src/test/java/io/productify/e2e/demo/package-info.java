@@ -1,4 +1,0 @@
-@NullMarked
-package io.productify.e2e.demo;
-
-import org.jspecify.annotations.NullMarked;

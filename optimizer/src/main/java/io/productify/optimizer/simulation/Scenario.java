@@ -1,0 +1,237 @@
+package io.productify.optimizer.simulation;
+
+import io.productify.optimizer.app.PrometheusWiring;
+import io.productify.optimizer.app.config.Configuration;
+import io.productify.optimizer.app.config.OptimizerConfig;
+import io.productify.optimizer.baseline.Autoscaler;
+import io.productify.optimizer.baseline.NamedSettings;
+import io.productify.optimizer.baseline.PodAutoscaler;
+import io.productify.optimizer.engine.EngineRegistry;
+import io.productify.optimizer.engine.exact.ExactEngine;
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.prometheus.WindowSettings;
+import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningSettings;
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.fault.Events;
+import io.productify.optimizer.simulation.prometheus.Scrapes;
+import io.productify.optimizer.simulation.service.RequestService;
+import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.LongToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.apache.commons.math3.analysis.UnivariateFunction;
+import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
+import org.apache.commons.math3.util.ArithmeticUtils;
+
+/**
+ * A service behind Traefik, its policy, and what happens to it. It begins as 100 requests per
+ * second on 2 to 100 replicas of the default {@link ServiceProfile}, with a promise of 99.9 %. Each
+ * method changes it and returns it.
+ *
+ * <pre>
+ * new Scenario().load(Scenario.shop(120)).history("7d")
+ *     .with(FREE_REQUESTS.of(600).at("10h").lasting("3h"))
+ *     .start().play("2d").good()
+ * </pre>
+ */
+public final class Scenario {
+
+  /** The optimizer takes over on a Monday at midnight. */
+  static final long ORIGIN = Instant.parse("2026-01-05T00:00:00Z").getEpochSecond();
+
+  private static final int STEP_SECONDS = 15;
+  private static final int PLAN_SECONDS = 30;
+
+  /** The target of the HPA that scales during the history. */
+  private static final double EARLIER_UTILIZATION = 0.5;
+
+  private final List<Event> events = new ArrayList<>();
+  private final Map<Parameter, Object> policy =
+      new EnumMap<>(Map.of(Parameter.SERVICE_LEVEL, 99.9));
+  private LongToDoubleFunction load = second -> 100;
+  private ServiceProfile profile = new ServiceProfile();
+  private Limits limits = new Limits(2, 100);
+  private int startupSeconds = 60;
+  private long historySeconds = 600;
+  private OptionalInt earlierCount = OptionalInt.empty();
+  private int scrapeSeconds = 15;
+  private int scrapeOffsetSeconds;
+  private int proxies = 1;
+  private long seed = 1;
+
+  /**
+   * Returns the load of a shop: it opens within five minutes at 08:00, peaks at 16:00, and closes
+   * from 20:00 to 22:00.
+   */
+  public static LongToDoubleFunction shop(double requestsPerSecond) {
+    UnivariateFunction day =
+        new LinearInterpolator()
+            .interpolate(
+                new double[] {0, 8, 8 + 5 / 60.0, 10.5, 12, 15, 16, 17, 20, 22, 24},
+                new double[] {0.12, 0.12, 0.62, 0.64, 0.7, 0.9, 0.92, 0.9, 0.7, 0.12, 0.12});
+    return second -> {
+      double hour = second / 3600.0;
+      double drift = 0.05 * StrictMath.sin(hour / 8.6 + 0.7) + 0.03 * StrictMath.sin(hour / 0.64);
+      return requestsPerSecond * (1 + drift) * day.value(hour - 24 * Math.floor(hour / 24));
+    };
+  }
+
+  /** Sets the requests per second, by the second since the optimizer took over. */
+  public Scenario load(LongToDoubleFunction requestsPerSecond) {
+    load = requestsPerSecond;
+    return this;
+  }
+
+  public Scenario service(ServiceProfile replicasAndClients) {
+    profile = replicasAndClients;
+    return this;
+  }
+
+  public Scenario limits(int min, int max) {
+    limits = new Limits(min, max);
+    return this;
+  }
+
+  /** Sets the time from an order until its replicas get requests. */
+  public Scenario startup(int seconds) {
+    startupSeconds = seconds;
+    return this;
+  }
+
+  /** Sets the time for which an HPA scales before the optimizer takes over. */
+  public Scenario history(String length) {
+    historySeconds = Event.seconds(length);
+    return this;
+  }
+
+  /** Lets a fixed count run during the history. */
+  public Scenario earlierCount(int replicas) {
+    earlierCount = OptionalInt.of(replicas);
+    return this;
+  }
+
+  /** Sets the scrape interval, and the seconds by which scrapes follow its multiples. */
+  public Scenario scrapes(int intervalSeconds, int offsetSeconds) {
+    scrapeSeconds = intervalSeconds;
+    scrapeOffsetSeconds = offsetSeconds;
+    return this;
+  }
+
+  public Scenario proxies(int count) {
+    proxies = count;
+    return this;
+  }
+
+  public Scenario policy(Parameter parameter, Object value) {
+    policy.put(parameter, parameter.accept(value));
+    return this;
+  }
+
+  /** Sets the seed of arrivals and work. */
+  public Scenario seed(long number) {
+    seed = number;
+    return this;
+  }
+
+  public Scenario with(Event... further) {
+    events.addAll(List.of(further));
+    return this;
+  }
+
+  /** Plays the history, and hands the service to the optimizer. */
+  public Run start() {
+    int step = ArithmeticUtils.gcd(STEP_SECONDS, scrapeSeconds);
+    long origin = ORIGIN + scrapeOffsetSeconds;
+    long begin = origin - historySeconds / scrapeSeconds * scrapeSeconds;
+    Events all = new Events(origin, events);
+    RequestService service =
+        new RequestService(profile, now -> load.applyAsDouble(now - origin), all, seed);
+    Installation installation =
+        new Installation(
+            optimizer(),
+            new Scrapes(
+                new Scrapes.Setup(begin, scrapeSeconds, false, proxies, 100),
+                service.bucketBounds(),
+                all),
+            all);
+    int first =
+        earlierCount.orElse(
+            Autoscaler.wholeReplicas(
+                load.applyAsDouble(begin - origin) / profile.throughput() / EARLIER_UTILIZATION));
+    Simulation simulation =
+        new Simulation(
+            new TimeGrid(begin, step, 1),
+            service,
+            new Cluster(limits.clamp(first), startupSeconds, all),
+            Optional.of(installation));
+    Agent earlier =
+        agent(
+            earlierCount.isPresent()
+                ? snapshot -> earlierCount
+                : new PodAutoscaler(NamedSettings.parse("hpa:target=" + EARLIER_UTILIZATION)));
+    while (simulation.epochSecond() < origin) {
+      simulation.step(earlier);
+    }
+    PlanRequest.Options options = new PlanRequest.Options(PLAN_SECONDS, Optional.empty(), policy);
+    return new Run(
+        simulation,
+        agent(new SimulatedPlugin(installation, options, limits, startupSeconds)),
+        installation);
+  }
+
+  private Agent agent(Autoscaler autoscaler) {
+    return new Agent(autoscaler, new Agent.Policy(limits, STEP_SECONDS, 0, 0, true));
+  }
+
+  /**
+   * All settings are the defaults, but {@code exact} plans: the time limit of SCIP is not virtual.
+   */
+  private static Installation.Setup optimizer() {
+    OptimizerConfig config = Configuration.of(Map.of());
+    WindowSettings window = PrometheusWiring.prometheus(config).window();
+    EngineRegistry engines =
+        new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact"));
+    return new Installation.Setup(
+        config,
+        window,
+        new PlanningSettings(engines, Map.of(), window.stepSeconds()),
+        UnaryOperator.identity(),
+        Installation.Setup::unobserved);
+  }
+
+  static String clock(long second) {
+    return String.format(
+        Locale.ROOT, "%02d:%02d:%02d", second / 3600, second / 60 % 60, second % 60);
+  }
+
+  /** Describes the service, and lists the events. */
+  @Override
+  public String toString() {
+    return "%s; %s, startup %d s, %d proxies scraped every %d s, %s"
+            .formatted(profile, limits, startupSeconds, proxies, scrapeSeconds, policy)
+        + events.stream()
+            .sorted(Comparator.comparingLong(Event::second))
+            .map(
+                event ->
+                    String.format(
+                        Locale.ROOT,
+                        "%n%s %s %.2f for %d s",
+                        clock(event.second()),
+                        event.fault(),
+                        event.amount(),
+                        event.lengthSeconds()))
+            .collect(Collectors.joining());
+  }
+}

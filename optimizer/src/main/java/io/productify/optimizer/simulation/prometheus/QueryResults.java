@@ -1,0 +1,180 @@
+package io.productify.optimizer.simulation.prometheus;
+
+import static io.productify.optimizer.simulation.prometheus.Scrapes.FAILED;
+import static io.productify.optimizer.simulation.prometheus.Scrapes.FIRST_BUCKET;
+import static io.productify.optimizer.simulation.prometheus.Scrapes.REQUESTS;
+import static io.productify.optimizer.simulation.prometheus.Scrapes.SECONDS;
+
+import io.productify.optimizer.metrics.MetricNames;
+import io.productify.optimizer.simulation.prometheus.Scrapes.Gauge;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/**
+ * The result of each named query. Other names have no series, so the reactive rules see only
+ * processor and memory. Replicas are of one size, so one allocation stands for all; they are
+ * equally busy, and have enough memory.
+ */
+record QueryResults(Scrapes scrapes) {
+
+  private static final double CPU_MHZ = 1000;
+  private static final double MEMORY_BYTES = 512 << 20;
+
+  /** Memory use that triggers no default threshold. */
+  private static final double QUIET_MEMORY_PERCENT = 25;
+
+  /** A series of a result: its value by the epoch second, {@code NaN} where it has none. */
+  record Result(Map<String, String> labels, LongToDoubleFunction value) {}
+
+  List<Result> of(NamedQuery query) {
+    int span = query.span();
+    return switch (query.name()) {
+      case "pfy_total_requests",
+          "pfy_response_time_seconds_count",
+          "traefik_router_requests_total",
+          "outcome_requests",
+          "backfill_requests" ->
+          one(at -> scrapes.rate(REQUESTS, at, span));
+      case "pfy_response_time_seconds_sum" -> one(at -> scrapes.rate(SECONDS, at, span));
+      case "pfy_executor_queue_waiting" ->
+          one(at -> scrapes.has(Gauge.WAITING) ? gauge(Gauge.WAITING, at) : Double.NaN);
+      case "ceiling" -> one(ceiling(query));
+      case "reporters" -> one(at -> reporters(at, span));
+      case "scrape_interval" ->
+          one(at -> scrapes.setup().coarse() ? 1 : scrapes.setup().intervalSeconds());
+      case "outcome_errors", "backfill_errors" -> one(at -> scrapes.rate(FAILED, at, span));
+      case "outcome_seconds", "backfill_seconds" -> one(at -> perRequest(SECONDS, at, span));
+      case "outcome_buckets", "backfill_buckets" -> buckets(span);
+      case "outcome_serving" -> one(this::serving);
+      case "outcome_complete" -> one(complete(query));
+      case "outcome_replaced" -> one(replaced((int) query.number("offset (\\d+)s")));
+      case "replica rate" -> one(at -> scrapes.rate(REQUESTS, at, span) / meanReplicas(at, span));
+      case "failed share" -> one(at -> perRequest(FAILED, at, span));
+      case "response seconds" -> one(at -> 1000 * perRequest(SECONDS, at, span));
+      case "latency seconds" -> one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span));
+      case MetricNames.ALLOCS_CPU_ALLOCATED -> whileKnown(Gauge.READY, CPU_MHZ);
+      case MetricNames.ALLOCS_MEMORY_ALLOCATED -> whileKnown(Gauge.READY, MEMORY_BYTES);
+      case "average cpu", "max cpu" -> one(at -> gauge(Gauge.CPU_PERCENT, at));
+      case "measured" -> one(at -> gauge(Gauge.READY, at));
+      case "average limit memory", "max limit memory" ->
+          whileKnown(Gauge.CPU_PERCENT, QUIET_MEMORY_PERCENT);
+      case "failed", "queued" -> whileKnown(Gauge.CPU_PERCENT, 0);
+      default -> List.of();
+    };
+  }
+
+  private static List<Result> one(LongToDoubleFunction value) {
+    return List.of(new Result(Map.of(), value));
+  }
+
+  private List<Result> whileKnown(Gauge gauge, double value) {
+    return one(at -> Double.isNaN(gauge(gauge, at)) ? Double.NaN : value);
+  }
+
+  private double gauge(Gauge gauge, long at) {
+    return scrapes.gauge(gauge).at(at);
+  }
+
+  private double perRequest(int counter, long at, int span) {
+    return scrapes.rate(counter, at, span) / scrapes.rate(REQUESTS, at, span);
+  }
+
+  private double lastRate(TimeSeries series, long at, int span) {
+    return scrapes.setup().coarse() ? series.at(at) : series.lastRate(at, span);
+  }
+
+  /** With a scrape to spare, the query takes the higher of {@code rate} and {@code irate}. */
+  private LongToDoubleFunction ceiling(NamedQuery query) {
+    int memory = (int) query.number("irate\\(.*?\\[(\\d+)s]");
+    int span = (int) query.number("\\[(\\d+)s]\\) > \\(");
+    return at ->
+        scrapes.sum(
+            REQUESTS,
+            series -> {
+              double last = lastRate(series, at, memory);
+              double mean = span == 0 ? Double.NaN : series.rate(at, span);
+              return mean > last ? mean : last;
+            });
+  }
+
+  private double reporters(long at, int span) {
+    double each = scrapes.setup().proxies() == 0 ? gauge(Gauge.READY, at) : 1;
+    return scrapes.sum(
+        REQUESTS,
+        series -> Double.isNaN(lastRate(series, at, span)) ? Double.NaN : each > 0 ? each : 1);
+  }
+
+  /** The proxies export this gauge, so it is lost with their scrapes. */
+  private double serving(long at) {
+    return Double.isNaN(scrapes.sum(REQUESTS, series -> series.at(at)))
+        ? Double.NaN
+        : gauge(Gauge.READY, at);
+  }
+
+  private LongToDoubleFunction complete(NamedQuery query) {
+    double ordered = query.number(">= (\\d+)\\)\\[");
+    long seconds = (long) query.number("\\[(\\d+)s:");
+    long step = (long) query.number(":(\\d+)s]");
+    return at -> {
+      long points =
+          LongStream.iterate(at - at % step, point -> point >= at - seconds, point -> point - step)
+              .filter(point -> serving(point) >= ordered)
+              .count();
+      return points == 0 ? Double.NaN : (double) points;
+    };
+  }
+
+  /** The newest replicas stop first, so the fewest of a span are those that have outlived it. */
+  private LongToDoubleFunction replaced(int seconds) {
+    return at -> {
+      double before = gauge(Gauge.READY, at - seconds);
+      boolean released = gauge(Gauge.RELEASES, at) > gauge(Gauge.RELEASES, at - seconds);
+      double left =
+          released ? 0 : scrapes.gauge(Gauge.READY).range(at, seconds).min().orElse(before);
+      return left < before ? 1 - left / before : Double.NaN;
+    };
+  }
+
+  private double meanReplicas(long at, int span) {
+    return scrapes.gauge(Gauge.READY).range(at, span).average().orElse(Double.NaN);
+  }
+
+  private List<Result> buckets(int span) {
+    double[] bounds = scrapes.bounds();
+    return IntStream.range(0, bounds.length == 0 ? 0 : bounds.length + 1)
+        .mapToObj(
+            i ->
+                new Result(
+                    Map.of(
+                        "le",
+                        i < bounds.length ? Double.toString(bounds[i]) : "+Inf",
+                        "units",
+                        "1"),
+                    at -> scrapes.rate(i < bounds.length ? FIRST_BUCKET + i : REQUESTS, at, span)))
+        .toList();
+  }
+
+  /**
+   * Returns {@code histogram_quantile}: linear within a bucket, and at most the last finite bound.
+   */
+  private LongToDoubleFunction quantile(double share, int span) {
+    double[] bounds = scrapes.bounds();
+    return at -> {
+      double rank = share * scrapes.rate(REQUESTS, at, span);
+      double below = 0;
+      double lower = 0;
+      for (int i = 0; i < bounds.length; i++) {
+        double within = scrapes.rate(FIRST_BUCKET + i, at, span);
+        if (!(within < rank)) {
+          return lower + (bounds[i] - lower) * (rank - below) / (within - below);
+        }
+        below = within;
+        lower = bounds[i];
+      }
+      return bounds.length == 0 ? Double.NaN : lower;
+    };
+  }
+}

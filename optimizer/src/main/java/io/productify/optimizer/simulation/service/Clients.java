@@ -1,0 +1,86 @@
+package io.productify.optimizer.simulation.service;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+
+/** The clients of a service and its proxy: they count how requests end, and send bad ones again. */
+final class Clients {
+
+  /** The default buckets of Traefik, seconds. */
+  static final double[] BOUNDS = {0.1, 0.3, 1.2, 5};
+
+  private static final double BACKOFF_SECONDS = 1;
+
+  /** One try of a client. */
+  record Request(double sentAt, int retriesLeft) {}
+
+  /** The ends of a request. */
+  enum End {
+    ANSWERED,
+    /** A 500 that no count prevents. */
+    FAILED,
+    /** A 502 or 503: no replica took it, or its replica stopped. */
+    REFUSED,
+    /** A 499, which the proxy counts as no error. */
+    TIMED_OUT
+  }
+
+  private final PriorityQueue<Request> retries =
+      new PriorityQueue<>(Comparator.comparingDouble(Request::sentAt));
+  private final double[] within = new double[BOUNDS.length];
+  private double requests;
+  private double failed;
+  private double seconds;
+  private double sent;
+  private double lost;
+
+  void ended(Request request, End end, double at) {
+    count(1, at - request.sentAt());
+    failed += end == End.FAILED || end == End.REFUSED ? 1 : 0;
+    if (end != End.ANSWERED && request.retriesLeft() > 0) {
+      retries.add(new Request(at + BACKOFF_SECONDS, request.retriesLeft() - 1));
+    } else {
+      sent++;
+      lost += end == End.REFUSED || end == End.TIMED_OUT ? 1 : 0;
+    }
+  }
+
+  /** Counts requests at the proxy alone. */
+  void count(double number, double responseSeconds) {
+    requests += number;
+    seconds += number * responseSeconds;
+    for (int i = 0; i < BOUNDS.length; i++) {
+      within[i] += responseSeconds <= BOUNDS[i] ? number : 0;
+    }
+  }
+
+  /** Returns the time of the next retry; infinite if none waits. */
+  double nextRetryAt() {
+    return retries.isEmpty() ? Double.POSITIVE_INFINITY : retries.element().sentAt();
+  }
+
+  Request retry(double now) {
+    return new Request(now, retries.remove().retriesLeft());
+  }
+
+  /** Returns the traffic of a step, and begins the next. */
+  Traffic endStep(int length) {
+    Traffic traffic =
+        new Traffic(
+            new Traffic.Counted(
+                requests / length,
+                failed / length,
+                seconds / length,
+                Arrays.stream(within).map(count -> count / length).toArray()),
+            sent / length,
+            lost / length);
+    Arrays.fill(within, 0);
+    requests = 0;
+    failed = 0;
+    seconds = 0;
+    sent = 0;
+    lost = 0;
+    return traffic;
+  }
+}

@@ -1,0 +1,90 @@
+package io.productify.optimizer.simulation.service;
+
+/**
+ * The replicas and clients of a service that is played request by request. It begins as a thread
+ * pool that serves 16 requests per second when saturated; each method changes it and returns it.
+ * Times are seconds.
+ */
+public final class ServiceProfile {
+
+  /** The places of a queue that refuses no request. */
+  public static final int UNBOUNDED = Integer.MAX_VALUE;
+
+  int workers = 4;
+  double workSeconds = 0.25;
+  double sigma = 0.6;
+  int queue = 20;
+  double errorShare = 1e-4;
+  double warmUpSeconds;
+  double dropSeconds;
+  double timeoutSeconds = 5;
+  int retries;
+
+  /** Sets the workers of a replica, and the mean time for which a request holds one. */
+  public ServiceProfile workers(int count, double seconds) {
+    workers = count;
+    workSeconds = seconds;
+    return this;
+  }
+
+  /** Sets the standard deviation of the logarithm of the work. */
+  public ServiceProfile workVaries(double logDeviation) {
+    sigma = logDeviation;
+    return this;
+  }
+
+  /** Sets the places in a replica's queue. Further requests get a 503. */
+  public ServiceProfile queue(int places) {
+    queue = places;
+    return this;
+  }
+
+  /** Sets the share of the requests that gets a 500 at any load. */
+  public ServiceProfile alwaysFails(double share) {
+    errorShare = share;
+    return this;
+  }
+
+  /** Sets the time in which the work of a new replica falls from three times the usual one. */
+  public ServiceProfile warmUp(double seconds) {
+    warmUpSeconds = seconds;
+    return this;
+  }
+
+  /** Lets a replica drop its requests when it stops, and those that it gets for some time after. */
+  public ServiceProfile dropsAtStop(double seconds) {
+    dropSeconds = seconds;
+    return this;
+  }
+
+  /** Sets the time after which a client gives up. The proxy counts that as a 499. */
+  public ServiceProfile timeout(double seconds) {
+    timeoutSeconds = seconds;
+    return this;
+  }
+
+  /** Sets how often a client sends a bad request again. */
+  public ServiceProfile retries(int times) {
+    retries = times;
+    return this;
+  }
+
+  /** Returns the requests per second of a saturated replica. */
+  public double throughput() {
+    return workers / workSeconds;
+  }
+
+  @Override
+  public String toString() {
+    return "%d workers of %s s, queue %s, %s errors, warm-up %s s, drops for %s s, timeout %s s, %d retries"
+        .formatted(
+            workers,
+            workSeconds,
+            queue == UNBOUNDED ? "unbounded" : queue,
+            errorShare,
+            warmUpSeconds,
+            dropSeconds,
+            timeoutSeconds,
+            retries);
+  }
+}

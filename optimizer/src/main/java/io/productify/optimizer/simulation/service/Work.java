@@ -1,0 +1,62 @@
+package io.productify.optimizer.simulation.service;
+
+import io.productify.optimizer.simulation.fault.Events;
+import io.productify.optimizer.simulation.fault.Fault;
+import java.util.SplittableRandom;
+import org.apache.commons.math3.special.Erf;
+import org.apache.commons.math3.util.FastMath;
+
+/** Draws the time for which a request holds a worker, and whether it fails. */
+final class Work {
+
+  private static final double COLD_FACTOR = 3;
+
+  private final ServiceProfile profile;
+  private final SplittableRandom random;
+  private final Quantiles factors;
+  private double speed = 1;
+  private double stallSeconds;
+  private double sharedSeconds;
+  private double sharedFreeAt;
+  private double failing;
+
+  /** Seconds of work in this step, without the waits for dependencies. */
+  private double spent;
+
+  Work(ServiceProfile profile, SplittableRandom random) {
+    this.profile = profile;
+    this.random = random;
+    this.factors =
+        new Quantiles(
+            share -> FastMath.exp(profile.sigma * Math.sqrt(2) * Erf.erfInv(2 * share - 1)));
+  }
+
+  void beginStep(Events events, long now, int seconds) {
+    speed = events.amount(Fault.RELEASE, now).orElse(1);
+    stallSeconds = events.amount(Fault.SLOW_DEPENDENCY, now).orElse(0);
+    sharedSeconds = 1 / events.amount(Fault.SHARED_LIMIT, now).orElse(Double.POSITIVE_INFINITY);
+    failing = profile.errorShare + events.mean(Fault.FAILING_DEPENDENCY, now, seconds);
+    spent = 0;
+  }
+
+  /** Returns the time at which a worker is done with a request. */
+  double doneAt(double begin, double replicaAgeSeconds) {
+    double cold =
+        replicaAgeSeconds < profile.warmUpSeconds
+            ? 1 - replicaAgeSeconds / profile.warmUpSeconds
+            : 0;
+    double seconds =
+        profile.workSeconds * factors.draw(random) * (1 + (COLD_FACTOR - 1) * cold) / speed;
+    spent += seconds;
+    sharedFreeAt = sharedSeconds > 0 ? Math.max(sharedFreeAt + sharedSeconds, begin) : begin;
+    return sharedFreeAt + stallSeconds + seconds;
+  }
+
+  boolean fails() {
+    return random.nextDouble() < failing;
+  }
+
+  double spentSeconds() {
+    return spent;
+  }
+}
