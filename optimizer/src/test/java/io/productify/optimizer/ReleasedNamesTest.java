@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.app.config.ConfigKeys;
+import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
+import io.productify.optimizer.metrics.load.LoadSource;
+import io.productify.optimizer.metrics.prometheus.LoadSourceFile;
 import io.productify.optimizer.request.Parameter;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -61,7 +64,15 @@ class ReleasedNamesTest {
   void planningParametersAndPolicyFields() throws IOException {
     Set<String> keys = new HashSet<>(PolicyField.keys());
     Stream.of(Parameter.values()).map(Parameter::key).forEach(keys::add);
+    keys.add(PolicyCatalog.TEMPLATE);
     assertKept("override", keys);
+  }
+
+  @Test
+  void loadSources() throws IOException {
+    assertKept(
+        "source",
+        LoadSourceFile.SHIPPED.stream().map(LoadSource::name).collect(Collectors.toSet()));
   }
 
   @Test

@@ -40,6 +40,15 @@ class ReleasedNamesTest {
         .isEmpty();
   }
 
+  /** An unknown key in the apm block is a mistake. */
+  @Test
+  void theKeysOfTheApmBlockAreAccepted() throws IOException, InvalidConfigException {
+    Map<String, String> keys = released("apm");
+    keys.remove("header_<name>");
+    keys.putAll(Map.of("address", "http://127.0.0.1", "header_Tenant", "shop"));
+    assertThat(SourceConfig.parse(keys).headers()).containsEntry("Tenant", "shop");
+  }
+
   @Test
   void theNewSpellingsMeanTheSame() throws InvalidConfigException {
     StrategyConfig now =

@@ -35,7 +35,7 @@ abstract class ReleasedStoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dca8f1a", "eb7befb"})
+  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf"})
   void allRowsAreReadBeforeAndAfterTheUpdate(String release) throws SQLException, IOException {
     Database database = writtenBy(release);
     assertRows(release, database);
