@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes bench-hpa bench-controller test-stores bench-stores bench-nomad bench-learning bench-capacity picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes bench-hpa bench-controller test-stores bench-stores bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -195,10 +195,24 @@ replay: ## compare plans at three service levels with reactive rules on recorded
 	cat $(REPLAYED)/3-steps.txt; exit $$failed
 	@$(MAKE) -s bench-capacity
 
-CAPACITY_TABLE = java -XX:+UseSerialGC -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.CapacityTable
+# The simulation needs the service's libraries, and the launcher's options for the JIT compiler.
+SIMULATION = java -XX:+UseSerialGC -Xms512m -XX:CompileCommand=quiet '-XX:CompileCommand=MaxNodeLimit,*BOBYQAOptimizer::*,1000' \
+	-XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -Djava.util.logging.manager=org.jboss.logmanager.LogManager \
+	-cp "bench/target/classes:optimizer/target/classes:optimizer/target/quarkus-app/lib/main/*:optimizer/target/quarkus-app/lib/boot/*"
+CAPACITY_TABLE = $(SIMULATION) io.productify.bench.CapacityTable
+
+simulate: ## check the invariants on random scenarios (SEED=random SEEDS=1 HOURS=24)
+	@seed=$(or $(SEED),$$(date +%s)); echo "from seed $$seed"; \
+	$(MVN) -q test -pl optimizer -Dtest=InvariantsTest -Dspotless.check.skip=true -Dtest.jvm=-XX:+UseSerialGC \
+		-Dsimulation.seed=$$seed -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(or $(HOURS),24) && echo "all invariants held"
+
+bench-simulation: ## play two days of four services request by request, and measure the time of a day
+	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true
+	@grep -m1 'model name' /proc/cpuinfo; java -version 2>&1 | head -1
+	@$(SIMULATION) io.productify.bench.SimulatedDay
 
 bench-capacity: ## play recorded traces on replicas that queue, with a learned and the best typed capacity (TRACES=dir)
-	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
+	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true
 	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,wc98_web_60s.csv nasa95_jul_web_60s.csv isp_uk_traffic_300s.csv azure_fleet_cpu_300s.csv)
 	@echo "== traces that no constant was chosen on"
 	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,azure_func21_bursty_60s.csv ms_mongo_app1_req_60s.csv)

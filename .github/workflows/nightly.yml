@@ -32,3 +32,5 @@ jobs:
       # All cases of the property tests.
       - run: .ci/run -Dtests.thorough
       - run: make soak MINUTES=60
+      # Whole days from fresh seeds.
+      - run: make simulate SEEDS=50

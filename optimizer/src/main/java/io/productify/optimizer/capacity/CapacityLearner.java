@@ -6,7 +6,6 @@ import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +17,7 @@ import java.util.stream.IntStream;
  *   far more harm                       a trial with more replicas
  *     and they end it                   the histogram begins anew, with a lower capacity
  *     and they do not                   the harm is background, and the replicas go
+ *   and none come in time            the trial ends without a verdict
  *   much faster answers, for a while    the histogram begins anew, without a limit
  * </pre>
  *
@@ -50,7 +50,7 @@ public final class CapacityLearner {
   private static final double SLIGHTLY = 1.03;
 
   /** Standard deviations from which harm is no chance. */
-  private static final double SIGNIFICANT = 3;
+  static final double SIGNIFICANT = 3;
 
   /** Below this share of the capacity, no request is bad for lack of replicas. */
   private static final double AMPLE = 0.75;
@@ -69,6 +69,7 @@ public final class CapacityLearner {
   private RateHistogram seen = new RateHistogram();
   private Background background = Background.NONE;
   private Optional<Trial> trial = Optional.empty();
+  private TrialBackoff backoff = TrialBackoff.NONE;
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
   /** Requests per second of one replica; 0 until the first sample. */
@@ -108,6 +109,7 @@ public final class CapacityLearner {
     copy.background = background;
     copy.trial = trial.map(Trial::copy);
     copy.drop = drop;
+    copy.backoff = backoff;
     copy.capacity = capacity;
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
@@ -119,20 +121,21 @@ public final class CapacityLearner {
   }
 
   void exchange(Checkpoint state) {
-    capacity = state.number(capacity);
-    latencySeconds = state.number(latencySeconds);
-    slowWeight = state.number(slowWeight);
-    probeLoss = state.number(probeLoss);
+    capacity = state.number("capacity", capacity);
+    latencySeconds = state.number("latency_seconds", latencySeconds);
+    slowWeight = state.number("slow_weight", slowWeight);
+    probeLoss = state.number("probe_loss", probeLoss);
     drop =
         new Capacity.Drop(
-            state.whole(drop.epochSecond()),
-            state.number(drop.before()),
-            state.whole(drop.release() ? 1 : 0) == 1);
-    background = background.exchange(state);
+            state.whole("drop.at", drop.epochSecond()),
+            state.number("drop.before", drop.before()),
+            state.flag("drop.release", drop.release()));
+    backoff = backoff.exchange(state.part("backoff"));
+    background = background.exchange(state.part("background"));
     Trial open = trial.map(Trial::copy).orElseGet(() -> new Trial(Harm.NONE, 0, 0));
-    open.exchange(state);
+    open.exchange(state.part("trial"));
     trial = Optional.of(open).filter(saved -> saved.harm().replicas() > 0);
-    seen.exchange(state);
+    seen.exchange(state.part("histogram"));
   }
 
   /** Returns the capacity as it is saved; 0 if there is none yet. */
@@ -183,16 +186,41 @@ public final class CapacityLearner {
     return new HarmCurve(seen, objective, Math.min(objective.allowed(), background.share()));
   }
 
-  /** Learns from a sample, and returns the share of its requests that replicas were lacking for. */
-  public double observe(Sample counted, Conditions conditions) {
-    Objective objective = conditions.objective();
+  /**
+   * Makes the first guess if there is none: the typed capacity, or else the one that keeps the
+   * count.
+   */
+  public void begin(Sample sample, Objective objective) {
     adopt(objective);
     if (capacity == 0) {
       assume(
           Double.isFinite(objective.ceiling())
               ? objective.ceiling()
-              : counted.leastRate() / FIRST_UTILIZATION);
+              : sample.leastRate() / FIRST_UTILIZATION);
     }
+  }
+
+  /**
+   * Ends a trial and a verdict whose time is over, whether requests come or not.
+   *
+   * @return the bad requests of such a trial, if its replicas had more load than their capacity
+   */
+  public double expire(long epochSecond, Conditions conditions) {
+    background = background.at(epochSecond);
+    Optional<Trial> overdue =
+        trial.filter(open -> open.isOverdue(epochSecond, conditions.patienceSeconds()));
+    if (overdue.isEmpty()) {
+      return 0;
+    }
+    trial = Optional.empty();
+    backoff = backoff.after(overdue.get(), epochSecond);
+    return overdue.get().harm().rate() > capacity ? overdue.get().lost() : 0;
+  }
+
+  /** Learns from a sample, and returns the requests that replicas were lacking for. */
+  public double observe(Sample counted, Conditions conditions) {
+    Objective objective = conditions.objective();
+    begin(counted, objective);
     Sample sample =
         objective.latency().isPresent()
             ? counted
@@ -202,7 +230,7 @@ public final class CapacityLearner {
     double lost =
         trial.isPresent() ? judge(trial.get(), sample, conditions) : learn(sample, conditions);
     follow(sample, conditions);
-    return lost / sample.requests();
+    return lost;
   }
 
   /** The usual response time follows a queue that grows slowly, so it counts only half. */
@@ -226,6 +254,9 @@ public final class CapacityLearner {
     double share = sample.badShare(objective) - background.share();
     Harm harm = Harm.of(sample, share);
     double planned = planned(curve, conditions);
+    if (backoff.lasts(sample.endEpochSecond())) {
+      return sample.rate() > planned ? harm.lost(objective) : 0;
+    }
     double expected = curve.at(SLIGHTLY * sample.rate(), planned);
     boolean probing =
         curve.proven() > 0 && !curve.hasLimit() && sample.rate() > SLIGHTLY * curve.proven();
@@ -234,7 +265,7 @@ public final class CapacityLearner {
     double tolerated = objective.allowed() + background.share() + explained;
     unexpected = Math.max(0, unexpected + (share - tolerated) * sample.requests());
     variance = unexpected > 0 ? variance + sample.variance(objective) : 0;
-    if (background.isHeld(sample, objective)) {
+    if (background.wasTried(sample, objective)) {
       unexpected = 0;
     } else if (unexpected > SIGNIFICANT * Math.sqrt(variance) && share > tolerated) {
       trial =
@@ -441,16 +472,19 @@ public final class CapacityLearner {
   }
 
   /** Returns the replicas that no evidence allows to remove at a load; 0 if the plan decides. */
-  public int unprovenReplicas(double requestsPerSecond, Capacity planned) {
-    return planned.basis() == Capacity.Basis.LOWER_BOUND && planned.requestsPerSecond() > capacity
-        ? (int) Math.ceil(requestsPerSecond / (FIRST_UTILIZATION * capacity) / SLIGHTLY)
-        : 0;
+  public int unprovenReplicas(double requestsPerSecond, Capacity planned, long epochSecond) {
+    int unproven =
+        planned.basis() == Capacity.Basis.LOWER_BOUND && planned.requestsPerSecond() > capacity
+            ? (int) Math.ceil(requestsPerSecond / (FIRST_UTILIZATION * capacity) / SLIGHTLY)
+            : 0;
+    return Math.max(unproven, backoff.replicas(requestsPerSecond, epochSecond));
   }
 
-  /** Returns the bad share that more replicas did not lower, if it breaks the promise. */
-  public OptionalDouble beyondReach(Objective objective) {
-    return background.isHigh(objective)
-        ? OptionalDouble.of(background.share())
-        : OptionalDouble.empty();
+  /**
+   * Tells whether a trial has shown that more replicas do not help against a harm with this share
+   * of errors.
+   */
+  public boolean wasTriedInVain(double failedShare, Objective objective) {
+    return background.wasTried(failedShare, objective);
   }
 }

@@ -40,8 +40,8 @@ final class RateHistogram {
   }
 
   void exchange(Checkpoint state) {
-    first = state.whole(first);
-    state.all(sums);
+    first = state.whole("first", first);
+    state.all("sums", sums);
   }
 
   double requests(int bucket) {

@@ -2,7 +2,6 @@ package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * All that counted requests have taught about the replicas of an application. No part of it is
@@ -25,13 +24,8 @@ public record ReplicaKnowledge(
       new ReplicaKnowledge(
           new CapacityLearner(), StartupTime.UNKNOWN, ServingReplicas.UNKNOWN, 0, 0, false);
 
-  /** The version of the saved form. */
-  private static final String BEGIN = "1 ";
-
   /** A smaller change of the capacity waits for the next hour. */
   private static final double WORTH_SAVING = 0.02;
-
-  private static final int HOUR_SECONDS = 3600;
 
   /** Returns the knowledge of a replica that is guessed to serve some requests per second. */
   public static ReplicaKnowledge guessing(double requestsPerSecond) {
@@ -40,47 +34,17 @@ public record ReplicaKnowledge(
     return new ReplicaKnowledge(guess, StartupTime.UNKNOWN, ServingReplicas.UNKNOWN, 0, 0, true);
   }
 
-  /** Reads a saved text; empty if it is damaged or of another version. */
-  public static Optional<ReplicaKnowledge> read(String text) {
-    Checkpoint sized = new Checkpoint(BEGIN);
-    NONE.exchange(sized);
-    return Checkpoint.read(BEGIN, text, sized.size()).map(NONE::exchange);
-  }
-
-  /** Returns the text to save. */
-  public String text() {
-    Checkpoint state = new Checkpoint(BEGIN);
-    exchange(state);
-    return state.text();
-  }
-
-  private ReplicaKnowledge exchange(Checkpoint state) {
+  /** Saves the knowledge, or returns the saved one. Counts and the open order are not saved. */
+  public ReplicaKnowledge exchange(Checkpoint state) {
     CapacityLearner learner = capacity.copy();
     learner.exchange(state);
     return new ReplicaKnowledge(
         learner,
         startup.exchange(state),
         serving,
-        state.whole(firstEpochSecond),
-        state.whole(untilEpochSecond),
-        state.whole(recalled ? 1 : 0) == 1);
-  }
-
-  /**
-   * Returns what was saved later by another instance, with the orders and counts that this one has
-   * seen.
-   */
-  public ReplicaKnowledge updatedBy(ReplicaKnowledge saved) {
-    return saved.untilEpochSecond < untilEpochSecond
-            || (untilEpochSecond > 0 && saved.untilEpochSecond == untilEpochSecond)
-        ? this
-        : new ReplicaKnowledge(
-            saved.capacity,
-            new StartupTime(saved.startup.seconds(), startup.order()),
-            serving,
-            saved.firstEpochSecond,
-            saved.untilEpochSecond,
-            saved.recalled);
+        state.whole("first", firstEpochSecond),
+        state.whole("until", untilEpochSecond),
+        state.flag("recalled", recalled));
   }
 
   public ReplicaKnowledge with(StartupTime next) {
@@ -88,14 +52,12 @@ public record ReplicaKnowledge(
         capacity, next, serving, firstEpochSecond, untilEpochSecond, recalled);
   }
 
-  /**
-   * Returns a number that changes whenever the knowledge is worth saving again, at least hourly.
-   */
+  /** Returns a number that changes whenever the knowledge is worth saving again. */
   public int revision() {
     return Objects.hash(
         Math.round(Math.log1p(capacity.saved()) / WORTH_SAVING),
         capacity.trialReplicas(0),
         startup.seconds(),
-        untilEpochSecond / HOUR_SECONDS);
+        firstEpochSecond);
   }
 }

@@ -36,4 +36,9 @@ public record ServingReplicas(List<Count> counts) {
   public int most() {
     return counts.stream().mapToInt(Count::replicas).max().orElse(0);
   }
+
+  /** Tells whether all counts since a time are known. */
+  public boolean areKnownSince(long epochSecond) {
+    return !counts.isEmpty() && counts.get(0).sinceEpochSecond() <= epochSecond;
+  }
 }

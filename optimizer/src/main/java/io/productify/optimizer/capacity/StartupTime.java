@@ -2,7 +2,6 @@ package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.Outcomes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -107,10 +106,12 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order) {
   }
 
   StartupTime exchange(Checkpoint state) {
-    List<Integer> saved = new ArrayList<>();
-    for (int i = 0; i < ORDERS; i++) {
-      saved.add((int) state.whole(i < seconds.size() ? seconds.get(i) : 0));
-    }
-    return new StartupTime(saved.stream().filter(took -> took > 0).toList(), order);
+    return new StartupTime(
+        state
+            .rows("startup_seconds", 1, seconds.stream().map(took -> new double[] {took}))
+            .map(took -> (int) took[0])
+            .filter(took -> took > 0)
+            .toList(),
+        order);
   }
 }

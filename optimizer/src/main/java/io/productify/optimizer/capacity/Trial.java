@@ -2,11 +2,12 @@ package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /**
  * An experiment after harm that the capacity does not explain: half as many replicas again. Only if
- * they end the harm was it a lack of replicas. If they lessen it, another round follows. Not
- * thread-safe.
+ * they end the harm was it a lack of replicas. If they lessen it, another round follows. A round
+ * without a verdict ends by the clock. Not thread-safe.
  */
 final class Trial {
 
@@ -20,6 +21,9 @@ final class Trial {
   private static final double MISSING_EVENTS = 5;
 
   private static final double REMNANT = 0.05;
+
+  /** Time that a round waits for its replicas beyond their startup, as for a new node. */
+  private static final int WAITING_SECONDS = 600;
 
   /** What a further sample shows. */
   enum Verdict {
@@ -71,16 +75,21 @@ final class Trial {
 
     private Harm exchange(Checkpoint state) {
       return new Harm(
-          state.number(rate),
-          (int) state.whole(replicas),
-          state.number(requests),
-          state.number(share),
-          state.number(failedShare),
-          state.number(responseSeconds));
+          state.number("rate", rate),
+          (int) state.whole("replicas", replicas),
+          state.number("requests", requests),
+          state.number("share", share),
+          state.number("failed_share", failedShare),
+          state.number("response_seconds", responseSeconds));
     }
   }
 
   private long sinceEpochSecond;
+  private long roundEpochSecond;
+
+  /** The rate of one replica when the round began. */
+  private double roundRate;
+
   private Harm harm;
 
   /** The harm of the round before, which more replicas have lessened. */
@@ -94,22 +103,28 @@ final class Trial {
     this.harm = harm;
     this.sinceEpochSecond = sinceEpochSecond;
     this.lost = lost;
+    this.roundEpochSecond = sinceEpochSecond;
+    this.roundRate = harm.rate();
   }
 
   Trial copy() {
     Trial copy = new Trial(harm, sinceEpochSecond, lost);
     copy.lessened = lessened;
+    copy.roundEpochSecond = roundEpochSecond;
+    copy.roundRate = roundRate;
     copy.missingEvents = missingEvents;
     copy.relievedSeconds = relievedSeconds;
     return copy;
   }
 
   void exchange(Checkpoint state) {
-    sinceEpochSecond = state.whole(sinceEpochSecond);
-    harm = harm.exchange(state);
-    lessened = lessened.exchange(state);
-    lost = state.number(lost);
-    relievedSeconds = state.whole(relievedSeconds);
+    sinceEpochSecond = state.whole("since", sinceEpochSecond);
+    harm = harm.exchange(state.part("harm"));
+    lessened = lessened.exchange(state.part("lessened"));
+    roundEpochSecond = state.whole("round_since", Math.max(roundEpochSecond, sinceEpochSecond));
+    roundRate = state.number("round_rate", roundRate > 0 ? roundRate : harm.rate());
+    lost = state.number("lost", lost);
+    relievedSeconds = state.whole("relieved_seconds", relievedSeconds);
   }
 
   Harm harm() {
@@ -122,6 +137,19 @@ final class Trial {
 
   long sinceEpochSecond() {
     return sinceEpochSecond;
+  }
+
+  /**
+   * Tells whether the round is past its deadline, or as far in the future because the clock was set
+   * back.
+   */
+  boolean isOverdue(long epochSecond, int patienceSeconds) {
+    return Math.abs(epochSecond - roundEpochSecond) > WAITING_SECONDS + 2L * patienceSeconds;
+  }
+
+  /** Returns the rate of one replica at which the round would have shown whether replicas help. */
+  double relievedRate() {
+    return RELIEVED * roundRate;
   }
 
   /** Returns the requests that were bad beyond the background since the harm began. */
@@ -172,6 +200,8 @@ final class Trial {
     if (relievedSeconds >= Math.min(patienceSeconds, 60) && isLess(now)) {
       lessened = harm;
       harm = now;
+      roundEpochSecond = sample.endEpochSecond();
+      roundRate = now.rate();
       relievedSeconds = 0;
     }
     return relievedSeconds >= patienceSeconds ? Verdict.IN_VAIN : Verdict.OPEN;
@@ -185,8 +215,23 @@ final class Trial {
     boolean hidden = now.rate() * now.replicas() > gain * harm.rate() * harm.replicas();
     boolean sooner =
         now.responseSeconds() > 0 && now.responseSeconds() * gain < harm.responseSeconds();
-    return now.share() < harm.share() / 2
-        || 1 - now.failedShare() > gain * (1 - harm.failedShare())
-        || (harm.isSlowness() && (hidden || sooner));
+    boolean fewer = now.share() < harm.share() / 2 && isSurelyLess(now, Harm::share);
+    boolean answered =
+        1 - now.failedShare() > gain * (1 - harm.failedShare())
+            && isSurelyLess(now, Harm::failedShare);
+    return fewer || answered || (harm.isSlowness() && (hidden || sooner));
+  }
+
+  /**
+   * Compares two binomial shares. A harm that lasts is tried every hour, so chance would soon
+   * lessen it.
+   */
+  private boolean isSurelyLess(Harm now, ToDoubleFunction<Harm> share) {
+    double before = share.applyAsDouble(harm);
+    double after = share.applyAsDouble(now);
+    double mean = (before + after) / 2;
+    return before - after
+        > CapacityLearner.SIGNIFICANT
+            * Math.sqrt(mean * (1 - mean) * (1 / harm.requests() + 1 / now.requests()));
   }
 }

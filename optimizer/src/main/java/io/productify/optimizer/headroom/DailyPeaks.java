@@ -29,8 +29,8 @@ final class DailyPeaks {
 
   /** Saves the peaks, or takes over the saved ones. */
   void exchange(Checkpoint state) {
-    newest = state.whole(newest);
-    state.all(peaks);
+    newest = state.whole("newest", newest);
+    state.all("peaks", peaks);
   }
 
   /** Returns the highest load. */

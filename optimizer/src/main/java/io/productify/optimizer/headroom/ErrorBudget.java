@@ -8,14 +8,13 @@ import java.util.Optional;
  * The load of the last 30 days, and the part of it that was not served, in slots of six hours.
  * Where outcomes are counted, that part is the failed requests. Not thread-safe.
  */
-final class ErrorBudget {
+public final class ErrorBudget {
 
   private static final int SLOT_SECONDS = 6 * 3600;
   private static final int SLOTS_PER_DAY = 4;
   private static final int MOST_DAYS = 30;
 
-  /** The numbers that counted outcomes add to a checkpoint. */
-  static final int COUNTED_NUMBERS = 2 * MOST_DAYS * SLOTS_PER_DAY;
+  private static final int COUNTED_NUMBERS = 2 * MOST_DAYS * SLOTS_PER_DAY;
 
   private final float[] load = new float[MOST_DAYS * SLOTS_PER_DAY];
   private final float[] unserved = new float[load.length];
@@ -30,6 +29,23 @@ final class ErrorBudget {
   private long newPeakSlot = Long.MIN_VALUE;
   private double allRequests;
   private double allMissed;
+
+  ErrorBudget copy() {
+    ErrorBudget copy = new ErrorBudget();
+    copy.takeOver(this);
+    return copy;
+  }
+
+  void takeOver(ErrorBudget other) {
+    System.arraycopy(other.load, 0, load, 0, load.length);
+    System.arraycopy(other.unserved, 0, unserved, 0, load.length);
+    System.arraycopy(other.avoidable, 0, avoidable, 0, load.length);
+    counted = other.counted.clone();
+    newest = other.newest;
+    newPeakSlot = other.newPeakSlot;
+    allRequests = other.allRequests;
+    allMissed = other.allMissed;
+  }
 
   /**
    * Adds a step.
@@ -66,9 +82,25 @@ final class ErrorBudget {
     counted[load.length + index(newest)] += (float) lost;
   }
 
-  /** Returns the numbers that counted outcomes add to the end of a checkpoint now. */
-  int countedNumbers() {
-    return counted.length;
+  /**
+   * Adds requests from before the last counted step. The two counts of this instance leave them
+   * out.
+   */
+  void backfill(long epochSecond, Measurement.Requests requests) {
+    long slot = Math.min(newest, Math.floorDiv(epochSecond, SLOT_SECONDS));
+    if (slot > newest - load.length) {
+      load[index(slot)] += (float) requests.all();
+      unserved[index(slot)] += (float) requests.failed();
+      counted[index(slot)] += (float) requests.slow();
+    }
+  }
+
+  /**
+   * Returns a number that changes when the avoidable misses have grown by a tenth: Prometheus
+   * cannot tell them later.
+   */
+  long revision() {
+    return Math.round(10 * Math.log1p(avoidable[index(newest)]));
   }
 
   /**
@@ -76,13 +108,15 @@ final class ErrorBudget {
    * they belong to this instance.
    */
   void exchange(Checkpoint state) {
-    newest = state.whole(newest);
-    newPeakSlot = state.whole(newPeakSlot);
-    state.all(load);
-    state.all(unserved);
-    state.all(avoidable);
-    counted = Arrays.copyOf(counted, state.hasMore(counted.length > 0) ? COUNTED_NUMBERS : 0);
-    state.all(counted);
+    newest = state.whole("newest", newest);
+    newPeakSlot = state.whole("new_peak_slot", newPeakSlot);
+    state.all("load", load);
+    state.all("unserved", unserved);
+    state.all("avoidable", avoidable);
+    if (counted.length > 0 || state.has("slow_and_lost")) {
+      counted = Arrays.copyOf(counted, COUNTED_NUMBERS);
+      state.all("slow_and_lost", counted);
+    }
   }
 
   private double sum(float[] slots, int offset, int windowDays) {

@@ -3,6 +3,7 @@ package io.productify.optimizer.headroom;
 import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The load that replicas must be able to serve, so that the promised service level is kept.
@@ -13,13 +14,15 @@ import java.util.List;
  * @param budgetRemark why so little of the error budget is left, for people; may be empty
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
  *     to today; {@code NaN} for a day without load
+ * @param booked the budget with the outcomes of this request, which count only once it is committed
  */
 public record Headroom(
     double[] requestsPerSecond,
     SloStatus slo,
     List<String> grounds,
     String budgetRemark,
-    double[] unservedByDay) {
+    double[] unservedByDay,
+    Optional<ErrorBudget> booked) {
 
   /** Returns this load as a forecast without any doubt. */
   public Forecast forecast() {

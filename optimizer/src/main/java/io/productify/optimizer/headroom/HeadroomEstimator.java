@@ -11,10 +11,12 @@ public final class HeadroomEstimator {
 
   private Optional<HeadroomLearner> known = Optional.empty();
 
-  /** Takes over a checkpoint, unless it is older than the known state or of another version. */
-  public synchronized void restore(String checkpoint) {
-    known = known.or(() -> Optional.of(new HeadroomLearner()));
-    known.orElseThrow().restore(checkpoint);
+  /** Takes over the headroom and the budget of a checkpoint, if it has them. */
+  public synchronized void restore(Checkpoint state) {
+    if (state.has("newest")) {
+      known = known.or(() -> Optional.of(new HeadroomLearner()));
+      known.orElseThrow().restore(state);
+    }
   }
 
   /**
@@ -27,8 +29,7 @@ public final class HeadroomEstimator {
     HeadroomTask task = asked.inWholeDays();
     HeadroomLearner learner = learnerFor(task);
     known = Optional.of(learner);
-    learner.observe(task);
-    return learner.serve(task, teamBudgetLeft.orElse(1));
+    return learner.serve(task, teamBudgetLeft.orElse(1), learner.observe(task));
   }
 
   /** Returns the headroom by what is known, and leaves no trace. */
@@ -39,7 +40,7 @@ public final class HeadroomEstimator {
       learner = learner.copy();
       learner.observe(task);
     }
-    return learner.preview(task, teamBudgetLeft.orElse(1));
+    return learner.preview(task, teamBudgetLeft.orElse(1), Optional.empty());
   }
 
   /** Tells whether the requests that were lost for lack of replicas have left some budget. */
@@ -53,13 +54,23 @@ public final class HeadroomEstimator {
     return known.filter(learner -> !learner.isAheadOf(task)).orElseGet(HeadroomLearner::new);
   }
 
-  /** Returns a checkpoint once an hour. */
-  public synchronized Optional<String> dueCheckpoint() {
-    return known.filter(learner -> !learner.isNew()).flatMap(HeadroomLearner::dueCheckpoint);
+  /** Takes over the budget of a {@link Headroom}. */
+  public synchronized void commit(ErrorBudget booked) {
+    known.ifPresent(learner -> learner.budget().takeOver(booked));
   }
 
-  /** Returns a checkpoint now; empty if nothing was learned since the last one was restored. */
-  public synchronized Optional<String> checkpoint() {
-    return known.filter(learner -> !learner.isNew()).map(learner -> learner.checkpoint().text());
+  /** Returns the end of the newest load that was learned; 0 before the first. */
+  public synchronized long newestEpochSecond() {
+    return known.map(HeadroomLearner::newestEpochSecond).orElse(0L);
+  }
+
+  /** Returns a number that changes whenever the budget is worth saving again. */
+  public synchronized long revision() {
+    return known.map(learner -> learner.budget().revision()).orElse(0L);
+  }
+
+  /** Adds headroom and budget to a checkpoint. */
+  public synchronized void save(Checkpoint state) {
+    known.ifPresent(learner -> learner.exchange(state));
   }
 }

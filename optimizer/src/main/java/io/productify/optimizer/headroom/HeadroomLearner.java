@@ -63,10 +63,7 @@ final class HeadroomLearner {
   private double chosenLevel;
   private HeadroomRule chosen = HeadroomRule.ALL.get(0);
 
-  /** Hour of the last state that was saved or restored; without one, of the first request. */
-  private long savedHour = Long.MIN_VALUE;
-
-  /** Whether a state was saved or restored. */
+  /** Whether a state was restored. */
   private boolean stored;
 
   /** Tells whether there was no request yet, or none since a state was restored. */
@@ -82,59 +79,28 @@ final class HeadroomLearner {
     return newestEpochSecond - task.window().grid().endEpochSecond() > DAY_SECONDS;
   }
 
-  /**
-   * Returns the state once an hour, to be saved. The first one waits for the next hour, because a
-   * slow store may still return what was known before a restart.
-   */
-  Optional<String> dueCheckpoint() {
-    long hour = Math.floorDiv(newestEpochSecond, HOUR_SECONDS);
-    if (savedHour == Long.MIN_VALUE) {
-      savedHour = hour;
-    }
-    if (hour <= savedHour) {
-      return Optional.empty();
-    }
-    savedHour = hour;
-    stored = true;
-    return Optional.of(checkpoint().text());
-  }
-
-  Checkpoint checkpoint() {
-    Checkpoint state = new Checkpoint();
-    exchange(state);
-    return state;
+  long newestEpochSecond() {
+    return newestEpochSecond;
   }
 
   /** Saves everything that must survive a restart, or takes over what was saved. */
-  private void exchange(Checkpoint state) {
-    newestEpochSecond = state.whole(newestEpochSecond);
-    knownSinceEpochSecond = state.whole(knownSinceEpochSecond);
-    residuals.exchange(state);
-    pattern.exchange(state);
-    peaks.exchange(state);
-    spikes.exchange(state);
-    scores.exchange(state);
-    budget.exchange(state);
+  void exchange(Checkpoint state) {
+    newestEpochSecond = state.whole("newest", newestEpochSecond);
+    knownSinceEpochSecond = state.whole("known_since", knownSinceEpochSecond);
+    historyPlayed = state.flag("history_played", historyPlayed);
+    residuals.exchange(state.part("residuals"));
+    pattern.exchange(state.part("pattern"));
+    peaks.exchange(state.part("peaks"));
+    spikes.exchange(state.part("spikes"));
+    scores.exchange(state.part("rule"));
+    budget.exchange(state.part("budget"));
   }
 
-  /**
-   * Takes over a saved state, unless a later one is known. A state of another version is ignored.
-   */
-  void restore(String text) {
-    int size = checkpoint().size() - budget.countedNumbers();
-    Optional<Checkpoint> state =
-        Checkpoint.read(text, size)
-            .or(() -> Checkpoint.read(text, size + ErrorBudget.COUNTED_NUMBERS));
-    if (state.isEmpty()) {
-      return;
-    }
-    long hour = Math.floorDiv(state.get().first(), HOUR_SECONDS);
-    if (stored && hour <= savedHour && state.get().first() <= newestEpochSecond) {
-      return;
-    }
-    exchange(state.get());
+  /** Takes over a saved state. */
+  void restore(Checkpoint state) {
+    historyPlayed = true;
+    exchange(state);
     scores.start(1);
-    savedHour = hour;
     stored = true;
     stepSeconds = 0;
     chosenHour = Long.MIN_VALUE;
@@ -144,13 +110,18 @@ final class HeadroomLearner {
   HeadroomLearner copy() {
     HeadroomLearner copy = new HeadroomLearner();
     if (stored) {
-      copy.restore(checkpoint().text());
+      Checkpoint state = new Checkpoint();
+      exchange(state);
+      copy.restore(Checkpoint.read(state.text()));
     }
     return copy;
   }
 
-  /** Learns from the steps since the last request. */
-  void observe(HeadroomTask task) {
+  /**
+   * Learns from the steps since the last request, and returns the budget with their outcomes if
+   * they are counted.
+   */
+  Optional<ErrorBudget> observe(HeadroomTask task) {
     TimeGrid grid = task.window().grid();
     if (grid.stepSeconds() != stepSeconds) {
       served.start(task);
@@ -161,10 +132,12 @@ final class HeadroomLearner {
     if (!task.quality().has(DataQuality.Defect.UNCONFIRMED)) {
       served.book(task, peaks.highest());
     }
+    Optional<ErrorBudget> booked = served.withOutcomes(task, peaks.highest());
     if (task.quality().isComplete()) {
       lastReferences =
           learn(task, lastReferences.map(ReferenceLoads::unpacked)).map(ReferenceLoads::packed);
     }
+    return booked;
   }
 
   /** Tells whether a history goes back a day further than the load that was learned. */
@@ -187,7 +160,7 @@ final class HeadroomLearner {
   private void playPast(HeadroomTask task) {
     boolean restored = isNew() && stored;
     int points = earlierPoints(task);
-    historyPlayed = restored || points > 0;
+    historyPlayed = restored ? historyPlayed : points > 0;
     long since = restored ? newestEpochSecond : Long.MIN_VALUE;
     LoadHistory history = task.past().history();
     TimeGrid grid = task.window().grid();
@@ -309,11 +282,11 @@ final class HeadroomLearner {
    *
    * @param teamLeft share of the error budget that is left by the team's own records
    */
-  Headroom serve(HeadroomTask task, double teamLeft) {
+  Headroom serve(HeadroomTask task, double teamLeft, Optional<ErrorBudget> booked) {
     chosen = rule(task, teamLeft);
     chosenHour = hourOf(task);
     chosenLevel = task.serviceLevel();
-    Headroom headroom = preview(task, teamLeft);
+    Headroom headroom = preview(task, teamLeft, booked);
     served.planned(
         Arrays.stream(headroom.requestsPerSecond())
             .limit(Math.max(MOST_PLAYED, task.answerSteps()))
@@ -323,15 +296,14 @@ final class HeadroomLearner {
   }
 
   /** Returns the same headroom as {@link #serve}, and remembers nothing. */
-  Headroom preview(HeadroomTask task, double teamLeft) {
+  Headroom preview(HeadroomTask task, double teamLeft, Optional<ErrorBudget> booked) {
+    ErrorBudget shown = booked.orElse(budget);
     long known = task.window().grid().endEpochSecond() - knownSinceEpochSecond;
-    SloStatus booked =
-        budget.slo(
+    SloStatus kept =
+        shown.slo(
             task.serviceLevel(), task.windowDays(), known < (long) LEARNED_DAYS * DAY_SECONDS);
     SloStatus slo =
-        task.measured()
-            .map(measured -> budget.withCounted(booked, measured.latency()))
-            .orElse(booked);
+        task.measured().map(measured -> shown.withCounted(kept, measured.latency())).orElse(kept);
     RequiredCapacity needs =
         new RequiredCapacity(
             task, stabilized(references(task, task.medians().length), task), rule(task, teamLeft));
@@ -343,15 +315,16 @@ final class HeadroomLearner {
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(
         slo.withBudgetAtMost(teamLeft),
-        remark(slo, teamLeft),
-        budget.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()));
+        remark(shown, slo, teamLeft),
+        shown.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()),
+        booked);
   }
 
   ErrorBudget budget() {
     return budget;
   }
 
-  private String remark(SloStatus slo, double teamLeft) {
+  private static String remark(ErrorBudget budget, SloStatus slo, double teamLeft) {
     if (teamLeft < slo.budgetLeft()) {
       return "by the objectives in Sloth";
     }

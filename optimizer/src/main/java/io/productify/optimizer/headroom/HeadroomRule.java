@@ -2,6 +2,7 @@ package io.productify.optimizer.headroom;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A headroom rule: replicas must be able to serve a multiple of some earlier load, and at least a
@@ -88,6 +89,14 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
       }
     }
     return List.copyOf(rules);
+  }
+
+  /** Returns the name of its saved record: basis, factor in percent, and quantile. */
+  String key() {
+    return basis.name().toLowerCase(Locale.ROOT)
+        + "_"
+        + Math.round(100 * factor)
+        + (quantile < 0 ? "" : "_q" + QUANTILES[quantile]);
   }
 
   /** Describes the earlier load that the rule asks for. */

@@ -31,7 +31,7 @@ final class HourPattern {
 
   /** Saves the peaks, or takes over the saved ones. */
   void exchange(Checkpoint state) {
-    state.all(peaks);
+    state.all("peaks", peaks);
   }
 
   /** Returns the highest peak of the minutes around a step, as a multiple of the usual load. */

@@ -7,25 +7,28 @@ import java.util.function.DoubleUnaryOperator;
 /**
  * What is measured of a promise, where the load's source counts errors.
  *
- * @param shares the outcomes since the last request; empty if they could not be read
+ * @param requests the outcomes since the last request; empty if they could not be read
+ * @param backfill the outcomes of an earlier span that nobody has booked
  * @param badShare share of a step's requests that is bad for lack of replicas, by the load divided
  *     by the capacity; empty if only the load above the capacity is
  * @param lowerBound whether a replica may well serve more than its capacity says
  * @param latency the second objective
  */
 public record Measurement(
-    Optional<Shares> shares,
+    Optional<Requests> requests,
+    Optional<Requests> backfill,
     Optional<DoubleUnaryOperator> badShare,
     boolean lowerBound,
     Optional<LatencyObjective> latency) {
 
   /**
-   * Shares of all requests.
+   * The requests of a span.
    *
+   * @param ageSeconds time since its end
    * @param failed those with an error
    * @param slow those that took longer than the latency
    * @param lost those that were bad for lack of replicas, in the units of the error budget. It may
-   *     include earlier requests whose cause is known only now, and then exceed 1
+   *     include earlier requests whose cause is known only now
    */
-  public record Shares(double failed, double slow, double lost) {}
+  public record Requests(long ageSeconds, double all, double failed, double slow, double lost) {}
 }

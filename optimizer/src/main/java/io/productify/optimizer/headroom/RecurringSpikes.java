@@ -148,7 +148,7 @@ final class RecurringSpikes {
 
   /** Saves the jumps, or takes over the saved ones. */
   void exchange(Checkpoint state) {
-    state.all(begins);
-    state.all(heights);
+    state.all("begins", begins);
+    state.all("heights", heights);
   }
 }

@@ -5,6 +5,7 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The load that replicas must be able to serve in each step of one answer, with its grounds. It
@@ -124,7 +125,8 @@ final class RequiredCapacity {
     }
   }
 
-  Headroom headroom(SloStatus slo, String budgetRemark, double[] unservedByDay) {
-    return new Headroom(needed, slo, List.of(grounds), budgetRemark, unservedByDay);
+  Headroom headroom(
+      SloStatus slo, String budgetRemark, double[] unservedByDay, Optional<ErrorBudget> booked) {
+    return new Headroom(needed, slo, List.of(grounds), budgetRemark, unservedByDay, booked);
   }
 }

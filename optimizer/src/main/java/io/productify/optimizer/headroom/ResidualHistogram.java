@@ -162,8 +162,8 @@ final class ResidualHistogram {
 
   /** Saves the histogram, or takes over the saved one. */
   void exchange(Checkpoint state) {
-    state.all(counts);
-    total = state.number(total);
+    state.all("counts", counts);
+    total = state.number("total", total);
   }
 
   /** Returns the errors at several probabilities, as multiples of the usual error, at least 0. */

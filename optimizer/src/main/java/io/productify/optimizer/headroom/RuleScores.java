@@ -55,11 +55,27 @@ final class RuleScores {
     }
   }
 
-  /** Saves the records, or takes over the saved ones. */
+  /**
+   * Saves the records, or takes over the saved ones. A new rule begins with the worst, and must
+   * prove itself.
+   */
   void exchange(Checkpoint state) {
-    state.all(spare);
-    state.all(missed);
-    load = state.number(load);
+    float[] worst = new float[2];
+    for (int rule = 0; rule < RULES.length; rule++) {
+      float[] record = {spare[rule], missed[rule]};
+      state.all(RULES[rule].key(), record);
+      spare[rule] = record[0];
+      missed[rule] = record[1];
+      worst[0] = Math.max(worst[0], record[0]);
+      worst[1] = Math.max(worst[1], record[1]);
+    }
+    for (int rule = 0; rule < RULES.length; rule++) {
+      if (!state.has(RULES[rule].key())) {
+        spare[rule] = worst[0];
+        missed[rule] = worst[1];
+      }
+    }
+    load = state.number("load", load);
   }
 
   /**

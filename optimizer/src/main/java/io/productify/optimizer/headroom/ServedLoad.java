@@ -1,6 +1,7 @@
 package io.productify.optimizer.headroom;
 
 import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Optional;
 
 /**
  * Compares the load of each step with the capacity that ran, and books the result in the error
@@ -38,13 +39,13 @@ final class ServedLoad {
   }
 
   /**
-   * Books the steps since the last request.
+   * Books the steps since the last request, unless their outcomes are counted.
    *
    * @param peak highest load of the last two weeks, requests per second
    */
   void book(HeadroomTask task, double peak) {
     if (task.measured().isPresent()) {
-      task.measured().get().shares().ifPresent(shares -> bookCounted(task, shares, peak));
+      bookedEpochSecond = Math.max(bookedEpochSecond, task.window().grid().endEpochSecond());
       return;
     }
     TimeGrid grid = task.window().grid();
@@ -71,28 +72,30 @@ final class ServedLoad {
     }
   }
 
-  private void bookCounted(HeadroomTask task, Measurement.Shares shares, double peak) {
-    TimeGrid grid = task.window().grid();
-    long passed = (grid.endEpochSecond() - bookedEpochSecond) / grid.stepSeconds();
-    double[] rates = task.window().requestsPerSecond();
-    for (int i = (int) (grid.length() - passed); i > 0 && i < grid.length(); i++) {
-      if (Double.isFinite(rates[i])) {
-        double requests = rates[i] * grid.stepSeconds();
-        // No headroom helps while the highest count runs.
-        boolean atMax =
-            task.running() * task.perReplica() >= task.mostServed() && rates[i] > task.mostServed();
-        budget.add(
-            bookedEpochSecond,
-            requests,
-            requests * shares.failed(),
-            atMax ? 0 : requests * shares.lost());
-        budget.addCounted(requests * shares.slow(), requests * shares.lost());
-        if (shares.lost() > 0 && rates[i] > peak) {
-          budget.missedNewPeak();
-        }
-      }
-    }
-    bookedEpochSecond = Math.max(bookedEpochSecond, grid.endEpochSecond());
+  /** Returns a copy of the budget with the counted outcomes; empty if there are none. */
+  Optional<ErrorBudget> withOutcomes(HeadroomTask task, double peak) {
+    return task.measured()
+        .flatMap(Measurement::requests)
+        .map(
+            requests -> {
+              TimeGrid grid = task.window().grid();
+              long begin = grid.endEpochSecond() - grid.stepSeconds();
+              double rate = task.window().latest();
+              // No headroom helps while the highest count runs.
+              boolean atMax =
+                  task.running() * task.perReplica() >= task.mostServed()
+                      && rate > task.mostServed();
+              ErrorBudget booked = budget.copy();
+              booked.add(begin, requests.all(), requests.failed(), atMax ? 0 : requests.lost());
+              booked.addCounted(requests.slow(), requests.lost());
+              if (requests.lost() > 0 && rate > peak) {
+                booked.missedNewPeak();
+              }
+              task.measured()
+                  .flatMap(Measurement::backfill)
+                  .ifPresent(earlier -> booked.backfill(begin - earlier.ageSeconds(), earlier));
+              return booked;
+            });
   }
 
   /** Tells whether the first replica of an idle application starts, so that requests are held. */

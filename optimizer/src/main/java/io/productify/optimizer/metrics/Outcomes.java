@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics;
 
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
@@ -13,6 +14,7 @@ import java.util.OptionalInt;
  *     for, or there is no histogram
  * @param responseSeconds mean response time; empty if the source measures none
  * @param replicas what the source knows of the replicas
+ * @param backfill those of the earlier span that was asked for; empty if the source has none
  */
 public record Outcomes(
     int spanSeconds,
@@ -20,7 +22,8 @@ public record Outcomes(
     double failedShare,
     OptionalDouble slowShare,
     OptionalDouble responseSeconds,
-    Replicas replicas) {
+    Replicas replicas,
+    Optional<Outcomes> backfill) {
 
   /**
    * The facts about replicas; each is empty if it was not asked for or is not known.
@@ -44,11 +47,16 @@ public record Outcomes(
    * @param ordered the count of an order whose replicas may still start; 0 if there is none
    * @param orderSeconds the age of that order
    * @param earlierSeconds age of the replicas to compare today's with; 0 for no comparison
+   * @param backfill an earlier span whose outcomes are wanted too
    */
   public record Query(
       int seconds,
       OptionalDouble latencySeconds,
       int ordered,
       int orderSeconds,
-      int earlierSeconds) {}
+      int earlierSeconds,
+      Optional<Span> backfill) {}
+
+  /** Some seconds that ended a time ago. */
+  public record Span(int seconds, int ageSeconds) {}
 }

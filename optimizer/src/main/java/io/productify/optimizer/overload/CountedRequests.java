@@ -20,41 +20,55 @@ import java.util.Optional;
  * @param budgetLeft whether the lack of replicas has left some of the error budget
  */
 public record CountedRequests(
-    ReplicaKnowledge known,
+    CountedState state,
     Optional<Outcomes> outcomes,
     TimeGrid grid,
     DataQuality quality,
     Optional<LatencyCapacity> earlier,
     boolean budgetLeft) {
 
-  /** Older outcomes are not asked for. */
+  /**
+   * Older orders are not asked for, and outcomes so far in the future are those of another clock.
+   */
   private static final int LONGEST_SECONDS = 3600;
 
   /** A release is the cause of a harm that begins within this time. */
   private static final int RELEASE_SECONDS = 900;
 
   /** Returns the question for the outcomes since those that are known. */
-  public static Outcomes.Query query(PlanningContext context, ReplicaKnowledge known) {
+  public static Outcomes.Query query(PlanningContext context, CountedState state) {
+    ReplicaKnowledge known = state.replicas();
     long now = context.now().getEpochSecond();
     int step = context.horizon().stepSeconds();
     long since =
-        known.untilEpochSecond() == 0 ? step : (now - known.untilEpochSecond()) / step * step;
+        state.gaps().continues(context) ? (now - known.untilEpochSecond()) / step * step : step;
     Optional<StartupTime.Order> order =
         known.startup().order().filter(open -> open.epochSecond() < now);
     return new Outcomes.Query(
-        (int) Math.max(step, Math.min(LONGEST_SECONDS, since)),
+        (int) Math.max(step, since),
         context.parameters().latency().stream().mapToDouble(LatencyObjective::seconds).findAny(),
         order.map(StartupTime.Order::to).orElse(0),
         order.map(open -> (int) Math.min(LONGEST_SECONDS, now - open.epochSecond())).orElse(0),
         known.capacity().trialReplicas(0) == 0
             ? 0
-            : (int) Math.max(1, Math.min(RELEASE_SECONDS, now - known.firstEpochSecond())));
+            : (int) Math.max(1, Math.min(RELEASE_SECONDS, now - known.firstEpochSecond())),
+        state.gaps().piece(context));
   }
 
-  /** Returns the time since the known outcomes, in whole steps; one step at first. */
-  int newSeconds() {
-    long since = grid.endEpochSecond() - known.untilEpochSecond();
-    boolean continued = known.untilEpochSecond() > 0 && since > -LONGEST_SECONDS;
-    return continued ? (int) Math.max(0, Math.min(LONGEST_SECONDS, since)) : grid.stepSeconds();
+  ReplicaKnowledge known() {
+    return state.replicas();
+  }
+
+  /**
+   * Returns the time that the outcomes add to the known ones: at first and after a gap, at most one
+   * step.
+   */
+  int newSeconds(PlanningContext context) {
+    long since = grid.endEpochSecond() - known().untilEpochSecond();
+    if (known().untilEpochSecond() == 0 || since <= -LONGEST_SECONDS) {
+      return grid.stepSeconds();
+    }
+    return (int)
+        Math.max(0, state.gaps().continues(context) ? since : Math.min(since, grid.stepSeconds()));
   }
 }

@@ -14,6 +14,8 @@ import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.safety.Observation;
+import io.productify.optimizer.safety.Rollback;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;
@@ -40,6 +42,8 @@ final class MeasuredOverload {
   private final CapacityLearner learner;
   private final int running;
   private final boolean learns;
+  private final int newSeconds;
+  private final long end;
 
   MeasuredOverload(PlanningContext context, OverloadSignals signals, CountedRequests counted) {
     PlanningParameters parameters = context.parameters();
@@ -60,6 +64,8 @@ final class MeasuredOverload {
     this.learner = counted.known().capacity().copy();
     this.running = context.request().counts().current();
     this.learns = parameters.learnsCapacity();
+    this.newSeconds = counted.newSeconds(context);
+    this.end = counted.grid().endEpochSecond();
   }
 
   private int startupSeconds() {
@@ -76,30 +82,38 @@ final class MeasuredOverload {
         counted
             .outcomes()
             .filter(
-                read ->
-                    counted.newSeconds() > 0
-                        && !counted.quality().has(DataQuality.Defect.UNCONFIRMED));
+                read -> newSeconds > 0 && !counted.quality().has(DataQuality.Defect.UNCONFIRMED));
     counted
         .earlier()
         .filter(any -> learns)
         .ifPresent(earlier -> learner.recall(earlier, conditions.objective()));
     ReplicaKnowledge next = next(outcomes);
-    Optional<Measurement.Shares> shares =
-        outcomes.map(
-            read ->
-                new Measurement.Shares(
-                    read.failedShare(), read.slowShare().orElse(0), lost(read, next.serving())));
-    Optional<Capacity> capacity =
-        learner.capacity(conditions, counted.grid().endEpochSecond()).filter(any -> learns);
+    double lost =
+        outcomes.map(read -> lost(read, next.serving())).orElse(0.0)
+            + learner.expire(end, conditions);
+    Rollback rollback = rollback(outcomes, next.serving());
+    Optional<Capacity> capacity = learner.capacity(conditions, end).filter(any -> learns);
     Overload.Measured measured =
         new Overload.Measured(
             capacity,
             new Measurement(
-                shares,
+                outcomes
+                    .filter(any -> counted.known().untilEpochSecond() > 0)
+                    .map(read -> requests(read, new Outcomes.Span(newSeconds, 0), lost)),
+                outcomes
+                    .flatMap(Outcomes::backfill)
+                    .flatMap(
+                        read ->
+                            counted
+                                .state()
+                                .gaps()
+                                .piece(context)
+                                .map(piece -> requests(read, piece, 0))),
                 capacity.map(Capacity::badShare),
                 capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent(),
                 conditions.objective().latency()),
-            next);
+            rollback.floor(signals.requestsPerSecond(), end),
+            new CountedState(next, rollback, gaps(outcomes)));
     Overload found = learns ? conclude(fleet, capacity, state) : byResponseTime.get();
     return new Overload(
         found.note(),
@@ -109,24 +123,68 @@ final class MeasuredOverload {
         Optional.of(measured));
   }
 
+  private static Measurement.Requests requests(Outcomes read, Outcomes.Span span, double lost) {
+    double all = read.requestsPerSecond() * span.seconds();
+    return new Measurement.Requests(
+        span.ageSeconds(), all, all * read.failedShare(), all * read.slowShare().orElse(0), lost);
+  }
+
+  private OutcomeGaps gaps(Optional<Outcomes> outcomes) {
+    OutcomeGaps gaps = counted.state().gaps();
+    long until = counted.known().untilEpochSecond();
+    if (outcomes.isPresent()) {
+      return gaps.read(context, new OutcomeGaps.Gap(until > 0 ? until : end, end - newSeconds));
+    }
+    return counted.outcomes().isPresent() ? gaps : gaps.unread();
+  }
+
+  private boolean areCountsKnown(Outcomes outcomes, ServingReplicas serving) {
+    return serving.areKnownSince(end - Math.max(newSeconds, outcomes.spanSeconds()));
+  }
+
+  private Rollback rollback(Optional<Outcomes> outcomes, ServingReplicas serving) {
+    Rollback before = counted.state().rollback();
+    return outcomes
+        .map(
+            read ->
+                before.after(
+                    new Observation(
+                        end,
+                        newSeconds,
+                        read,
+                        signals.seconds(),
+                        areCountsKnown(read, serving) && counted.quality().measuresLoad()
+                            ? serving.most()
+                            : 0,
+                        running + context.request().counts().pending(),
+                        conditions.objective().serviceLevel())))
+        .orElse(before);
+  }
+
   private ReplicaKnowledge next(Optional<Outcomes> outcomes) {
     ReplicaKnowledge known = counted.known();
-    long end = counted.grid().endEpochSecond();
+
     StartupTime startup = known.startup();
-    ServingReplicas serving = known.serving();
+    ServingReplicas serving =
+        counted.state().gaps().continues(context) ? known.serving() : ServingReplicas.UNKNOWN;
+    Outcomes.Replicas replicas = outcomes.map(Outcomes::replicas).orElse(Outcomes.Replicas.UNKNOWN);
     if (outcomes.isPresent()) {
-      Outcomes.Replicas replicas = outcomes.get().replicas();
       startup =
           startup.after(
               running,
               replicas,
               context.now().getEpochSecond(),
               context.parameters().isStartupTyped() ? startupSeconds() : 0);
+    }
+    if (newSeconds > 0) {
+      // Without outcomes no count is dropped, because the next ones will cover this time.
       serving =
           serving.with(
               startup.serving(running, replicas),
               end,
-              Math.max(counted.newSeconds(), outcomes.get().spanSeconds()));
+              outcomes
+                  .map(read -> Math.max(newSeconds, read.spanSeconds()))
+                  .orElse(Integer.MAX_VALUE));
     }
     return new ReplicaKnowledge(
         learner,
@@ -137,14 +195,14 @@ final class MeasuredOverload {
         known.recalled() || counted.earlier().isPresent());
   }
 
-  /** Returns the share of the requests that was bad for lack of replicas, and learns from it. */
+  /** Returns the requests that were bad for lack of replicas, and learns from them. */
   private double lost(Outcomes outcomes, ServingReplicas serving) {
     double load = outcomes.requestsPerSecond();
     if (!(load > 0)) {
       return 0;
     }
     if (serving.fewest() == 0) {
-      return outcomes.failedShare();
+      return load * newSeconds * outcomes.failedShare();
     }
     if (!learns || !counted.quality().measuresLoad()) {
       double each =
@@ -153,28 +211,31 @@ final class MeasuredOverload {
               .filter(any -> learns)
               .map(Capacity::requestsPerSecond)
               .orElse(signals.capacity());
-      return Math.min(outcomes.failedShare(), Math.max(0, 1 - serving.fewest() * each / load));
+      return load
+          * newSeconds
+          * Math.min(outcomes.failedShare(), Math.max(0, 1 - serving.fewest() * each / load));
     }
     // Within one step, replicas go at its beginning and come at its end.
     boolean oneStep = outcomes.spanSeconds() <= counted.grid().stepSeconds();
-    return learner.observe(
+    Sample sample =
         new Sample(
-            counted.grid().endEpochSecond(),
-            counted.newSeconds(),
+            end,
+            newSeconds,
             load,
             serving.fewest(),
             oneStep ? serving.fewest() : serving.most(),
             outcomes.failedShare(),
             outcomes.slowShare().orElse(0),
             outcomes.responseSeconds().orElse(0),
-            outcomes.replicas().replacedShare().orElse(0) >= 0.5),
-        conditions);
+            outcomes.replicas().replacedShare().orElse(0) >= 0.5);
+    learner.begin(sample, conditions.objective());
+    return areCountsKnown(outcomes, serving) ? learner.observe(sample, conditions) : 0;
   }
 
   private DataQuality quality(ReplicaKnowledge next) {
     boolean stale =
         signals.requestsPerSecond() > 0
-            && counted.grid().endEpochSecond() - next.untilEpochSecond()
+            && end - next.untilEpochSecond()
                 > Math.max(STALE_SECONDS, counted.grid().stepSeconds());
     return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
@@ -192,14 +253,21 @@ final class MeasuredOverload {
           waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
           state);
     }
-    boolean harmed = counted.outcomes().filter(this::isHarmed).isPresent();
+    boolean inVain =
+        counted
+            .outcomes()
+            .filter(this::isHarmed)
+            .filter(read -> learner.wasTriedInVain(read.failedShare(), conditions.objective()))
+            .isPresent();
     int unproven =
-        capacity.map(known -> learner.unprovenReplicas(load, known)).orElse(load > 0 ? running : 0);
+        capacity
+            .map(known -> learner.unprovenReplicas(load, known, end))
+            .orElse(load > 0 ? running : 0);
     return new Overload(
         Optional.of(
                 Plan.Note.noRelief(
                     harm() + ", and more replicas did not help: the promise is out of our hands"))
-            .filter(note -> harmed && learner.beyondReach(conditions.objective()).isPresent()),
+            .filter(note -> inVain),
         Math.min(unproven, fleet.withPending()),
         DataQuality.COMPLETE,
         state);

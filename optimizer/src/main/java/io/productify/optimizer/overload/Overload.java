@@ -1,7 +1,6 @@
 package io.productify.optimizer.overload;
 
 import io.productify.optimizer.capacity.Capacity;
-import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.headroom.Measurement;
 import io.productify.optimizer.metrics.DataQuality;
@@ -33,10 +32,12 @@ public record Overload(
    * What counted requests have shown.
    *
    * @param capacity empty if it is not learned, or not yet
-   * @param next the knowledge for the next request
+   * @param knownGood the fewest replicas by the counts that served well; 0 if no failure calls for
+   *     them
+   * @param next the state for the next request
    */
   public record Measured(
-      Optional<Capacity> capacity, Measurement measurement, ReplicaKnowledge next) {}
+      Optional<Capacity> capacity, Measurement measurement, int knownGood, CountedState next) {}
 
   /** Returns the learned capacity of a replica. */
   public Optional<Capacity> capacity() {

@@ -3,7 +3,9 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.RuleInput;
+import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.PlanRequest;
@@ -55,8 +57,20 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
                     .map(given -> after(given, timers.apply(before)))
                     .orElseGet(() -> timers.apply(before)),
             answer.stream().mapToInt(given -> given.desired()[0]).findAny(),
-            overload.measured().map(measured -> after(answer.orElse(decision), measured.next()))));
+            overload
+                .measured()
+                .map(
+                    measured ->
+                        counted(metrics.state(), answer.orElse(decision), measured.next()))));
     return answer.orElseThrow(error::orElseThrow);
+  }
+
+  private static StateChanges.Counted counted(
+      ApplicationState read, Decision answer, CountedState next) {
+    return new StateChanges.Counted(
+        read.counted(),
+        next.with(after(answer, next.replicas())),
+        answer.problem().flatMap(problem -> problem.terms().headroom()).flatMap(Headroom::booked));
   }
 
   /** Returns the answer to a request whose time is up. */

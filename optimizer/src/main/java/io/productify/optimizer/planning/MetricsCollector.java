@@ -163,7 +163,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         context.now(),
         request.reported().allocation().isPresent() ? Size.REPORTED : size,
         context.engine().needs().contains(Need.SIGNALS) && request.reported().signals().isEmpty(),
-        counted ? Optional.of(CountedRequests.query(context, state.replicas())) : Optional.empty());
+        counted ? Optional.of(CountedRequests.query(context, state.counted())) : Optional.empty());
   }
 
   private CompletionStage<Measured> load(

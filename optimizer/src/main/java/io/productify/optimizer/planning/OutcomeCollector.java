@@ -44,7 +44,7 @@ record OutcomeCollector(
     return earlier.thenApply(
         capacity ->
             new CountedRequests(
-                known,
+                state.counted(),
                 reading.outcomes().filter(read -> !untimed),
                 reading.window().grid(),
                 reading.window().quality(),

@@ -2,6 +2,7 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.metrics.DataQuality;
+import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan;
@@ -33,9 +34,18 @@ public record PlanGuard(SafetyShell shell) {
             load.flatMap(expected -> expected.collected().load().quality().doubt())
                 .or(quality::doubt),
             load.map(expected -> expected.overload().minReplicas()).orElse(0),
+            load.map(expected -> knownGood(context, problem, expected)).orElse(0),
             context.orderSteps());
     // The rescue engine gets the time that is left.
     PlanProblem inTime = problem.withTimeLimit(context.solverTimeLimit());
     return new Guarded(problem, served, shell.admit(solved.proposal(), inTime, served));
+  }
+
+  /** A count comes back in one order, unless the user has limited that. */
+  private static int knownGood(PlanningContext context, PlanProblem problem, ExpectedLoad load) {
+    int count = load.overload().measured().map(Overload.Measured::knownGood).orElse(0);
+    return context.parameters().isScaleUpTyped()
+        ? Math.min(count, problem.fleet().highestNext())
+        : count;
   }
 }

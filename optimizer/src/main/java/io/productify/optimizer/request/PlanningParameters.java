@@ -221,6 +221,11 @@ public final class PlanningParameters {
         decimal(Parameter.TIME_DISCOUNT));
   }
 
+  /** Tells whether the policy or the configuration limits a scale-up. */
+  public boolean isScaleUpTyped() {
+    return !isDefault(Parameter.MAX_SCALE_UP);
+  }
+
   /** Returns the largest change of the count in a step. */
   public Ramp ramp() {
     return new Ramp(whole(Parameter.MAX_SCALE_UP), whole(Parameter.MAX_SCALE_DOWN));

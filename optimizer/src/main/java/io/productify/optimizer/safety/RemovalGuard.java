@@ -49,6 +49,12 @@ final class RemovalGuard {
         "fewer were overloaded, or are not known to be enough");
   }
 
+  /** Raises every count to the last one that served well, as far as limits and budget allow. */
+  SafePlan rolledBack(SafePlan safe, int count) {
+    return atLeast(
+        count, safe, Correction.Kind.ROLLBACK, "requests failed, and so many last served well");
+  }
+
   private SafePlan atLeast(int count, SafePlan safe, Correction.Kind rule, String why) {
     long affordable = problem.terms().budgetReplicaSteps().orElse(Long.MAX_VALUE) / problem.steps();
     int floor = problem.fleet().limits().clamp((int) Math.min(affordable, count));

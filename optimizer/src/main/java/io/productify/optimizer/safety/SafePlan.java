@@ -80,6 +80,8 @@ public record SafePlan(
       DOUBT,
       /** The plan had too few replicas for answers that are slow, or were with fewer. */
       SLOW_ANSWERS,
+      /** The plan had fewer replicas than last served well, and requests fail or failed. */
+      ROLLBACK,
       /** A changed count was too low for the time until the next order can take effect. */
       NEXT_ORDER
     }
@@ -102,6 +104,7 @@ public record SafePlan(
    * @param doubt why no replica may be removed, such as a partly read load; empty if there is no
    *     doubt
    * @param atLeast fewest replicas because answers are or were slow; 0 if the load alone decides
+   * @param knownGood fewest replicas by the {@link Rollback}; 0 if it asks for none
    * @param orderSteps steps from an order until the next one can take effect; up to 1 if every step
    *     can change the count
    */
@@ -111,11 +114,12 @@ public record SafePlan(
       boolean demandPresent,
       Optional<String> doubt,
       int atLeast,
+      int knownGood,
       int orderSteps) {
 
     /** Creates steps without doubt and slow answers. */
     public ServedSteps(int first, int count, boolean demandPresent) {
-      this(first, count, demandPresent, Optional.empty(), 0, 0);
+      this(first, count, demandPresent, Optional.empty(), 0, 0, 0);
     }
   }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
  *   <li>The limits of the policy hold for each count, even if that breaks the ramp.
  *   <li>While the load is in doubt, no count is below the current one.
  *   <li>While answers are slow, no count is below the one that may relieve the replicas.
+ *   <li>After lasting failures, no count is below the last one that served well: {@link Rollback}.
  *   <li>Replicas are removed only after the load has fallen.
  *   <li>A changed count lasts until the next order can take effect.
  * </ol>
@@ -62,6 +63,9 @@ public final class SafetyShell {
     }
     if (served.atLeast() > 0) {
       safe = removals.whileAnswersAreSlow(safe, served.atLeast());
+    }
+    if (served.knownGood() > 0) {
+      safe = removals.rolledBack(safe, served.knownGood());
     }
     return proposal.isFromLoad()
         ? new OrderGuard(problem, served).untilTheNextOrder(removals.untilTheLoadHasFallen(safe))

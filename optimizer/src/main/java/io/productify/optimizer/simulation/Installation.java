@@ -8,10 +8,10 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.http.Connection;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.QueryApi;
@@ -71,6 +71,14 @@ public final class Installation {
       PlanningSettings planning,
       UnaryOperator<Forecaster> forecasts,
       Function<StateStore, Committer> committers) {
+
+    /**
+     * Returns the window over coarse scrapes. They count as one a second, so that a rate lies
+     * within one step.
+     */
+    public static WindowSettings coarseWindow(int stepSeconds, int points) {
+      return new WindowSettings(1, stepSeconds, points, LocalCalendar.DAY_SECONDS);
+    }
 
     /** Returns a committer with a state of its own, and without listeners. */
     public static Committer unobserved(StateStore store) {
@@ -196,7 +204,7 @@ public final class Installation {
   }
 
   private Instance start() {
-    SimulatedStore.Connection connection = store.new Connection();
+    SimulatedStore.Connection connection = store.connect();
     Committer committer = setup.committers().apply(connection);
     PlanningSettings planning = setup.planning();
     EngineRegistry engines = planning.engines();

@@ -11,14 +11,19 @@ import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
+import io.productify.optimizer.metrics.recorded.Trace;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.RateService;
+import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.simulation.service.RequestService;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import io.productify.optimizer.simulation.service.SimulatedService;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +36,7 @@ import java.util.OptionalInt;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.analysis.UnivariateFunction;
 import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
 import org.apache.commons.math3.util.ArithmeticUtils;
@@ -53,6 +59,8 @@ public final class Scenario {
 
   private static final int STEP_SECONDS = 15;
   private static final int PLAN_SECONDS = 30;
+  private static final int COARSE_STEP_SECONDS = 60;
+  private static final int COARSE_STEPS = 30 * 1440;
 
   /** The target of the HPA that scales during the history. */
   private static final double EARLIER_UTILIZATION = 0.5;
@@ -70,6 +78,7 @@ public final class Scenario {
   private int scrapeOffsetSeconds;
   private int proxies = 1;
   private long seed = 1;
+  private Optional<ReplicaKind> coarse = Optional.empty();
 
   /**
    * Returns the load of a shop: it opens within five minutes at 08:00, peaks at 16:00, and closes
@@ -97,6 +106,15 @@ public final class Scenario {
   public Scenario service(ServiceProfile replicasAndClients) {
     profile = replicasAndClients;
     return this;
+  }
+
+  /**
+   * Plays the rates of each minute instead of single requests, for up to 30 days. Of the profile
+   * only the throughput counts.
+   */
+  public Scenario coarse(ReplicaKind kind) {
+    coarse = Optional.of(kind);
+    return scrapes(COARSE_STEP_SECONDS, 0);
   }
 
   public Scenario limits(int min, int max) {
@@ -152,24 +170,28 @@ public final class Scenario {
 
   /** Plays the history, and hands the service to the optimizer. */
   public Run start() {
-    int step = ArithmeticUtils.gcd(STEP_SECONDS, scrapeSeconds);
+    int step =
+        coarse.isPresent() ? scrapeSeconds : ArithmeticUtils.gcd(STEP_SECONDS, scrapeSeconds);
     long origin = ORIGIN + scrapeOffsetSeconds;
     long begin = origin - historySeconds / scrapeSeconds * scrapeSeconds;
     Events all = new Events(origin, events);
-    RequestService service =
-        new RequestService(profile, now -> load.applyAsDouble(now - origin), all, seed);
+    LongToDoubleFunction rates = now -> load.applyAsDouble(now - origin);
+    SimulatedService service =
+        coarse.isPresent()
+            ? byRates(rates, begin, all)
+            : new RequestService(profile, rates, all, seed);
     Installation installation =
         new Installation(
             optimizer(),
             new Scrapes(
-                new Scrapes.Setup(begin, scrapeSeconds, false, proxies, 100),
+                new Scrapes.Setup(begin, scrapeSeconds, coarse.isPresent(), proxies, 100),
                 service.bucketBounds(),
                 all),
             all);
     int first =
         earlierCount.orElse(
             Autoscaler.wholeReplicas(
-                load.applyAsDouble(begin - origin) / profile.throughput() / EARLIER_UTILIZATION));
+                rates.applyAsDouble(begin) / profile.throughput() / EARLIER_UTILIZATION));
     Simulation simulation =
         new Simulation(
             new TimeGrid(begin, step, 1),
@@ -191,6 +213,22 @@ public final class Scenario {
         installation);
   }
 
+  private SimulatedService byRates(LongToDoubleFunction rates, long begin, Events all) {
+    TimeGrid grid = new TimeGrid(begin - scrapeSeconds, scrapeSeconds, COARSE_STEPS);
+    Trace trace =
+        new Trace(
+            grid,
+            IntStream.range(0, grid.length())
+                .mapToLong(grid::epochSecondAt)
+                .mapToDouble(rates)
+                .toArray());
+    ReplicaKind kind = coarse.orElseThrow();
+    return new RateService(
+        new PlayedTrace("scenario", trace, 1, profile.throughput()),
+        new RateService.Replicas(kind, kind.latencySeconds(profile.throughput()), true, false),
+        all);
+  }
+
   private Agent agent(Autoscaler autoscaler) {
     return new Agent(autoscaler, new Agent.Policy(limits, STEP_SECONDS, 0, 0, true));
   }
@@ -198,9 +236,13 @@ public final class Scenario {
   /**
    * All settings are the defaults, but {@code exact} plans: the time limit of SCIP is not virtual.
    */
-  private static Installation.Setup optimizer() {
+  private Installation.Setup optimizer() {
     OptimizerConfig config = Configuration.of(Map.of());
-    WindowSettings window = PrometheusWiring.prometheus(config).window();
+    WindowSettings window =
+        coarse.isPresent()
+            ? Installation.Setup.coarseWindow(
+                scrapeSeconds, 60 * config.trainingWindowMinutes() / scrapeSeconds)
+            : PrometheusWiring.prometheus(config).window();
     EngineRegistry engines =
         new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact"));
     return new Installation.Setup(

@@ -1,5 +1,6 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.planning.Decision;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,5 +102,15 @@ public final class Timeline {
   public String toString() {
     List<String> lines = lines();
     return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
+  }
+
+  /** Returns the learned requests per second of a replica at the end. */
+  public double capacity() {
+    return lastDecision().capacity().orElseThrow().requestsPerSecond();
+  }
+
+  /** Returns the optimizer's own account at the end. */
+  public SloStatus slo() {
+    return lastDecision().slo().orElseThrow();
   }
 }

@@ -1,9 +1,7 @@
 package io.productify.optimizer.state;
 
-import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
-import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.LoadImputation;
@@ -11,6 +9,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.overload.LatencyBaseline;
 import io.productify.optimizer.overload.OverloadState;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,11 +31,12 @@ public final class ApplicationRegistry {
   private final Map<ScalingTarget, Allocation> sizes;
 
   private final Map<String, LatencyBaseline> baselines;
+  private long created;
 
   /** One application; guarded by the registry. */
   private static final class Entry {
     final AccuracyTracker accuracy = new AccuracyTracker();
-    final HeadroomEstimator headroom = new HeadroomEstimator();
+    final LearnedState learned;
     final Map<String, ReactiveState> shadows = new TreeMap<>();
     Lease lease = Lease.NONE;
     LoadImputation imputation = LoadImputation.NEW;
@@ -44,7 +44,10 @@ public final class ApplicationRegistry {
     OverloadState overload = OverloadState.NONE;
     ReactiveState reactive = ReactiveState.NEW;
     OptionalInt answered = OptionalInt.empty();
-    ReplicaKnowledge replicas = ReplicaKnowledge.NONE;
+
+    Entry(LearnedState learned) {
+      this.learned = learned;
+    }
   }
 
   public ApplicationRegistry(int capacity, StateStore store) {
@@ -59,7 +62,8 @@ public final class ApplicationRegistry {
   }
 
   private synchronized Entry entry(ScalingTarget target) {
-    return entries.computeIfAbsent(target, unknown -> new Entry());
+    return entries.computeIfAbsent(
+        target, unknown -> new Entry(new LearnedState(target, ++created, store)));
   }
 
   private static ScalingTarget sizeKey(ScalingTarget target) {
@@ -79,7 +83,10 @@ public final class ApplicationRegistry {
 
   private synchronized ApplicationState read(
       ScalingTarget target, Instant now, boolean storeAnswers, boolean dryRun) {
-    Entry entry = dryRun && !entries.containsKey(target) ? new Entry() : entry(target);
+    Entry entry =
+        dryRun && !entries.containsKey(target)
+            ? new Entry(new LearnedState(target, 0, store))
+            : entry(target);
     return new ApplicationState(
         entry.lease.renew(now, storeAnswers),
         new Measurements(
@@ -89,8 +96,8 @@ public final class ApplicationRegistry {
             entry.latencyLimit),
         entry.overload,
         entry.reactive,
-        new Learners(entry.accuracy, entry.headroom, dryRun),
-        entry.replicas);
+        new Learners(entry.accuracy, entry.learned.headroom(), dryRun),
+        entry.learned.counted());
   }
 
   /** Applies the changes of a request, and saves those that must survive a restart. */
@@ -101,11 +108,7 @@ public final class ApplicationRegistry {
       entry.lease = changes.lease().orElse(entry.lease);
       entry.overload = changes.overload().orElse(entry.overload);
       changes.measurements().ifPresent(next -> commit(target, entry, next, save));
-      ReplicaKnowledge known = entry.replicas;
-      entry.replicas = changes.replicas().orElse(known);
-      if (changes.replicas().isPresent() && entry.replicas.revision() != known.revision()) {
-        save.accept(new StateRecord.LearnedReplica(target, entry.replicas.text()));
-      }
+
       ReactiveState before = entry.reactive;
       entry.reactive = changes.reactive().apply(before);
       entry
@@ -121,10 +124,9 @@ public final class ApplicationRegistry {
         save.accept(new StateRecord.AskedCount(target, entry.answered.getAsInt()));
       }
     }
-    entry
-        .headroom
-        .dueCheckpoint()
-        .ifPresent(text -> save.accept(new StateRecord.HeadroomState(target, text)));
+    if (changes.measurements().isPresent()) {
+      entry.learned.commit(changes.counted(), now);
+    }
   }
 
   private void commit(
@@ -156,8 +158,8 @@ public final class ApplicationRegistry {
 
   /** Takes over a record from before a restart, or from another instance. */
   public void restore(StateRecord record) {
-    if (record instanceof StateRecord.HeadroomState saved) {
-      entry(saved.target()).headroom.restore(saved.state());
+    if (record instanceof StateRecord.Document stored) {
+      entry(stored.target()).learned.restore(stored);
       return;
     }
     synchronized (this) {
@@ -175,43 +177,17 @@ public final class ApplicationRegistry {
         entry.reactive = entry.reactive.restored(acted.change(), acted.triggers());
       } else if (record instanceof StateRecord.LatencyLimit limit) {
         entry(limit.target()).latencyLimit = Optional.of(limit);
-      } else if (record instanceof StateRecord.LearnedReplica learned) {
-        Entry entry = entry(learned.target());
-        entry.replicas =
-            ReplicaKnowledge.read(learned.state())
-                .map(entry.replicas::updatedBy)
-                .orElse(entry.replicas);
       }
     }
   }
 
-  /**
-   * Saves what is otherwise saved once an hour, before a shutdown. Each record has the time of its
-   * last request, so it replaces no later one of another instance. An application whose stored
-   * state was not read is left out.
-   */
+  /** Saves the documents that have changed, before a shutdown. */
   public void saveAll() {
-    Map<ScalingTarget, Entry> all;
+    List<Entry> all;
     synchronized (this) {
-      all = Map.copyOf(entries);
+      all = List.copyOf(entries.values());
     }
-    all.forEach(
-        (target, entry) -> {
-          if (entry.lease.synced()) {
-            if (entry.replicas.untilEpochSecond() > 0) {
-              store.save(
-                  new StateRecord.LearnedReplica(target, entry.replicas.text()),
-                  entry.lease.renewed());
-            }
-            entry
-                .headroom
-                .checkpoint()
-                .ifPresent(
-                    text ->
-                        store.save(
-                            new StateRecord.HeadroomState(target, text), entry.lease.renewed()));
-          }
-        });
+    all.forEach(entry -> entry.learned.save());
   }
 
   /** Returns the count of the last answer. */

@@ -2,6 +2,7 @@ package io.productify.optimizer.state;
 
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
+import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.overload.OverloadState;
 
 /**
@@ -9,7 +10,7 @@ import io.productify.optimizer.overload.OverloadState;
  *
  * @param lease whether the decisions of other instances are known
  * @param reactive the timers and the last count of the engine that answers
- * @param replicas the capacity and the startup time of a replica
+ * @param counted the state that follows from counted requests
  */
 public record ApplicationState(
     Lease lease,
@@ -17,7 +18,12 @@ public record ApplicationState(
     OverloadState overload,
     ReactiveState reactive,
     Learners learners,
-    ReplicaKnowledge replicas) {
+    CountedState counted) {
+
+  /** Returns the capacity and the startup time of a replica. */
+  public ReplicaKnowledge replicas() {
+    return counted.replicas();
+  }
 
   /** Returns the count of the last plan; 0 if it is not known. */
   public int lastCount() {

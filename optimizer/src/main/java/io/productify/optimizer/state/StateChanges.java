@@ -1,7 +1,8 @@
 package io.productify.optimizer.state;
 
-import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.engine.reactive.ReactiveState;
+import io.productify.optimizer.headroom.ErrorBudget;
+import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.overload.OverloadState;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,7 +20,15 @@ public record StateChanges(
     Optional<OverloadState> overload,
     UnaryOperator<ReactiveState> reactive,
     OptionalInt answered,
-    Optional<ReplicaKnowledge> replicas) {
+    Optional<Counted> counted) {
+
+  /**
+   * The result of counted outcomes. It is committed as a whole, so that none is booked twice.
+   *
+   * @param read the state that the request began with; if that has been replaced meanwhile, the
+   *     result is dropped
+   */
+  public record Counted(CountedState read, CountedState next, Optional<ErrorBudget> budget) {}
 
   /** Returns the changes of a request that was answered without a plan. */
   public static StateChanges ofAnswer(int count) {

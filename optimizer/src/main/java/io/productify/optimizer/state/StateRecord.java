@@ -48,29 +48,19 @@ public sealed interface StateRecord {
   }
 
   /**
-   * The learned headroom of an application, with its error budget.
+   * All that was learned of an application. Unlike the other records it is not replaced by a later
+   * one, but only by one whose author has read it or written it. Each write raises the version.
    *
-   * @param target the scaled group
-   * @param state in the form of the headroom rules
+   * @param version the stored one; in a document to save, the one that its author has read, or 0
+   * @param author tells the states of one instance apart, since it may forget an application and
+   *     meet it again
+   * @param text in the form of {@code Checkpoint}
    */
-  record HeadroomState(ScalingTarget target, String state) implements StateRecord {
+  record Document(ScalingTarget target, long version, long author, String text)
+      implements StateRecord {
     @Override
     public Object key() {
-      return List.of("headroom", target);
-    }
-  }
-
-  /**
-   * The learned capacity and startup time of a replica.
-   *
-   * @param target the scaled group
-   * @param state in the form of {@code ReplicaKnowledge}
-   */
-  record LearnedReplica(ScalingTarget target, String state) implements StateRecord {
-
-    @Override
-    public Object key() {
-      return List.of("replica", target);
+      return List.of("document", target);
     }
   }
 

@@ -2,6 +2,7 @@ package io.productify.optimizer.state;
 
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -12,7 +13,10 @@ public interface StateStore {
   /** Stores nothing; there is only one instance. */
   StateStore NONE = (record, since) -> {};
 
-  /** Saves a record without waiting, unless the store has a later one with its key. */
+  /**
+   * Saves a record without waiting, unless the store has a later one with its key, or a document
+   * that was not read.
+   */
   void save(StateRecord record, Instant since);
 
   /**
@@ -29,4 +33,7 @@ public interface StateStore {
   default CompletionStage<Void> flush(ScalingTarget target) {
     return CompletableFuture.completedStage(null);
   }
+
+  /** Reports the names in a stored document whose values cannot be used. */
+  default void damaged(ScalingTarget target, List<String> names) {}
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.metrics.LatencyObjective;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class CheckpointTest {
   /** Returns the state as it is after a restart. */
   private static Checkpoint saved(Consumer<Checkpoint> part) {
     Checkpoint state = written(part);
-    return Checkpoint.read(state.text(), state.size()).orElseThrow();
+    return Checkpoint.read(state.text());
   }
 
   @Test
@@ -30,20 +31,15 @@ class CheckpointTest {
     Checkpoint saved =
         saved(
             state -> {
-              state.whole(Long.MIN_VALUE);
-              state.whole(1_728_000_059L);
-              state.all(new double[] {0.1, 0});
-              state.all(new float[] {1.1f});
+              state.whole("never", Long.MIN_VALUE);
+              state.whole("now", 1_728_000_059L);
+              state.part("a").all("share", new float[] {1.1f, 0});
             });
-    assertThat(saved.first()).isEqualTo(Long.MIN_VALUE);
-    assertThat(saved.whole(0)).isEqualTo(Long.MIN_VALUE);
-    assertThat(saved.whole(0)).isEqualTo(1_728_000_059L);
-    double[] doubles = {7, 7};
-    saved.all(doubles);
-    assertThat(doubles).containsExactly(0.1, 0);
-    float[] floats = {7};
-    saved.all(floats);
-    assertThat(floats).containsExactly(1.1f);
+    float[] floats = {7, 7};
+    saved.part("a").all("share", floats);
+    assertThat(floats).containsExactly(1.1f, 0);
+    assertThat(saved.whole("now", 0)).isEqualTo(1_728_000_059L);
+    assertThat(saved.whole("never", 0)).isEqualTo(Long.MIN_VALUE);
   }
 
   @Test
@@ -81,36 +77,30 @@ class CheckpointTest {
   }
 
   @Test
-  void aStateOfAnotherVersionOrWithOtherRulesIsRefused() {
-    Checkpoint state = written(part -> part.all(new double[] {1.5, 2}));
-    int rules = HeadroomRule.ALL.size();
-    assertThat(state.text()).isEqualTo("1 " + rules + " 1.5 2");
-    assertThat(Checkpoint.read(state.text(), 2)).isPresent();
-    assertThat(Checkpoint.read("2 " + rules + " 1.5 2", 2)).isEmpty();
-    assertThat(Checkpoint.read("1 " + (rules + 1) + " 1.5 2", 2)).isEmpty();
+  void aMissingOrDamagedLineCostsOnlyItsOwnValue() {
+    Checkpoint saved = Checkpoint.read("unknown 1\nshort\nlong 1 2\nword x\nnan NaN\nwhole 3\n");
+    for (String name : List.of("missing", "short", "long", "word", "nan")) {
+      assertThat(saved.number(name, 7)).isEqualTo(7);
+    }
+    assertThat(saved.number("whole", 7)).isEqualTo(3);
+    assertThat(saved.damaged()).containsExactly("short", "long", "word", "nan");
   }
 
   @Test
-  void aDamagedStateIsRefused() {
-    String begin = "1 " + HeadroomRule.ALL.size() + " ";
-    assertThat(Checkpoint.read("", 2)).isEmpty();
-    assertThat(Checkpoint.read(begin + "1", 2)).isEmpty();
-    assertThat(Checkpoint.read(begin + "1 2 3", 2)).isEmpty();
-    assertThat(Checkpoint.read(begin + "1 x", 2)).isEmpty();
-    assertThat(Checkpoint.read(begin + "1 NaN", 2)).isEmpty();
+  void everyRuleHasANameOfItsOwn() {
+    assertThat(HeadroomRule.ALL).extracting(HeadroomRule::key).doesNotHaveDuplicates();
   }
 
   @Test
-  void aBudgetKeepsItsLostAndSlowRequestsAndOneWithoutThemKeepsItsForm() {
+  void aBudgetKeepsItsLostAndSlowRequests() {
     ErrorBudget budget = new ErrorBudget();
     budget.add(DAY, 1000, 10, 4);
-    int estimated = written(budget::exchange).size();
+
     budget.addCounted(50, 4);
 
     ErrorBudget restored = new ErrorBudget();
     restored.exchange(saved(budget::exchange));
 
-    assertThat(written(budget::exchange).size()).isEqualTo(estimated + ErrorBudget.COUNTED_NUMBERS);
     SloStatus slo =
         restored.withCounted(
             restored.slo(90, 7, false), Optional.of(new LatencyObjective(0.2, 90)));

@@ -3,6 +3,7 @@ package io.productify.optimizer.headroom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.decisions.sql.ReleasedStore;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
@@ -12,6 +13,7 @@ import io.productify.optimizer.metrics.TimeGrid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,7 +32,7 @@ class HeadroomEstimatorTest {
   private static final double PER_REPLICA = 10;
 
   private final HeadroomEstimator book = new HeadroomEstimator();
-  private final List<String> saved = new ArrayList<>();
+  private final List<Checkpoint> saved = new ArrayList<>();
 
   private static double[] rates(TimeGrid grid, LongToDoubleFunction load) {
     double[] rates = new double[grid.length()];
@@ -127,7 +129,9 @@ class HeadroomEstimatorTest {
 
   private SloStatus request(HeadroomEstimator instance, long now, int running) {
     SloStatus slo = instance.estimate(task(now, 0, second -> 30, running), NO_SLOTH).slo();
-    instance.dueCheckpoint().ifPresent(saved::add);
+    Checkpoint state = new Checkpoint();
+    instance.save(state);
+    saved.add(Checkpoint.read(state.text()));
     return slo;
   }
 
@@ -135,19 +139,9 @@ class HeadroomEstimatorTest {
   private HeadroomEstimator firstInstance() {
     HeadroomEstimator first = new HeadroomEstimator();
     first.estimate(task(NOW - STEP, 14, second -> 30, 2), NO_SLOTH);
-    assertThat(first.dueCheckpoint()).isEmpty();
+
     request(first, NOW, 2);
     return first;
-  }
-
-  @Test
-  void theStateIsSavedOnceAnHour() {
-    HeadroomEstimator first = firstInstance();
-    assertThat(saved).hasSize(1);
-    request(first, NOW + 59 * STEP, 3);
-    assertThat(saved).hasSize(1);
-    request(first, NOW + 60 * STEP, 3);
-    assertThat(saved).hasSize(2);
   }
 
   @Test
@@ -171,15 +165,13 @@ class HeadroomEstimatorTest {
 
   /** The second instance adds a minute in which all of 1800 requests are served. */
   @Test
-  void ofTwoInstancesTheLaterStateCounts() {
+  void anInstanceGoesOnWithTheStateOfAnother() {
     HeadroomEstimator first = firstInstance();
     HeadroomEstimator second = new HeadroomEstimator();
     second.restore(saved.get(0));
     request(second, NOW + 59 * STEP, 3);
     request(second, NOW + 60 * STEP, 3);
-    assertThat(saved).hasSize(2);
-    first.restore(saved.get(1));
-    first.restore(saved.get(0));
+    first.restore(saved.get(2));
     assertThat(request(first, NOW + 61 * STEP, 3).served()).isCloseTo(83.333, within(1e-3));
   }
 
@@ -188,24 +180,15 @@ class HeadroomEstimatorTest {
    * 20:00, and one minute in which 20 of 30 were served.
    */
   @Test
-  void aReleasedCheckpointKeepsItsBudgetAndItsLearnedRise() throws IOException {
+  void aReleasedCheckpointKeepsItsBudgetAndItsLearnedRise() throws IOException, SQLException {
     String released =
         Files.readString(Path.of("src/test/resources/checkpoints/version-1.txt")).strip();
-    book.restore(released);
+    book.restore(Checkpoint.read(ReleasedStore.migratedHeadroom(released)).part("headroom"));
     Headroom headroom =
         book.estimate(task(NOW + 6 * 3600 - 2 * STEP, 0, second -> 30, 3), NO_SLOTH);
     assertThat(headroom.slo().served()).isCloseTo(66.667, within(1e-3));
     assertThat(headroom.slo().learning()).isFalse();
     assertThat(headroom.requestsPerSecond()[2]).isGreaterThanOrEqualTo(500);
-  }
-
-  @Test
-  void aStateOfAnotherVersionIsIgnored() {
-    firstInstance();
-    book.restore("9" + saved.get(0));
-    SloStatus slo = request(book, NOW + STEP, 3);
-    assertThat(slo.served()).isEqualTo(100);
-    assertThat(slo.learning()).isTrue();
   }
 
   @Test

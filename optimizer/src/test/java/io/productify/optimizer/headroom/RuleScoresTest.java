@@ -71,12 +71,12 @@ class RuleScoresTest {
   }
 
   @Test
-  void savedRecordsChooseTheSameRules() {
+  void savedRecordsChooseTheSameRulesAlsoBesideARuleWithoutOne() {
     play(1000, 1, 1000, step -> step % 10 == 0 ? 400 : 200);
     Checkpoint written = new Checkpoint();
     records.exchange(written);
     RuleScores restored = new RuleScores();
-    restored.exchange(Checkpoint.read(written.text(), written.size()).orElseThrow());
+    restored.exchange(Checkpoint.read(written.text().replaceFirst("hour_150 .*\n", "")));
     assertThat(restored.choose(99.9)).isEqualTo(records.choose(99.9));
     assertThat(restored.choose(80)).isEqualTo(records.choose(80));
   }

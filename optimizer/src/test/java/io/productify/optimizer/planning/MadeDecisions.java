@@ -93,7 +93,9 @@ public final class MadeDecisions {
                     terms.startupDelaySteps(),
                     terms.budgetReplicaSteps(),
                     terms.timeLimit(),
-                    Optional.of(new Headroom(new double[0], slo, List.of(), "", new double[0]))))),
+                    Optional.of(
+                        new Headroom(
+                            new double[0], slo, List.of(), "", new double[0], Optional.empty()))))),
         decision.plan(),
         decision.reason(),
         decision.stageMillis());

@@ -62,6 +62,13 @@ class StateTest {
                   new Committer(Mode.SERVE, new RecordingListener(), states)));
     }
 
+    List<String> documents() {
+      return saved.stream()
+          .filter(StateRecord.Document.class::isInstance)
+          .map(record -> ((StateRecord.Document) record).text())
+          .toList();
+    }
+
     Decision ask(PlanRequest request, int second) {
       return Pipelines.plan(pipeline, request, Pipelines.NOW.plusSeconds(second));
     }
@@ -134,7 +141,7 @@ class StateTest {
     var comparison =
         assertThat(one)
             .usingRecursiveComparison()
-            .ignoringFields("store")
+            .ignoringFieldsMatchingRegexes(".*store")
             .withEqualsForType(Double::equals, Double.class)
             .withEqualsForType(Float::equals, Float.class);
     if (same) {
@@ -150,11 +157,12 @@ class StateTest {
     before.ask(request(), 0);
     double served = before.ask(request(), 15).slo().orElseThrow().served();
     assertThat(served).isLessThan(70);
-    assertThat(before.saved).noneMatch(StateRecord.HeadroomState.class::isInstance);
 
     before.states.saveAll();
     Instance after = new Instance();
-    before.saved.forEach(after.states::restore);
+    after.states.restore(
+        new StateRecord.Document(
+            request().target(), 1, 0, before.documents().get(before.documents().size() - 1)));
     assertThat(after.ask(request(), 30).slo().orElseThrow().served())
         .isCloseTo(served, within(1e-3));
   }

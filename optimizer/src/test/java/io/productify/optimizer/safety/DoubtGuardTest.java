@@ -29,7 +29,7 @@ class DoubtGuardTest {
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, String doubt) {
     Optional<String> why = Optional.of(doubt).filter(text -> !text.isEmpty());
     return admit(
-        fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0, 0));
+        fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0, 0, 0));
   }
 
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, ServedSteps served) {
@@ -105,7 +105,7 @@ class DoubtGuardTest {
 
   @Test
   void slowAnswersRaiseACountWithinLimitsAndBudget() {
-    ServedSteps slow = new ServedSteps(1, 2, true, Optional.empty(), 14, 0);
+    ServedSteps slow = new ServedSteps(1, 2, true, Optional.empty(), 14, 0, 0);
     Plan plan = counts(10, 10, 16);
     SafePlan raised = admit(new Fleet(10, 0, UP_TO_20, WIDE), OptionalLong.empty(), plan, slow);
     assertThat(raised.desired()).containsExactly(14, 16);

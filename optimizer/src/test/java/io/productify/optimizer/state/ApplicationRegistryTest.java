@@ -11,6 +11,7 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.overload.LatencyBaseline;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -135,26 +136,45 @@ class ApplicationRegistryTest {
         .hasMessage("optimizer.serving-capacity must be at least 1, was 0");
   }
 
+  private CountedState counted() {
+    return states.load(SHOP, NOW, false).toCompletableFuture().join().counted();
+  }
+
   @Test
-  void aLearnedCapacityIsSavedAndAnotherInstanceGoesOnWithIt() {
-    List<StateRecord> records = new ArrayList<>();
-    ReplicaKnowledge guess = ReplicaKnowledge.guessing(83);
-    new ApplicationRegistry(1, (record, since) -> records.add(record))
-        .commit(
-            SHOP,
-            new StateChanges(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                timers -> timers,
-                OptionalInt.empty(),
-                Optional.of(guess)),
-            NOW);
+  void aDocumentThatComesDuringARequestIsNotReplacedByWhatThatRequestLearned() {
+    CountedState blank = counted();
+    states.restore(
+        new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90\nreplica.until 100\n"));
 
-    ApplicationRegistry other = new ApplicationRegistry(1, StateStore.NONE);
-    records.forEach(other::restore);
+    states.commit(
+        SHOP,
+        new StateChanges(
+            Optional.empty(),
+            Optional.of(measurements(SHOP)),
+            Optional.empty(),
+            timers -> timers,
+            OptionalInt.empty(),
+            Optional.of(
+                new StateChanges.Counted(
+                    blank, blank.with(ReplicaKnowledge.guessing(12)), Optional.empty()))),
+        NOW);
+    states.saveAll();
 
-    assertThat(other.load(SHOP, NOW, false).toCompletableFuture().join().replicas().text())
-        .isEqualTo(guess.text());
+    assertThat(saved)
+        .singleElement()
+        .isInstanceOfSatisfying(
+            StateRecord.Document.class,
+            document -> {
+              assertThat(document.version()).isEqualTo(4);
+              assertThat(document.text()).contains("replica.startup_seconds 90");
+            });
+  }
+
+  @Test
+  void aDocumentThatWasOvertakenIsIgnored() {
+    states.restore(new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90"));
+    states.restore(new StateRecord.Document(SHOP, 3, 1, "replica.startup_seconds 30"));
+
+    assertThat(counted().replicas().startup().learnedSeconds()).hasValue(90);
   }
 }

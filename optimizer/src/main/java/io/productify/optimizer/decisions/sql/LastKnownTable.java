@@ -36,11 +36,8 @@ final class LastKnownTable {
 
   private static final String ASKED = "asked_count";
   private static final String ACTED = "acted";
-  private static final String HEADROOM = "headroom";
-  private static final String LATENCY = "latency_limit";
 
-  /** Its text is in the column of the headroom. */
-  private static final String REPLICA = "learned_replica";
+  private static final String LATENCY = "latency_limit";
 
   /** An instance that was disconnected must not overwrite newer facts of others. */
   private static final String UPSERT =
@@ -56,7 +53,6 @@ final class LastKnownTable {
                   "acted_from",
                   "acted_millis",
                   "acted_for",
-                  "headroom",
                   "latency_limit",
                   "written_by"))
           + " where excluded.at_millis >= last_known.at_millis";
@@ -67,28 +63,32 @@ final class LastKnownTable {
   private static final String OF_OTHERS =
       "select * from last_known where (kind, task_group, app, task)"
           + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?),"
-          + " (?, ?, ?, ?), (?, ?, ?, ?))"
+          + " (?, ?, ?, ?))"
           + " and (written_by is null or written_by <> ?)";
 
   private static final int KEY_COLUMNS = 4;
-  private static final int VALUE_COLUMNS = 9;
+  private static final int VALUE_COLUMNS = 8;
 
   private LastKnownTable() {}
 
-  static void write(Connection connection, List<Known> facts, String writtenBy)
+  /** Writes facts, and returns the stored documents that have refused theirs. */
+  static List<StateRecord> write(Connection connection, List<Known> facts, String writtenBy)
       throws SQLException {
     if (facts.isEmpty()) {
-      return;
+      return List.of();
     }
     try (PreparedStatement statement = connection.prepareStatement(UPSERT)) {
       for (Known known : facts) {
-        statement.setLong(5, known.atMillis());
-        statement.setString(15, writtenBy);
-        bind(statement, known.fact());
-        statement.addBatch();
+        if (!(known.fact() instanceof StateRecord.Document)) {
+          statement.setLong(5, known.atMillis());
+          statement.setString(14, writtenBy);
+          bind(statement, known.fact());
+          statement.addBatch();
+        }
       }
       statement.executeBatch();
     }
+    return DocumentRows.write(connection, facts, writtenBy);
   }
 
   private static void bind(PreparedStatement statement, StateRecord fact) throws SQLException {
@@ -112,12 +112,6 @@ final class LastKnownTable {
           acted.change().from(),
           acted.change().at().toEpochMilli(),
           Cells.words(acted.triggers().stream().map(Trigger::name).sorted().toList()));
-    } else if (fact instanceof StateRecord.HeadroomState headroom) {
-      bindKey(statement, 1, key(HEADROOM, headroom.target()));
-      bindValues(statement, null, null, null, null, null, null, null, headroom.state());
-    } else if (fact instanceof StateRecord.LearnedReplica learned) {
-      bindKey(statement, 1, key(REPLICA, learned.target()));
-      bindValues(statement, null, null, null, null, null, null, null, learned.state());
     } else if (fact instanceof StateRecord.LatencyLimit limit) {
       bindKey(statement, 1, key(LATENCY, limit.target()));
       bindValues(
@@ -125,7 +119,6 @@ final class LastKnownTable {
           null,
           null,
           limit.latencySeconds(),
-          null,
           null,
           null,
           null,
@@ -163,9 +156,8 @@ final class LastKnownTable {
             key(RESPONSE, new ScalingTarget("", target.app(), "")),
             key(ASKED, target),
             key(ACTED, target),
-            key(HEADROOM, target),
             key(LATENCY, target),
-            key(REPLICA, target));
+            key(DocumentRows.KIND, target));
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(OF_OTHERS)) {
       int next = 1;
@@ -183,7 +175,7 @@ final class LastKnownTable {
   static List<Known> read(Connection connection, int limit) throws SQLException {
     List<Known> facts = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(NEWEST)) {
-      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, HEADROOM, LATENCY, REPLICA)) {
+      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, LATENCY, DocumentRows.KIND)) {
         statement.setString(1, kind);
         statement.setInt(2, limit);
         add(statement, facts);
@@ -226,12 +218,7 @@ final class LastKnownTable {
               row.getDouble("response_seconds"),
               new ScalingTarget(group, app, task),
               row.getDouble("latency_limit"));
-      case REPLICA ->
-          new StateRecord.LearnedReplica(
-              new ScalingTarget(group, app, task), row.getString("headroom"));
-      case HEADROOM ->
-          new StateRecord.HeadroomState(
-              new ScalingTarget(group, app, task), row.getString("headroom"));
+      case DocumentRows.KIND -> DocumentRows.of(row, new ScalingTarget(group, app, task));
       default ->
           new StateRecord.AskedCount(
               new ScalingTarget(group, app, task), row.getInt("asked_count"));

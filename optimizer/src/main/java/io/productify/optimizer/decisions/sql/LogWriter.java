@@ -30,8 +30,8 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   /** Most rows in one transaction. */
   static final int BATCH = 500;
 
-  /** There are two kinds of changes, and three kinds of other facts. */
-  private static final int KINDS_ALIKE = 3;
+  /** There are two kinds of changes, and four kinds of other facts. */
+  private static final int KINDS_ALIKE = 4;
 
   /** Facts that are no changes are written at this interval. */
   private static final long FACTS_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -109,7 +109,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   /**
    * Starts the thread, which first reads the facts of earlier runs.
    *
-   * @param restore takes these facts, on that thread
+   * @param restore takes these facts, and each stored document that refuses a write, on that thread
    */
   public void start(Consumer<StateRecord> restore) {
     this.restore = restore;
@@ -256,6 +256,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     }
     int refused = store.write(batch, due.stream().map(WaitingFacts.Waiting::known).toList());
     facts.done(due);
+    store.takeConflicts().forEach(restore);
     batch.forEach(row -> rows.remove());
     factsDueNanos = allFacts ? now + FACTS_NANOS : factsDueNanos;
     status.written(batch.size() - refused);

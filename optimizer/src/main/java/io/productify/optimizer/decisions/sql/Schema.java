@@ -19,7 +19,7 @@ import java.util.Set;
 final class Schema {
 
   /** Number of the newest file. */
-  static final int VERSION = 8;
+  static final int VERSION = 9;
 
   /** Key of the lock that lets only one instance create tables at a time. */
   private static final long LOCK = 7_265_113_004L;
@@ -43,6 +43,9 @@ final class Schema {
       for (int next = found + 1; next <= VERSION; next++) {
         for (String sql : statements(next)) {
           statement.execute(sql);
+        }
+        if (next == DocumentMigration.VERSION) {
+          DocumentMigration.run(connection);
         }
         statement.execute("insert into decision_log_version (version) values (" + next + ")");
       }
@@ -74,13 +77,18 @@ final class Schema {
   }
 
   private static List<String> statements(int version) throws SQLException {
-    String name = "/decisions/" + version + ".sql";
+    return Arrays.stream(resource(version + ".sql").split(";\\s*(\\n|$)", 0))
+        .filter(sql -> !sql.isBlank())
+        .toList();
+  }
+
+  static String resource(String fileName) throws SQLException {
+    String name = "/decisions/" + fileName;
     try (InputStream file = Schema.class.getResourceAsStream(name)) {
       if (file == null) {
         throw new IllegalStateException("no resource " + name);
       }
-      String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      return Arrays.stream(text.split(";\\s*(\\n|$)", 0)).filter(sql -> !sql.isBlank()).toList();
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new SQLException(name + " cannot be read", e);
     }

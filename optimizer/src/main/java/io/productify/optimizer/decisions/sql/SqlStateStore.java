@@ -4,6 +4,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jboss.logging.Logger;
 
 /**
  * Saves state in the database of the decision log, and shares it between instances with one
@@ -105,6 +107,14 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
         : written
             .orTimeout(KEEP_MILLIS, TimeUnit.MILLISECONDS)
             .exceptionallyAsync(tooLate -> null, late);
+  }
+
+  @Override
+  public void damaged(ScalingTarget target, List<String> names) {
+    Logger.getLogger(LogWriter.class)
+        .warnf(
+            "decision log: %s in the saved state of %s cannot be read, and is learned anew",
+            names, target.app());
   }
 
   /** Closes the connections. */

@@ -2,9 +2,11 @@ package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.decisions.LogUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.jboss.logging.Logger;
@@ -20,6 +22,7 @@ final class Store implements AutoCloseable {
 
   private final Database database;
   private final String writtenBy;
+  private final List<StateRecord> conflicts = new ArrayList<>();
   private @Nullable Connection open;
 
   /** Creates the store of a new instance. */
@@ -125,18 +128,26 @@ final class Store implements AutoCloseable {
 
   private boolean accepts(List<DecisionTable.Row> rows, List<LastKnownTable.Known> facts) {
     try {
-      return transaction(
-          connection -> {
-            DecisionTable.write(connection, rows);
-            LastKnownTable.write(connection, facts, writtenBy);
-            return true;
-          });
+      conflicts.addAll(
+          transaction(
+              connection -> {
+                DecisionTable.write(connection, rows);
+                return LastKnownTable.write(connection, facts, writtenBy);
+              }));
+      return true;
     } catch (LogUnavailableException e) {
       if (e.getCause() instanceof SQLException error && database.isAboutData(error)) {
         return false;
       }
       throw e;
     }
+  }
+
+  /** Returns the stored documents that have refused a write since the last call. */
+  List<StateRecord> takeConflicts() {
+    List<StateRecord> taken = List.copyOf(conflicts);
+    conflicts.clear();
+    return taken;
   }
 
   /**

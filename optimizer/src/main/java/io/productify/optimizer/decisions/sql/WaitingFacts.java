@@ -87,6 +87,9 @@ final class WaitingFacts {
 
   private boolean isLater(Known stored) {
     Waiting own = like(stored.fact()).get(stored.fact().key());
-    return own == null || own.known().atMillis() < stored.atMillis();
+    // A document is judged by its version.
+    return own == null
+        || stored.fact() instanceof StateRecord.Document
+        || own.known().atMillis() < stored.atMillis();
   }
 }

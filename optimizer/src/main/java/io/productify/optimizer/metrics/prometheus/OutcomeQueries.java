@@ -19,11 +19,16 @@ import java.util.TreeMap;
  */
 record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, int offsetSeconds) {
 
-  private static final String REQUESTS = "outcome_requests";
-  private static final String ERRORS = "outcome_errors";
+  /** The prefixes of the next four names. */
+  private static final String NEWEST = "outcome_";
+
+  private static final String BACKFILL = "backfill_";
+  private static final String REQUESTS = "requests";
+  private static final String ERRORS = "errors";
+  private static final String BUCKETS = "buckets";
+  private static final String SLOW = "slow";
+
   private static final String SECONDS = "outcome_seconds";
-  private static final String BUCKETS = "outcome_buckets";
-  private static final String SLOW = "outcome_slow";
   private static final String SERVING = "outcome_serving";
   private static final String COMPLETE = "outcome_complete";
   private static final String REPLACED = "outcome_replaced";
@@ -36,15 +41,8 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
 
   /** Returns the queries by their names. */
   Map<String, String> of(ScalingTarget target, RateSpans spans) {
-    Map<String, String> queries = new LinkedHashMap<>();
-    queries.put(REQUESTS, load.requestRate(spanSeconds));
-    load.errorRate(spanSeconds).ifPresent(query -> queries.put(ERRORS, query));
+    Map<String, String> queries = counts(NEWEST, spanSeconds);
     load.responseTime(spanSeconds).ifPresent(query -> queries.put(SECONDS, query));
-    if (asked.latencySeconds().isPresent()) {
-      load.buckets(spanSeconds).ifPresent(query -> queries.put(BUCKETS, query));
-      load.nativeSlowShare(spanSeconds, asked.latencySeconds().getAsDouble())
-          .ifPresent(query -> queries.put(SLOW, query));
-    }
     load.serving(spans.seconds())
         .filter(any -> asked.ordered() > 0)
         .ifPresent(
@@ -71,11 +69,32 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
               .formatted(earlier, nomad.ofTask(MetricNames.ALLOCS_CPU_ALLOCATED)));
     }
     if (offsetSeconds > 0) {
-      queries.replaceAll(
-          (name, query) ->
-              "last_over_time((%s)[2s:1s] offset %ds)".formatted(query, offsetSeconds));
+      queries.replaceAll((name, query) -> earlier(query, offsetSeconds));
+    }
+    asked
+        .backfill()
+        .ifPresent(
+            span ->
+                counts(BACKFILL, Math.max(span.seconds(), spans.seconds()))
+                    .forEach(
+                        (name, query) -> queries.put(name, earlier(query, span.ageSeconds()))));
+    return queries;
+  }
+
+  private Map<String, String> counts(String prefix, int span) {
+    Map<String, String> queries = new LinkedHashMap<>();
+    queries.put(prefix + REQUESTS, load.requestRate(span));
+    load.errorRate(span).ifPresent(query -> queries.put(prefix + ERRORS, query));
+    if (asked.latencySeconds().isPresent()) {
+      load.buckets(span).ifPresent(query -> queries.put(prefix + BUCKETS, query));
+      load.nativeSlowShare(span, asked.latencySeconds().getAsDouble())
+          .ifPresent(query -> queries.put(prefix + SLOW, query));
     }
     return queries;
+  }
+
+  private static String earlier(String query, int seconds) {
+    return "last_over_time((%s)[2s:1s] offset %ds)".formatted(query, seconds);
   }
 
   private int orderStep() {
@@ -84,13 +103,38 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
 
   /** Tells whether an answer has requests, and no way to count their errors. */
   static boolean lacksErrors(PrometheusAnswer answer) {
-    return answer.whole() && answer.value(REQUESTS) >= 0 && Double.isNaN(answer.value(ERRORS));
+    return answer.whole()
+        && answer.value(NEWEST + REQUESTS) >= 0
+        && Double.isNaN(answer.value(NEWEST + ERRORS));
   }
 
   /** Returns the outcomes of an answer; empty if it lacks some requests, or cannot be true. */
   Optional<Outcomes> read(PrometheusAnswer answer) {
-    double requests = answer.value(REQUESTS);
-    double errors = answer.value(ERRORS);
+    Outcomes.Replicas replicas =
+        new Outcomes.Replicas(
+            known(answer, SERVING).stream().mapToInt(count -> (int) count).findAny(),
+            known(answer, COMPLETE).stream()
+                .mapToInt(points -> (int) ((points - 1) * orderStep()))
+                .findAny(),
+            known(answer, REPLACED));
+    Optional<Outcomes> backfill =
+        asked.backfill().flatMap(span -> counted(answer, BACKFILL, span.seconds()));
+    return counted(answer, NEWEST, spanSeconds)
+        .map(
+            newest ->
+                new Outcomes(
+                    spanSeconds,
+                    newest.requestsPerSecond(),
+                    newest.failedShare(),
+                    newest.slowShare(),
+                    known(answer, SECONDS),
+                    replicas,
+                    backfill));
+  }
+
+  private Optional<Outcomes> counted(PrometheusAnswer answer, String prefix, int span) {
+    double requests = answer.value(prefix + REQUESTS);
+    double errors = answer.value(prefix + ERRORS);
     if (!answer.whole() || !(requests >= 0 && errors >= 0 && errors <= IMPOSSIBLE * requests)) {
       return Optional.empty();
     }
@@ -98,24 +142,20 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
         asked.latencySeconds().stream()
             .map(
                 seconds ->
-                    answer.series(BUCKETS).isEmpty()
-                        ? answer.value(SLOW)
-                        : slowShare(answer.series(BUCKETS), seconds))
+                    answer.series(prefix + BUCKETS).isEmpty()
+                        ? answer.value(prefix + SLOW)
+                        : slowShare(answer.series(prefix + BUCKETS), seconds))
             .filter(share -> share >= 0)
             .findAny();
     return Optional.of(
         new Outcomes(
-            spanSeconds,
+            span,
             requests,
             requests > 0 ? Math.min(1, errors / requests) : 0,
             slow,
-            known(answer, SECONDS),
-            new Outcomes.Replicas(
-                known(answer, SERVING).stream().mapToInt(count -> (int) count).findAny(),
-                known(answer, COMPLETE).stream()
-                    .mapToInt(points -> (int) ((points - 1) * orderStep()))
-                    .findAny(),
-                known(answer, REPLACED))));
+            OptionalDouble.empty(),
+            Outcomes.Replicas.UNKNOWN,
+            Optional.empty()));
   }
 
   private static OptionalDouble known(PrometheusAnswer answer, String query) {

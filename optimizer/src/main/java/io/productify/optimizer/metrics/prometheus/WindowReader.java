@@ -148,7 +148,10 @@ final class WindowReader {
             ? List.copyOf(queries.keySet())
             : ofLoad.counterNames();
     queries.putAll(ScrapedLoad.queries(ofLoad, load.spans(), dialect));
-    return by.range(asked, PromQl.together(queries), grid)
+    Uni<PrometheusAnswer> sent = by.range(asked, PromQl.together(queries), grid);
+    // Mutiny would log the failure of a read that another has overtaken; an emitter ignores it.
+    return Uni.createFrom()
+        .<PrometheusAnswer>emitter(read -> sent.subscribe().with(read::complete, read::fail))
         .map(answer -> ScrapedLoad.of(answer, series, grid, windows.rateBefore(load.app(), grid)));
   }
 }

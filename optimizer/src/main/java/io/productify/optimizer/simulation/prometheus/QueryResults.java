@@ -9,7 +9,9 @@ import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.simulation.prometheus.Scrapes.Gauge;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -43,10 +45,9 @@ record QueryResults(Scrapes scrapes) {
           one(at -> scrapes.has(Gauge.WAITING) ? gauge(Gauge.WAITING, at) : Double.NaN);
       case "ceiling" -> one(ceiling(query));
       case "reporters" -> one(at -> reporters(at, span));
-      case "scrape_interval" ->
-          one(at -> scrapes.setup().coarse() ? 1 : scrapes.setup().intervalSeconds());
+      case "scrape_interval" -> one(at -> scrapes.setup().coarse() ? 1 : scrapeInterval(at));
       case "outcome_errors", "backfill_errors" -> one(at -> scrapes.rate(FAILED, at, span));
-      case "outcome_seconds", "backfill_seconds" -> one(at -> perRequest(SECONDS, at, span));
+      case "outcome_seconds" -> one(at -> perRequest(SECONDS, at, span));
       case "outcome_buckets", "backfill_buckets" -> buckets(span);
       case "outcome_serving" -> one(this::serving);
       case "outcome_complete" -> one(complete(query));
@@ -86,30 +87,63 @@ record QueryResults(Scrapes scrapes) {
     return scrapes.setup().coarse() ? series.at(at) : series.lastRate(at, span);
   }
 
-  /** With a scrape to spare, the query takes the higher of {@code rate} and {@code irate}. */
+  /**
+   * With a scrape to spare, the query takes the higher of {@code rate} and {@code irate} for each
+   * status.
+   */
   private LongToDoubleFunction ceiling(NamedQuery query) {
     int memory = (int) query.number("irate\\(.*?\\[(\\d+)s]");
     int span = (int) query.number("\\[(\\d+)s]\\) > \\(");
     return at ->
         scrapes.sum(
-            REQUESTS,
-            series -> {
-              double last = lastRate(series, at, memory);
-              double mean = span == 0 ? Double.NaN : series.rate(at, span);
-              return mean > last ? mean : last;
+            proxy -> {
+              double last = lastRate(proxy[REQUESTS], at, memory);
+              double more = span == 0 ? Double.NaN : proxy[REQUESTS].rate(at, span) - last;
+              if (Double.isNaN(more)) {
+                return last;
+              }
+              double moreFailed =
+                  proxy[FAILED].rate(at, span) - lastRate(proxy[FAILED], at, memory);
+              return last + Math.max(0, more - moreFailed) + Math.max(0, moreFailed);
             });
   }
 
   private double reporters(long at, int span) {
     double each = scrapes.setup().proxies() == 0 ? gauge(Gauge.READY, at) : 1;
     return scrapes.sum(
-        REQUESTS,
-        series -> Double.isNaN(lastRate(series, at, span)) ? Double.NaN : each > 0 ? each : 1);
+        proxy ->
+            Double.isNaN(lastRate(proxy[REQUESTS], at, span)) ? Double.NaN : each > 0 ? each : 1);
+  }
+
+  /** Follows {@code PromQl.longestScrapeInterval}, which overestimates it after lost scrapes. */
+  private double scrapeInterval(long at) {
+    IntToDoubleFunction samples =
+        span ->
+            scrapes
+                .ofEachProxy(REQUESTS)
+                .mapToDouble(series -> (double) series.range(at, span).count())
+                .filter(count -> count > 1)
+                .max()
+                .orElse(Double.NaN);
+    double byCount =
+        DoubleStream.of(
+                600 / samples.applyAsDouble(600),
+                60 / (samples.applyAsDouble(60) - 1),
+                10 / (samples.applyAsDouble(10) - 1))
+            .filter(Double::isFinite)
+            .min()
+            .orElse(Double.NaN);
+    return scrapes
+        .ofEachProxy(REQUESTS)
+        .filter(series -> series.lastInterval(at, 600) <= 750.0 / series.range(at, 600).count())
+        .mapToDouble(series -> series.lastInterval(at, 600))
+        .max()
+        .orElse(byCount);
   }
 
   /** The proxies export this gauge, so it is lost with their scrapes. */
   private double serving(long at) {
-    return Double.isNaN(scrapes.sum(REQUESTS, series -> series.at(at)))
+    return Double.isNaN(scrapes.sum(proxy -> proxy[REQUESTS].at(at)))
         ? Double.NaN
         : gauge(Gauge.READY, at);
   }
@@ -133,7 +167,9 @@ record QueryResults(Scrapes scrapes) {
       double before = gauge(Gauge.READY, at - seconds);
       boolean released = gauge(Gauge.RELEASES, at) > gauge(Gauge.RELEASES, at - seconds);
       double left =
-          released ? 0 : scrapes.gauge(Gauge.READY).range(at, seconds).min().orElse(before);
+          released || Double.isNaN(gauge(Gauge.READY, at))
+              ? 0
+              : scrapes.gauge(Gauge.READY).range(at, seconds).min().orElse(before);
       return left < before ? 1 - left / before : Double.NaN;
     };
   }

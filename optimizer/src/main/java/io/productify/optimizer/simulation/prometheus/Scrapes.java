@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The samples of one service: the counters of its proxies, which share the requests evenly, and the
@@ -157,18 +158,23 @@ public final class Scrapes {
 
   /** Returns {@code sum(rate(counter[span]))}. */
   double rate(int counter, long at, int span) {
-    return sum(counter, series -> setup.coarse() ? series.mean(at, span) : series.rate(at, span));
+    return sum(
+        proxy -> setup.coarse() ? proxy[counter].mean(at, span) : proxy[counter].rate(at, span));
   }
 
-  /** Returns the sum of a function over the proxies that have a result. */
-  double sum(int counter, ToDoubleFunction<TimeSeries> function) {
+  /** Returns the sum of a function of the counters over the proxies that have a result. */
+  double sum(ToDoubleFunction<TimeSeries[]> function) {
     double sum = Double.NaN;
     for (TimeSeries[] ofProxy : counters) {
-      double value = function.applyAsDouble(ofProxy[counter]);
+      double value = function.applyAsDouble(ofProxy);
       if (!Double.isNaN(value)) {
         sum = Double.isNaN(sum) ? value : sum + value;
       }
     }
     return sum;
+  }
+
+  Stream<TimeSeries> ofEachProxy(int counter) {
+    return Arrays.stream(counters).map(proxy -> proxy[counter]);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -92,9 +93,17 @@ public final class SimulatedPrometheus implements QueryApi {
                 labels.put("series", query.name());
               }
               return new Result(
-                  labels,
-                  offset == 0 ? result.value() : at -> result.value().applyAsDouble(at - offset));
+                  labels, offset == 0 ? result.value() : at -> lastOverTime(result, at - offset));
             });
+  }
+
+  /** A query is moved into the past by a subquery of two seconds. */
+  private static double lastOverTime(Result result, long at) {
+    return LongStream.of(at, at - 1, at - 2)
+        .mapToDouble(result.value())
+        .filter(Double::isFinite)
+        .findFirst()
+        .orElse(Double.NaN);
   }
 
   private static SampleSeries sampled(Result result, TimeGrid grid) {

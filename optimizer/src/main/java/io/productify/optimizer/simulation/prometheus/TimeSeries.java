@@ -95,11 +95,20 @@ final class TimeSeries {
 
   /** Returns {@code irate} of a counter. */
   double lastRate(long at, int span) {
+    return lastChange(at, span, true);
+  }
+
+  /** Returns {@code idelta / irate}: the seconds between the last two samples, if they differ. */
+  double lastInterval(long at, int span) {
+    return lastChange(at, span, false) / lastRate(at, span);
+  }
+
+  private double lastChange(long at, int span, boolean perSecond) {
     int last = -1;
     for (int i = newest(at); i >= 0 && time(i) >= at - span; i--) {
       if (!Double.isNaN(values[i])) {
         if (last >= 0) {
-          return (values[last] - values[i]) / ((double) (last - i) * interval);
+          return (values[last] - values[i]) / (perSecond ? (double) (last - i) * interval : 1);
         }
         last = i;
       }

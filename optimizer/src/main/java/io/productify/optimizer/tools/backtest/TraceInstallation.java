@@ -4,8 +4,10 @@ import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.forecast.Forecaster;
+import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
+import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.simulation.Installation;
@@ -13,7 +15,6 @@ import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.RateService;
-import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.state.StateStore;
 import java.util.Map;
 import java.util.function.Function;
@@ -33,8 +34,7 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
       UnaryOperator<Forecaster> forecasts, Function<StateStore, Committer> committers) {
     int step = played.stepSeconds();
     Events events = setup.service().eventsOf(played);
-    // With scrapes every second, a rate lies within one step of the trace.
-    WindowSettings window = new WindowSettings(1, step, setup.model().windowPoints(), DAY_SECONDS);
+    WindowSettings window = Installation.Setup.coarseWindow(step, setup.model().windowPoints());
     Installation installation =
         new Installation(
             new Installation.Setup(
@@ -48,16 +48,16 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
     setup
         .service()
         .guess()
-        .ifPresent(
-            share ->
-                installation
-                    .store()
-                    .put(
-                        new StateRecord.LearnedReplica(
-                            installation.target(),
-                            ReplicaKnowledge.guessing(share * played.requestsPerSecondPerReplica())
-                                .text())));
+        .ifPresent(share -> installation.store().edit(installation.target(), none -> guess(share)));
     return installation;
+  }
+
+  private String guess(double share) {
+    Checkpoint state = new Checkpoint();
+    CountedState.NONE
+        .with(ReplicaKnowledge.guessing(share * played.requestsPerSecondPerReplica()))
+        .exchange(state);
+    return state.text();
   }
 
   private OptimizerConfig config() {

@@ -57,4 +57,9 @@ public final class ReleasedStore {
       statement.execute(sql);
     }
   }
+
+  /** Returns the document for the headroom that a release has saved. */
+  public static String migratedHeadroom(String saved) throws SQLException {
+    return DocumentMigration.ofHeadroom().named(saved).orElseThrow();
+  }
 }

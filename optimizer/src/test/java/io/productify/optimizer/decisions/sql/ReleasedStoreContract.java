@@ -8,16 +8,23 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.api.DecisionsResponse;
 import io.productify.optimizer.decisions.DecisionQuery;
 import io.productify.optimizer.decisions.Decisions;
+import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.overload.CountedState;
+import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.RestoredState;
+import io.productify.optimizer.simulation.Run;
+import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.state.StateRecord;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,7 +98,7 @@ abstract class ReleasedStoreContract {
         .hasAtLeastOneElementOfType(StateRecord.Acted.class);
     String savedAt =
         known.stream()
-            .filter(each -> each.fact() instanceof StateRecord.HeadroomState)
+            .filter(each -> each.fact() instanceof StateRecord.Document)
             .map(each -> Instant.ofEpochMilli(each.atMillis()).toString())
             .findAny()
             .orElseThrow();
@@ -108,6 +115,50 @@ abstract class ReleasedStoreContract {
     assertThat(slo.served()).isCloseTo(then.at("/service_level/served").asDouble(), within(0.01));
     assertThat(slo.budgetLeft()).isNegative();
     assertThat(slo.learning()).isFalse();
+  }
+
+  /** The figures are the release's last answer for {@code bookshop}. */
+  @Test
+  void budgetHeadroomCapacityAndStartupTimeGoOnInARunningOptimizer() throws SQLException {
+    String migrated;
+    try (Store store = new Store(writtenBy("9951f2bf"))) {
+      List<StateRecord> saved = StoreContract.facts(store, 10);
+      assertThat(RestoredState.firstDecision(saved).slo().orElseThrow().served())
+          .isCloseTo(27.408, within(0.01));
+      migrated =
+          saved.stream()
+              .flatMap(
+                  record ->
+                      record instanceof StateRecord.Document document
+                              && document.target().app().startsWith("bookshop")
+                          ? Stream.of(document.text())
+                          : Stream.empty())
+              .findAny()
+              .orElseThrow();
+    }
+    Run shop = new Scenario().start();
+    shop.installation().store().edit(shop.installation().target(), none -> migrated);
+
+    Decision first = shop.play("15s").lastDecision();
+
+    SloStatus slo = first.slo().orElseThrow();
+    assertThat(slo.served()).isCloseTo(99.790, within(0.001));
+    assertThat(slo.measured().orElseThrow().lost()).isCloseTo(0.210, within(0.001));
+    assertThat(slo.learning()).isFalse();
+    assertThat(first.capacity().orElseThrow().requestsPerSecond()).isCloseTo(74.15, within(0.01));
+    assertThat(first.parameters().startupDelaySteps() * first.stepSeconds()).isEqualTo(120);
+    assertThat(savedAgain(migrated).lines())
+        .containsAll(migrated.lines().filter(line -> !line.contains("startup_seconds")).toList());
+  }
+
+  private static String savedAgain(String document) {
+    Checkpoint read = Checkpoint.read(document);
+    HeadroomEstimator headroom = new HeadroomEstimator();
+    headroom.restore(read.part("headroom"));
+    Checkpoint written = new Checkpoint();
+    headroom.save(written.part("headroom"));
+    CountedState.NONE.exchange(read).exchange(written);
+    return written.text();
   }
 
   @Test

@@ -18,6 +18,9 @@ import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.Direction;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.optimizer.simulation.SimulatedStore;
+import io.productify.optimizer.simulation.VirtualScheduler;
+import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,6 +28,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,8 +88,8 @@ abstract class StoreContract {
     StateRecord[] facts = {
       new StateRecord.ReplicaSize("web", plain.sizeOwner(), "server", new Allocation(500, 64)),
       new StateRecord.ReplicaSize("web", staging.sizeOwner(), "server", new Allocation(4000, 64)),
-      new StateRecord.HeadroomState(plain, "1"),
-      new StateRecord.HeadroomState(staging, "2")
+      new StateRecord.AskedCount(plain, 1),
+      new StateRecord.AskedCount(staging, 2)
     };
 
     try (Store store = new Store(database())) {
@@ -276,7 +280,7 @@ abstract class StoreContract {
     StateRecord.ReplicaSize size =
         new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64));
     StateRecord.ResponseTime responseTime = new StateRecord.ResponseTime("shop", 0.25);
-    StateRecord.HeadroomState headroom = new StateRecord.HeadroomState(shop, "1 99 0.5");
+    StateRecord limit = new StateRecord.LatencyLimit(0.3, shop, 80);
     try (Store one = new Store(database());
         Store other = new Store(database())) {
       one.write(
@@ -286,12 +290,12 @@ abstract class StoreContract {
               acted,
               size,
               responseTime,
-              headroom,
+              limit,
               new StateRecord.AskedCount(ScalingTarget.of("web", "blog", "server"), 9)));
       other.write(List.of(), known(NOW, new StateRecord.AskedCount(shop, 7)));
 
       assertThat(other.factsOfOthers(shop))
-          .containsExactlyInAnyOrderElementsOf(known(NOW, acted, size, responseTime, headroom));
+          .containsExactlyInAnyOrderElementsOf(known(NOW, acted, size, responseTime, limit));
       assertThat(one.another().factsOfOthers(shop))
           .containsExactlyElementsOf(known(NOW, new StateRecord.AskedCount(shop, 7)));
     }
@@ -347,13 +351,23 @@ abstract class StoreContract {
   }
 
   @Test
-  void theNewestHeadroomOfAnApplicationComesBackAsItWentIn() {
+  void aDocumentIsWrittenOnlyOverTheVersionThatItsAuthorReadOrWrote() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
-    try (Store store = new Store(database())) {
-      store.write(List.of(), known(NOW, new StateRecord.HeadroomState(shop, "1 99 0.5")));
-      store.write(List.of(), known(NOW + 1, new StateRecord.HeadroomState(shop, "1 99 0.25")));
-      assertThat(facts(store, 10))
-          .containsExactly(new StateRecord.HeadroomState(shop, "1 99 0.25"));
+    try (Store one = new Store(database());
+        Store other = new Store(database())) {
+      one.write(List.of(), known(NOW, new StateRecord.Document(shop, 0, 1, "first")));
+      one.write(List.of(), known(NOW, new StateRecord.Document(shop, 0, 1, "second")));
+      StateRecord second = new StateRecord.Document(shop, 2, 1, "second");
+
+      other.write(List.of(), known(NOW + 9, new StateRecord.Document(shop, 1, 1, "stale")));
+      one.write(List.of(), known(NOW + 9, new StateRecord.Document(shop, 0, 2, "forgotten")));
+      assertThat(other.takeConflicts()).containsExactly(second);
+      assertThat(one.takeConflicts()).containsExactly(second);
+      assertThat(other.factsOfOthers(shop)).isEqualTo(known(NOW, second));
+
+      other.write(List.of(), known(NOW - 9, new StateRecord.Document(shop, 2, 1, "third")));
+      one.write(List.of(), known(NOW + 9, new StateRecord.Document(shop, 0, 1, "overtaken")));
+      assertThat(facts(one, 10)).containsExactly(new StateRecord.Document(shop, 3, 1, "third"));
     }
   }
 
@@ -416,14 +430,23 @@ abstract class StoreContract {
   }
 
   @Test
-  void whatWasLearnedOfAReplicaReachesOtherInstancesBesideTheHeadroom() {
+  void theSimulatedStoreKeepsTheSameDocuments() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
-    StateRecord learned = new StateRecord.LearnedReplica(shop, "1 83.5");
+    SimulatedStore simulated =
+        new SimulatedStore(new Events(0, List.of()), new VirtualScheduler(Decisions.NOON));
+    List<SimulatedStore.Connection> connections = List.of(simulated.connect(), simulated.connect());
+    Random random = new Random(1);
     try (Store one = new Store(database());
         Store other = new Store(database())) {
-      one.write(List.of(), known(NOW, new StateRecord.HeadroomState(shop, "1 102")));
-      one.write(List.of(), known(NOW, learned));
-      assertThat(other.factsOfOthers(shop)).hasSize(2).containsAll(known(NOW, learned));
+      for (int i = 0; i < 100; i++) {
+        int writer = random.nextInt(2);
+        long read = Math.max(0, simulated.document(shop).version() + random.nextInt(-3, 2));
+        StateRecord next = new StateRecord.Document(shop, read, random.nextInt(2), "text " + i);
+        (writer == 0 ? one : other).write(List.of(), known(NOW, next));
+        connections.get(writer).save(next, Decisions.NOON);
+        connections.get(writer).write();
+        assertThat(facts(one, 10)).containsExactly(simulated.document(shop));
+      }
     }
   }
 }

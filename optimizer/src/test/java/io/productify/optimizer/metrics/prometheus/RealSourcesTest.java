@@ -378,7 +378,8 @@ class RealSourcesTest {
   }
 
   private static Outcomes outcomes(ScalingTarget target, double latencySeconds) {
-    Outcomes.Query asked = new Outcomes.Query(60, OptionalDouble.of(latencySeconds), 1, 45, 120);
+    Outcomes.Query asked =
+        new Outcomes.Query(60, OptionalDouble.of(latencySeconds), 1, 45, 120, Optional.empty());
     return source
         .read(
             new MetricsQuery(
@@ -424,7 +425,8 @@ class RealSourcesTest {
                 .mapToLong(Math::round)
                 .boxed())
         .isEqualTo(quotesLabels ? List.of(10L) : List.of());
-    Outcomes.Query asked = new Outcomes.Query(60, OptionalDouble.empty(), 0, 0, 0);
+    Outcomes.Query asked =
+        new Outcomes.Query(60, OptionalDouble.empty(), 0, 0, 0, Optional.empty());
     source
         .read(
             new MetricsQuery(

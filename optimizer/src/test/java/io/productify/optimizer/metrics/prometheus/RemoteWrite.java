@@ -99,6 +99,17 @@ public final class RemoteWrite {
     return this;
   }
 
+  /** Adds a sample at a whole second; for {@code NaN}, the mark that a failed scrape leaves. */
+  public void scraped(String series, long epochSecond, double value) {
+    double written = Double.isNaN(value) ? Double.longBitsToDouble(0x7ff0000000000002L) : value;
+    samples
+        .computeIfAbsent(series, RemoteWrite::labelled)
+        .mergeField(
+            2,
+            nested(
+                message().mergeField(1, real(written)).mergeField(2, whole(1000 * epochSecond))));
+  }
+
   private static UnknownFieldSet.Builder labelled(String series) {
     Selector selector = Selector.parse(series);
     Map<String, String> labels = new TreeMap<>(Map.of("__name__", selector.metric()));
@@ -164,7 +175,7 @@ public final class RemoteWrite {
   }
 
   private static Field real(double value) {
-    return Field.newBuilder().addFixed64(Double.doubleToLongBits(value)).build();
+    return Field.newBuilder().addFixed64(Double.doubleToRawLongBits(value)).build();
   }
 
   private static Field text(String value) {

@@ -1,0 +1,53 @@
+package io.productify.optimizer.safety;
+
+import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.safety.KnownGoodCounts.Count;
+import java.util.stream.Stream;
+
+/**
+ * A count that came back after a failure. It stays until there is evidence for less: it falls with
+ * the load, and by a tenth after each half hour at whose end it serves well. Without such a step it
+ * ends after a day.
+ *
+ * @param again whether requests failed while an earlier one held the count up. The capacity is then
+ *     still wrong, so this one also rises with the load, and its first step down waits for twelve
+ *     hours
+ */
+record RestoredCount(Count count, boolean again) {
+
+  static final RestoredCount NONE = new RestoredCount(new Count(0, 1, 0), false);
+
+  private static final int STEP_SECONDS = 1800;
+  private static final int DAY_SECONDS = 86_400;
+
+  /** Returns the fewest replicas at a load; 0 once it has ended. */
+  int at(double load, long epochSecond) {
+    if (hasEnded(epochSecond)) {
+      return 0;
+    }
+    return again ? Math.max(count.at(load), count.grownTo(load)) : count.at(load);
+  }
+
+  private boolean hasEnded(long epochSecond) {
+    return count.replicas() == 0 || Math.abs(epochSecond - count.epochSecond()) >= DAY_SECONDS;
+  }
+
+  RestoredCount afterServingWell(long epochSecond) {
+    if (hasEnded(epochSecond)) {
+      return NONE;
+    }
+    boolean due = epochSecond - count.epochSecond() >= (again ? DAY_SECONDS / 2 : STEP_SECONDS);
+    return due
+        ? new RestoredCount(
+            new Count(
+                count.replicas() - Math.max(1, count.replicas() / 10), count.load(), epochSecond),
+            false)
+        : this;
+  }
+
+  RestoredCount exchange(Checkpoint state) {
+    return new RestoredCount(
+        Count.exchange(state, "count", Stream.of(count)).findAny().orElse(count),
+        state.flag("again", again));
+  }
+}

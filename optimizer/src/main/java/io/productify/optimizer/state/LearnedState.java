@@ -1,0 +1,110 @@
+package io.productify.optimizer.state;
+
+import io.productify.optimizer.capacity.ReplicaKnowledge;
+import io.productify.optimizer.capacity.StartupTime;
+import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.headroom.HeadroomEstimator;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.overload.CountedState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The parts of an application's state that its document holds. They are saved and restored
+ * together, so the error budget always ends where the next outcomes begin. Thread-safe; a read
+ * never waits.
+ */
+final class LearnedState {
+
+  private static final String HEADROOM = "headroom";
+  private static final int HOUR_SECONDS = 3600;
+
+  private final ScalingTarget target;
+  private final long author;
+  private final StateStore store;
+  private final HeadroomEstimator headroom = new HeadroomEstimator();
+  private final AtomicReference<CountedState> counted = new AtomicReference<>(CountedState.NONE);
+  private long readVersion;
+  private int savedRevision;
+
+  /** The time of the last request, unless the state was saved or replaced since. */
+  private Optional<Instant> unsaved = Optional.empty();
+
+  LearnedState(ScalingTarget target, long author, StateStore store) {
+    this.target = target;
+    this.author = author;
+    this.store = store;
+  }
+
+  HeadroomEstimator headroom() {
+    return headroom;
+  }
+
+  CountedState counted() {
+    return Objects.requireNonNull(counted.get());
+  }
+
+  /** Ends a request, and saves the document if that is due. */
+  synchronized void commit(Optional<StateChanges.Counted> changes, Instant now) {
+    if (changes.isPresent() && counted.compareAndSet(changes.get().read(), changes.get().next())) {
+      changes.get().budget().ifPresent(headroom::commit);
+    }
+    if (newestEpochSecond() != 0) {
+      unsaved = Optional.of(now);
+      if (revision() != savedRevision) {
+        save();
+      }
+    }
+  }
+
+  private long newestEpochSecond() {
+    return Math.max(headroom.newestEpochSecond(), counted().replicas().untilEpochSecond());
+  }
+
+  /** Changes at least hourly, and for each application at another second of the hour. */
+  private int revision() {
+    long hour = Math.floorDiv(newestEpochSecond() + target.hashCode(), HOUR_SECONDS);
+    return Objects.hash(
+        hour,
+        headroom.revision(),
+        counted().replicas().revision(),
+        counted().rollback().revision());
+  }
+
+  synchronized void save() {
+    unsaved.ifPresent(
+        since -> {
+          Checkpoint state = new Checkpoint();
+          headroom.save(state.part(HEADROOM));
+          if (!counted().equals(CountedState.NONE)) {
+            counted().exchange(state);
+          }
+          store.save(new StateRecord.Document(target, readVersion, author, state.text()), since);
+          savedRevision = revision();
+        });
+    unsaved = Optional.empty();
+  }
+
+  /** Replaces the state by a stored document, unless that has been read already. */
+  synchronized void restore(StateRecord.Document stored) {
+    if (stored.version() <= readVersion) {
+      return;
+    }
+    Checkpoint state = Checkpoint.read(stored.text());
+    headroom.restore(state.part(HEADROOM));
+    // This instance goes on following its own order.
+    ReplicaKnowledge blank =
+        ReplicaKnowledge.NONE.with(
+            new StartupTime(List.of(), counted().replicas().startup().order()));
+    counted.set(CountedState.NONE.with(blank).exchange(state));
+    readVersion = stored.version();
+    savedRevision = revision();
+    unsaved = Optional.empty();
+    if (!state.damaged().isEmpty()) {
+      store.damaged(target, state.damaged());
+    }
+  }
+}
