@@ -203,12 +203,12 @@ public final class CapacityLearner {
   /**
    * Ends a trial and a verdict whose time is over, whether requests come or not.
    *
+   * @param verdictSeconds time from the start of replicas until a request can judge them
    * @return the bad requests of such a trial, if its replicas had more load than their capacity
    */
-  public double expire(long epochSecond, Conditions conditions) {
+  public double expire(long epochSecond, long verdictSeconds) {
     background = background.at(epochSecond);
-    Optional<Trial> overdue =
-        trial.filter(open -> open.isOverdue(epochSecond, conditions.patienceSeconds()));
+    Optional<Trial> overdue = trial.filter(open -> open.isOverdue(epochSecond, verdictSeconds));
     if (overdue.isEmpty()) {
       return 0;
     }

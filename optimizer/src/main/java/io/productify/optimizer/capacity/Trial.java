@@ -143,8 +143,8 @@ final class Trial {
    * Tells whether the round is past its deadline, or as far in the future because the clock was set
    * back.
    */
-  boolean isOverdue(long epochSecond, int patienceSeconds) {
-    return Math.abs(epochSecond - roundEpochSecond) > WAITING_SECONDS + 2L * patienceSeconds;
+  boolean isOverdue(long epochSecond, long verdictSeconds) {
+    return Math.abs(epochSecond - roundEpochSecond) > WAITING_SECONDS + 2 * verdictSeconds;
   }
 
   /** Returns the rate of one replica at which the round would have shown whether replicas help. */
@@ -197,8 +197,10 @@ final class Trial {
       return Verdict.OPEN;
     }
     relievedSeconds += sample.seconds();
-    if (relievedSeconds >= Math.min(patienceSeconds, 60) && isLess(now)) {
-      lessened = harm;
+    boolean less = isLess(now);
+    // A load that has grown as fast as the count leaves nothing tried.
+    if (relievedSeconds >= Math.min(patienceSeconds, 60) && (less || now.rate() >= harm.rate())) {
+      lessened = less ? harm : lessened;
       harm = now;
       roundEpochSecond = sample.endEpochSecond();
       roundRate = now.rate();

@@ -59,9 +59,9 @@ public final class HeadroomEstimator {
     known.ifPresent(learner -> learner.budget().takeOver(booked));
   }
 
-  /** Returns the end of the newest load that was learned; 0 before the first. */
-  public synchronized long newestEpochSecond() {
-    return known.map(HeadroomLearner::newestEpochSecond).orElse(0L);
+  /** Tells whether there is anything to save. */
+  public synchronized boolean isKnown() {
+    return known.isPresent();
   }
 
   /** Returns a number that changes whenever the budget is worth saving again. */

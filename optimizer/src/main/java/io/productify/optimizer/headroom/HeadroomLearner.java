@@ -79,10 +79,6 @@ final class HeadroomLearner {
     return newestEpochSecond - task.window().grid().endEpochSecond() > DAY_SECONDS;
   }
 
-  long newestEpochSecond() {
-    return newestEpochSecond;
-  }
-
   /** Saves everything that must survive a restart, or takes over what was saved. */
   void exchange(Checkpoint state) {
     newestEpochSecond = state.whole("newest", newestEpochSecond);

@@ -1,8 +1,11 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.capacity.CapacityLearner;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
+import io.productify.optimizer.capacity.StartupTime;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.safety.Rollback;
+import java.util.List;
 
 /** The state that follows from counted requests, beside the error budget. Immutable. */
 public record CountedState(ReplicaKnowledge replicas, Rollback rollback, OutcomeGaps gaps) {
@@ -13,6 +16,24 @@ public record CountedState(ReplicaKnowledge replicas, Rollback rollback, Outcome
 
   public CountedState with(ReplicaKnowledge next) {
     return new CountedState(next, rollback, gaps);
+  }
+
+  /**
+   * Returns a stored state, with what only this instance knows: its open order, a later rollback,
+   * and the counts that it has seen, unless the stored outcomes end before its own.
+   */
+  public CountedState replacedBy(Checkpoint state) {
+    StartupTime ownOrder = new StartupTime(List.of(), replicas.startup().order());
+    CountedState stored =
+        NONE.with(
+                new ReplicaKnowledge(
+                    new CapacityLearner(), ownOrder, replicas.serving(), 0, 0, false))
+            .exchange(state);
+    boolean follows = stored.replicas.untilEpochSecond() >= replicas.untilEpochSecond();
+    return new CountedState(
+        stored.replicas,
+        stored.rollback.keeping(rollback),
+        follows ? stored.gaps.readAs(gaps) : stored.gaps);
   }
 
   /** Saves the state, or returns the saved one. */

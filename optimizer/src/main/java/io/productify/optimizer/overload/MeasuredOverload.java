@@ -16,8 +16,6 @@ import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.safety.Observation;
 import io.productify.optimizer.safety.Rollback;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -32,8 +30,6 @@ final class MeasuredOverload {
 
   /** Outcomes may be missing for so long until no count falls. */
   private static final int STALE_SECONDS = 120;
-
-  private static final MathContext TWO_DIGITS = new MathContext(2);
 
   private final PlanningContext context;
   private final OverloadSignals signals;
@@ -90,28 +86,14 @@ final class MeasuredOverload {
     ReplicaKnowledge next = next(outcomes);
     double lost =
         outcomes.map(read -> lost(read, next.serving())).orElse(0.0)
-            + learner.expire(end, conditions);
+            + learner.expire(
+                end, conditions.patienceSeconds() + counted.state().gaps().pauseSeconds());
     Rollback rollback = rollback(outcomes, next.serving());
     Optional<Capacity> capacity = learner.capacity(conditions, end).filter(any -> learns);
     Overload.Measured measured =
         new Overload.Measured(
             capacity,
-            new Measurement(
-                outcomes
-                    .filter(any -> counted.known().untilEpochSecond() > 0)
-                    .map(read -> requests(read, new Outcomes.Span(newSeconds, 0), lost)),
-                outcomes
-                    .flatMap(Outcomes::backfill)
-                    .flatMap(
-                        read ->
-                            counted
-                                .state()
-                                .gaps()
-                                .piece(context)
-                                .map(piece -> requests(read, piece, 0))),
-                capacity.map(Capacity::badShare),
-                capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent(),
-                conditions.objective().latency()),
+            measurement(outcomes, capacity, lost),
             rollback.floor(signals.requestsPerSecond(), end),
             new CountedState(next, rollback, gaps(outcomes)));
     Overload found = learns ? conclude(fleet, capacity, state) : byResponseTime.get();
@@ -121,6 +103,31 @@ final class MeasuredOverload {
         found.quality().and(quality(next)),
         found.next(),
         Optional.of(measured));
+  }
+
+  /**
+   * The first outcomes are from before the promise. A trial may end, and book its loss, without
+   * any.
+   */
+  private Measurement measurement(
+      Optional<Outcomes> outcomes, Optional<Capacity> capacity, double lost) {
+    Optional<Measurement.Requests> newest =
+        outcomes
+            .filter(any -> counted.known().untilEpochSecond() > 0)
+            .map(read -> requests(read, new Outcomes.Span(newSeconds, 0), lost))
+            .or(
+                () ->
+                    Optional.of(new Measurement.Requests(0, 0, 0, 0, lost))
+                        .filter(any -> lost > 0));
+    Optional<Outcomes.Span> piece = counted.state().gaps().piece(context);
+    return new Measurement(
+        newest,
+        outcomes
+            .flatMap(Outcomes::backfill)
+            .flatMap(read -> piece.map(span -> requests(read, span, 0))),
+        capacity.map(Capacity::badShare),
+        capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent(),
+        conditions.objective().latency());
   }
 
   private static Measurement.Requests requests(Outcomes read, Outcomes.Span span, double lost) {
@@ -135,7 +142,7 @@ final class MeasuredOverload {
     if (outcomes.isPresent()) {
       return gaps.read(context, new OutcomeGaps.Gap(until > 0 ? until : end, end - newSeconds));
     }
-    return counted.outcomes().isPresent() ? gaps : gaps.unread();
+    return counted.outcomes().isPresent() ? gaps : gaps.unread(context);
   }
 
   private boolean areCountsKnown(Outcomes outcomes, ServingReplicas serving) {
@@ -235,20 +242,22 @@ final class MeasuredOverload {
   private DataQuality quality(ReplicaKnowledge next) {
     boolean stale =
         signals.requestsPerSecond() > 0
-            && end - next.untilEpochSecond()
+            && Math.abs(end - next.untilEpochSecond())
                 > Math.max(STALE_SECONDS, counted.grid().stepSeconds());
     return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
 
   private Overload conclude(Fleet fleet, Optional<Capacity> capacity, OverloadState state) {
     double load = signals.requestsPerSecond();
+    Symptoms symptoms = new Symptoms(conditions.objective(), signals);
     int tried = learner.trialReplicas(load);
     if (tried > 0) {
       boolean waiting = signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
       return new Overload(
           Optional.of(
               Plan.Note.responseTime(
-                  "%s: trying whether %d replicas help".formatted(harm(), tried))),
+                  "%s: trying whether %d replicas help"
+                      .formatted(symptoms.of(counted.outcomes()), tried))),
           Math.min(tried, fleet.highestNext()),
           waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
           state);
@@ -256,7 +265,7 @@ final class MeasuredOverload {
     boolean inVain =
         counted
             .outcomes()
-            .filter(this::isHarmed)
+            .filter(symptoms::isHarmed)
             .filter(read -> learner.wasTriedInVain(read.failedShare(), conditions.objective()))
             .isPresent();
     int unproven =
@@ -266,50 +275,11 @@ final class MeasuredOverload {
     return new Overload(
         Optional.of(
                 Plan.Note.noRelief(
-                    harm() + ", and more replicas did not help: the promise is out of our hands"))
+                    symptoms.of(counted.outcomes())
+                        + ", and more replicas did not help: the promise is out of our hands"))
             .filter(note -> inVain),
         Math.min(unproven, fleet.withPending()),
         DataQuality.COMPLETE,
         state);
-  }
-
-  private boolean isHarmed(Outcomes outcomes) {
-    return fails(outcomes)
-        || isLate(outcomes)
-        || signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
-  }
-
-  private boolean fails(Outcomes outcomes) {
-    return 100 * (1 - outcomes.failedShare()) < conditions.objective().serviceLevel();
-  }
-
-  private boolean isLate(Outcomes outcomes) {
-    return conditions
-        .objective()
-        .latency()
-        .filter(latency -> 100 * (1 - outcomes.slowShare().orElse(0)) < latency.percent())
-        .isPresent();
-  }
-
-  private String harm() {
-    Optional<Outcomes> outcomes = counted.outcomes();
-    return outcomes
-        .filter(read -> fails(read) && read.failedShare() >= read.slowShare().orElse(0))
-        .map(read -> percent(read.failedShare()) + " of the requests fail")
-        .or(
-            () ->
-                outcomes
-                    .filter(this::isLate)
-                    .map(
-                        read ->
-                            percent(read.slowShare().orElse(0))
-                                + " of the answers exceed latency_ms"))
-        .or(() -> outcomes.filter(this::isHarmed).map(read -> signals.comparison()))
-        .orElse("requests were bad");
-  }
-
-  private static String percent(double share) {
-    return BigDecimal.valueOf(100 * share).round(TWO_DIGITS).stripTrailingZeros().toPlainString()
-        + " %";
   }
 }

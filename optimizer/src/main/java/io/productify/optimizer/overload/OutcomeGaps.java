@@ -17,11 +17,12 @@ import java.util.Optional;
  *     state
  * @param pauseSeconds the time between its last two reads
  * @param readable whether its last request got outcomes
+ * @param attempts the failed reads of the next piece
  */
 public record OutcomeGaps(
-    List<Gap> gaps, long readEpochSecond, long pauseSeconds, boolean readable) {
+    List<Gap> gaps, long readEpochSecond, long pauseSeconds, boolean readable, int attempts) {
 
-  static final OutcomeGaps NONE = new OutcomeGaps(List.of(), 0, 0, false);
+  static final OutcomeGaps NONE = new OutcomeGaps(List.of(), 0, 0, false, 0);
 
   /** A plan waits for the query of a piece, so its range is short. */
   private static final int PIECE_SECONDS = 900;
@@ -29,8 +30,11 @@ public record OutcomeGaps(
   /** In a pause that is so much longer than usual, another instance may have changed the count. */
   private static final int SLACK_SECONDS = 300;
 
-  private static final int MAX_PAUSE_SECONDS = 3600;
+  private static final int MAX_PAUSE_SECONDS = 86_400;
   private static final int MAX_GAPS = 100;
+
+  /** A gap whose query keeps failing is given up, because it takes the newest outcomes with it. */
+  private static final int MAX_ATTEMPTS = 3;
 
   /** A span, in epoch seconds. */
   public record Gap(long from, long until) {}
@@ -61,8 +65,12 @@ public record OutcomeGaps(
   }
 
   /** Returns the gaps after a request without outcomes. */
-  OutcomeGaps unread() {
-    return new OutcomeGaps(gaps, readEpochSecond, pauseSeconds, false);
+  OutcomeGaps unread(PlanningContext context) {
+    int failed = attempts + (piece(context).isPresent() ? 1 : 0);
+    return failed < MAX_ATTEMPTS
+        ? new OutcomeGaps(gaps, readEpochSecond, pauseSeconds, false, failed)
+        : new OutcomeGaps(
+            gaps.subList(0, gaps.size() - 1), readEpochSecond, pauseSeconds, false, 0);
   }
 
   /**
@@ -87,8 +95,14 @@ public record OutcomeGaps(
     return new OutcomeGaps(
         List.copyOf(all.subList(Math.max(0, all.size() - MAX_GAPS), all.size())),
         now,
-        pause <= MAX_PAUSE_SECONDS ? pause : 0,
-        true);
+        readEpochSecond > 0 && pause <= MAX_PAUSE_SECONDS ? Math.max(0, pause) : 0,
+        true,
+        piece(context).isPresent() ? 0 : attempts);
+  }
+
+  /** Returns these gaps with the times of the reads of another state. */
+  OutcomeGaps readAs(OutcomeGaps other) {
+    return new OutcomeGaps(gaps, other.readEpochSecond, other.pauseSeconds, other.readable, 0);
   }
 
   OutcomeGaps exchange(Checkpoint state) {
@@ -103,6 +117,7 @@ public record OutcomeGaps(
             .toList(),
         readEpochSecond,
         pauseSeconds,
-        readable);
+        readable,
+        0);
   }
 }

@@ -32,7 +32,7 @@ record FailureDetector(
   /** A smaller share is left to the learner of the capacity, whose probes cause such shares. */
   private static final double NOTABLE = 0.01;
 
-  /** So large a share never becomes usual. */
+  /** So large a share is usual only if it was there from the beginning. */
   private static final double MANY = 0.05;
 
   /**
@@ -50,8 +50,9 @@ record FailureDetector(
   private static final double HALF_LIFE_SECONDS = 3600;
 
   FailureDetector after(Observation seen) {
-    double failed = Math.min(MANY, seen.outcomes().failedShare());
-    double usual = epochSecond == 0 ? failed : usualFailedShare;
+    double share = seen.outcomes().failedShare();
+    double usual = epochSecond == 0 ? share : Math.min(usualFailedShare, share + MANY);
+    double failed = Math.min(Math.max(MANY, usual), share);
     double excess =
         isSlow(seen, Math.min(seen.responseSeconds(), seen.waitingSeconds()))
             ? 1
@@ -72,7 +73,7 @@ record FailureDetector(
 
   /** Errors are often fast, so their times would make good answers look slow afterwards. */
   private double usualSeconds(Observation seen, double weight) {
-    if (seen.responseSeconds() == 0 || seen.outcomes().failedShare() > MANY) {
+    if (seen.responseSeconds() == 0 || seen.outcomes().failedShare() > usualFailedShare + MANY) {
       return usualSeconds;
     }
     return usualSeconds == 0
@@ -90,8 +91,8 @@ record FailureDetector(
   boolean servedWell(Observation newest) {
     return !isFailing()
         && newest.load() > 0
-        && newest.serving() > 0
-        && newest.outcomes().failedShare() <= MANY
+        && newest.ordered() > 0
+        && newest.outcomes().failedShare() <= usualFailedShare + MANY
         && !isSlow(newest, newest.responseSeconds());
   }
 

@@ -2,7 +2,6 @@ package io.productify.optimizer.safety;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,11 +37,6 @@ record KnownGoodCounts(List<Count> counts, Period period) {
       return (int) Math.ceil(replicas * Math.min(1, SAME_LOAD * otherLoad / load));
     }
 
-    /** Returns this count in proportion to a higher level of the load. */
-    int grownTo(double otherLoad) {
-      return (int) Math.ceil(replicas * otherLoad / (SAME_LOAD * load));
-    }
-
     private double distance(double otherLoad) {
       return Math.max(load / otherLoad, otherLoad / load);
     }
@@ -64,8 +58,13 @@ record KnownGoodCounts(List<Count> counts, Period period) {
   }
 
   KnownGoodCounts after(Observation seen, boolean servedWell) {
+    if (servedWell && counts.isEmpty()) {
+      // The first plan may scale down already, so the count that it finds needs no proof.
+      return new KnownGoodCounts(
+          List.of(new Count(seen.ordered(), seen.load(), seen.epochSecond())), Period.NONE);
+    }
     Period longer =
-        servedWell
+        servedWell && seen.serving() > 0
             ? new Period(
                 period.seconds + seen.seconds(),
                 period.requests + seen.seconds() * seen.load(),
@@ -91,28 +90,35 @@ record KnownGoodCounts(List<Count> counts, Period period) {
     return counts.stream().reduce((older, newer) -> newer);
   }
 
+  private Optional<Count> nearest(double load) {
+    return counts.stream()
+        .filter(count -> count.distance(load) <= SAME_LOAD)
+        .reduce((older, newer) -> newer)
+        .or(() -> counts.stream().min(Comparator.comparingDouble(count -> count.distance(load))));
+  }
+
   /**
-   * Returns the last count that served such a load well; 0 if none is known. Without such a load
-   * the nearest one counts, and a higher load gives no replica more than one has served.
+   * Returns the last count that served such a load well, dated now. Without such a load the nearest
+   * one counts, and a higher load gives no replica more than one has served.
    *
    * @param idleRate requests per second that any replica serves
    */
-  int at(double load, double idleRate) {
-    Optional<Count> same =
-        counts.stream()
-            .filter(count -> count.distance(load) <= SAME_LOAD)
-            .reduce((older, newer) -> newer);
-    if (same.isPresent() || counts.isEmpty()) {
-      return same.map(Count::replicas).orElse(0);
-    }
-    Count nearest =
-        Collections.min(counts, Comparator.comparingDouble(count -> count.distance(load)));
-    double rate =
-        counts.stream()
-            .filter(count -> count.load <= nearest.load)
-            .mapToDouble(count -> count.load / count.replicas)
-            .reduce(idleRate, Math::max);
-    return Math.max(nearest.at(load), (int) Math.ceil(load / rate));
+  Optional<Count> at(double load, double idleRate, long epochSecond) {
+    return nearest(load)
+        .map(
+            near -> {
+              if (load <= SAME_LOAD * near.load) {
+                return new Count(near.at(load), load, epochSecond);
+              }
+              double rate =
+                  counts.stream()
+                      .filter(count -> count.load <= near.load)
+                      .mapToDouble(count -> count.load / count.replicas)
+                      .reduce(idleRate, Math::max);
+              int replicas = Math.max(near.replicas, (int) Math.ceil(load / rate));
+              // It has never run, so it falls with the load without any tolerance.
+              return new Count(replicas, SAME_LOAD * replicas * rate, epochSecond);
+            });
   }
 
   KnownGoodCounts exchange(Checkpoint state) {

@@ -10,8 +10,7 @@ import java.util.stream.Stream;
  * ends after a day.
  *
  * @param again whether requests failed while an earlier one held the count up. The capacity is then
- *     still wrong, so this one also rises with the load, and its first step down waits for twelve
- *     hours
+ *     still wrong, so its first step down waits for twelve hours
  */
 record RestoredCount(Count count, boolean again) {
 
@@ -22,10 +21,7 @@ record RestoredCount(Count count, boolean again) {
 
   /** Returns the fewest replicas at a load; 0 once it has ended. */
   int at(double load, long epochSecond) {
-    if (hasEnded(epochSecond)) {
-      return 0;
-    }
-    return again ? Math.max(count.at(load), count.grownTo(load)) : count.at(load);
+    return hasEnded(epochSecond) ? 0 : count.at(load);
   }
 
   private boolean hasEnded(long epochSecond) {

@@ -69,7 +69,11 @@ public final class Rollback {
             .filter(count -> now - count.epochSecond() <= RECENT_SECONDS + 2L * seen.seconds())
             .map(count -> new Count(count.replicas(), Math.min(count.load(), seen.load()), now));
     return Stream.concat(
-            before, Stream.of(new Count(whileManyFail(seen.load(), now), seen.load(), now)))
+            before,
+            good
+                .at(seen.load(), failures.idleRate(), now)
+                .filter(any -> failures.manyFail())
+                .stream())
         .filter(
             count -> count.replicas() > Math.max(onset.replicas(), restored.at(seen.load(), now)))
         .findFirst()
@@ -84,8 +88,15 @@ public final class Rollback {
 
   private int whileManyFail(double load, long epochSecond) {
     return failures.manyFail() && Math.abs(epochSecond - failures.epochSecond()) <= RECENT_SECONDS
-        ? good.at(load, failures.idleRate())
+        ? good.at(load, failures.idleRate(), epochSecond).map(Count::replicas).orElse(0)
         : 0;
+  }
+
+  /** Returns this state with the restored count of another, if that is the later one. */
+  public Rollback keeping(Rollback other) {
+    return other.restored.count().epochSecond() > restored.count().epochSecond()
+        ? new Rollback(failures, good, onset, other.restored)
+        : this;
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */

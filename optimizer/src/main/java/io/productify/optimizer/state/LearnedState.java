@@ -1,13 +1,10 @@
 package io.productify.optimizer.state;
 
-import io.productify.optimizer.capacity.ReplicaKnowledge;
-import io.productify.optimizer.capacity.StartupTime;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.overload.CountedState;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,6 +26,7 @@ final class LearnedState {
   private final AtomicReference<CountedState> counted = new AtomicReference<>(CountedState.NONE);
   private long readVersion;
   private int savedRevision;
+  private long lastHour;
 
   /** The time of the last request, unless the state was saved or replaced since. */
   private Optional<Instant> unsaved = Optional.empty();
@@ -52,26 +50,20 @@ final class LearnedState {
     if (changes.isPresent() && counted.compareAndSet(changes.get().read(), changes.get().next())) {
       changes.get().budget().ifPresent(headroom::commit);
     }
-    if (newestEpochSecond() != 0) {
+    if (headroom.isKnown()) {
       unsaved = Optional.of(now);
-      if (revision() != savedRevision) {
+      // Each application has its own second of the hour, so that they are not all written at once.
+      long hour = Math.floorDiv(now.getEpochSecond() + target.hashCode(), HOUR_SECONDS);
+      if (revision() != savedRevision || hour != lastHour) {
         save();
       }
+      lastHour = hour;
     }
   }
 
-  private long newestEpochSecond() {
-    return Math.max(headroom.newestEpochSecond(), counted().replicas().untilEpochSecond());
-  }
-
-  /** Changes at least hourly, and for each application at another second of the hour. */
   private int revision() {
-    long hour = Math.floorDiv(newestEpochSecond() + target.hashCode(), HOUR_SECONDS);
     return Objects.hash(
-        hour,
-        headroom.revision(),
-        counted().replicas().revision(),
-        counted().rollback().revision());
+        headroom.revision(), counted().replicas().revision(), counted().rollback().revision());
   }
 
   synchronized void save() {
@@ -95,11 +87,7 @@ final class LearnedState {
     }
     Checkpoint state = Checkpoint.read(stored.text());
     headroom.restore(state.part(HEADROOM));
-    // This instance goes on following its own order.
-    ReplicaKnowledge blank =
-        ReplicaKnowledge.NONE.with(
-            new StartupTime(List.of(), counted().replicas().startup().order()));
-    counted.set(CountedState.NONE.with(blank).exchange(state));
+    counted.set(counted().replacedBy(state));
     readVersion = stored.version();
     savedRevision = revision();
     unsaved = Optional.empty();

@@ -60,7 +60,7 @@ class CapacityLearnerTest {
             true);
     learner.observe(new Sample(10_000, 15, 100, 4, 4, 0.5, 0, 0.1, false), conditions);
 
-    learner.expire(10_000 + secondsLater, conditions);
+    learner.expire(10_000 + secondsLater, 120);
 
     assertThat(learner.trialReplicas(100) > 0).isEqualTo(open);
   }

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,5 +140,20 @@ class LastingHarmTest {
 
     assertThat(shop.play("30s", OPTIMIZER_CRASH.once()).slo().served())
         .isCloseTo(served, within(0.3));
+  }
+
+  @Test
+  void twoInstancesInTurnServeAndBookAsOneDoes() {
+    Scenario scenario = new Scenario().with(RELEASE.of(0.4).at("20m"));
+    Timeline one = scenario.start().play("40m");
+    IntStream.range(1, 80).forEach(plan -> scenario.with(FAILOVER.once().at(30 * plan + "s")));
+
+    Timeline two = scenario.start().play("40m");
+
+    assertThat(two.good()).isCloseTo(one.good(), within(0.2));
+    assertThat(two.slo().windowRequests())
+        .isCloseTo(one.slo().windowRequests(), withinPercentage(1));
+    assertThat(two.slo().measured().orElseThrow().lost())
+        .isCloseTo(100 - two.good(), withinPercentage(15));
   }
 }

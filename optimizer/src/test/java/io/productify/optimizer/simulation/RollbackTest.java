@@ -1,8 +1,10 @@
 package io.productify.optimizer.simulation;
 
 import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
+import static io.productify.optimizer.simulation.fault.Fault.FAILOVER;
 import static io.productify.optimizer.simulation.fault.Fault.OPTIMIZER_CRASH;
 import static io.productify.optimizer.simulation.fault.Fault.REFUSED_ORDERS;
+import static io.productify.optimizer.simulation.fault.Fault.STORE_AWAY;
 import static io.productify.optimizer.simulation.fault.Fault.SURGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,15 +66,14 @@ class RollbackTest {
   }
 
   @Test
-  void itStepsDownUntilRequestsFailAndThenHoldsAndFollowsTheLoad() {
+  void itStepsDownUntilRequestsFailAndThenHolds() {
     Run shop = typed(160).service(new ServiceProfile().queue(8)).start();
     shop.play("4h");
 
-    Timeline after =
-        shop.play("3h", SURGE.of(1.1).at("1h"), SURGE.of(1.2).at("80m"), SURGE.of(1.3).at("100m"));
+    Timeline after = shop.play("3h");
 
     assertThat(after.good()).as("%s", after).isGreaterThan(99);
-    assertThat(after.lastCount()).isBetween(8, 11);
+    assertThat(after.lastCount()).isBetween(7, 8);
   }
 
   @Test
@@ -81,6 +82,43 @@ class RollbackTest {
 
     assertThat(shop.play("15m").lastCount()).isEqualTo(12);
     assertThat(shop.play("2h").lastDecision().reason()).doesNotContain(ROLLED_BACK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.1})
+  void itCoversTheVeryFirstPlanAlsoBesideManySteadyErrors(double share) {
+    Run shop =
+        new Scenario()
+            .earlierCount(12)
+            .service(new ServiceProfile().alwaysFails(share))
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 160)
+            .policy(Parameter.LEARN_CAPACITY, false)
+            .start();
+    shop.play("4m");
+
+    assertThat(shop.play("20m").good()).isGreaterThan(99.9);
+  }
+
+  @Test
+  void anOlderDocumentOfAnotherInstanceDoesNotEndIt() {
+    Run shop =
+        typed(160).with(STORE_AWAY.lasting("29m").at("1m"), FAILOVER.once().at("5m")).start();
+    shop.play("20m");
+
+    assertThat(shop.play("20m").good()).isGreaterThan(99.9);
+  }
+
+  @Test
+  void repeatedFailuresOfADependencyAtNightDoNotRaiseTheCountOfTheDay() {
+    Scenario scenario =
+        typed(20).service(new ServiceProfile().retries(3)).with(SURGE.of(0.1).lasting("100m"));
+    Stream.of("11m", "43m", "55m", "70m", "85m")
+        .forEach(time -> scenario.with(FAILING_DEPENDENCY.of(0.9).at(time).lasting("2m")));
+
+    Timeline all = scenario.start().play("3h");
+
+    assertThat(all.reasons()).anyMatch(reason -> reason.contains(ROLLED_BACK));
+    assertThat(all.lastDecision().served().knownGood()).as("%s", all).isLessThanOrEqualTo(12);
   }
 
   @Test

@@ -144,7 +144,7 @@ class ApplicationRegistryTest {
   void aDocumentThatComesDuringARequestIsNotReplacedByWhatThatRequestLearned() {
     CountedState blank = counted();
     states.restore(
-        new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90\nreplica.until 100\n"));
+        new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90\nheadroom.newest 100\n"));
 
     states.commit(
         SHOP,

@@ -116,10 +116,13 @@ final class TimeSeries {
     return Double.NaN;
   }
 
-  /** Returns the mean of the intervals that end within a span, or else of the last one. */
+  /**
+   * Returns the mean of the intervals that end within a span, or for the shortest rate of two
+   * seconds the last one.
+   */
   double mean(long at, int span) {
     int last = newest(at);
-    if (span <= interval || last < 0) {
+    if (span <= Math.max(2, interval) || last < 0) {
       return last < 0 ? Double.NaN : values[last];
     }
     double sum = 0;
