@@ -10,7 +10,7 @@
   </parent>
   <artifactId>e2e</artifactId>
   <name>Productify end-to-end</name>
-  <description>The demo, and the tests against the real Nomad Autoscaler agent and the real Prometheus.</description>
+  <description>The tests against the real Nomad Autoscaler agent and the real Prometheus.</description>
 
   <properties>
     <grpc.version>1.85.1</grpc.version>
@@ -249,7 +249,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The demo runs from target/classes and target/lib, with nothing but a JDK. -->
+        <!-- Benchmarks and the demo on Swarm run from target/classes and target/lib, with nothing but a JDK. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
