@@ -4,11 +4,16 @@ import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
 
 /** A service, its load and its faults, all drawn from a seed. */
 final class RandomScenario {
+
+  /** They often share their cause with an outage of the store. */
+  private static final Set<Fault> TAKEOVERS =
+      Set.of(Fault.RESTART, Fault.OPTIMIZER_CRASH, Fault.FAILOVER);
 
   final Scenario scenario;
   final Limits limits;
@@ -63,7 +68,11 @@ final class RandomScenario {
   RandomScenario withFaults(int hours) {
     for (long second = 300; second < 3600L * hours; second += random.nextInt(pick(240, 2160))) {
       Fault fault = pick(Fault.values());
-      scenario.with(new Event(fault, amount(fault), second, random.nextInt(pick(60, 300, 2400))));
+      int length = random.nextInt(pick(60, 300, 2400));
+      scenario.with(new Event(fault, amount(fault), second, length));
+      if (TAKEOVERS.contains(fault) && random.nextBoolean()) {
+        scenario.with(new Event(Fault.STORE_AWAY, 1, second, length + random.nextLong(300)));
+      }
     }
     return this;
   }
