@@ -18,7 +18,7 @@ record KnownGoodCounts(List<Count> counts, Period period) {
   static final KnownGoodCounts NONE = new KnownGoodCounts(List.of(), Period.NONE);
 
   /** Loads within this factor are one level, so that noise asks for no replica. */
-  private static final double SAME_LOAD = 1.1;
+  static final double SAME_LOAD = 1.1;
 
   /** A queue may need a minute to show that it grows, and its samples another one to come. */
   private static final int PROOF_SECONDS = 120;

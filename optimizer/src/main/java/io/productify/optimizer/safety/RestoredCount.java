@@ -24,6 +24,16 @@ record RestoredCount(Count count, boolean again) {
     return hasEnded(epochSecond) ? 0 : count.at(load);
   }
 
+  /**
+   * Does the same, but raises a count only for a higher level of the load, so that noise starts no
+   * replica.
+   */
+  int holding(int ordered, double load, long epochSecond) {
+    return Math.min(
+        at(load, epochSecond),
+        Math.max(ordered, at(load / KnownGoodCounts.SAME_LOAD, epochSecond)));
+  }
+
   private boolean hasEnded(long epochSecond) {
     return count.replicas() == 0 || Math.abs(epochSecond - count.epochSecond()) >= DAY_SECONDS;
   }

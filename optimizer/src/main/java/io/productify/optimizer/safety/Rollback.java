@@ -83,7 +83,11 @@ public final class Rollback {
 
   /** Returns the fewest replicas at a load; 0 if the plan decides. */
   public int floor(double load, long epochSecond) {
-    return Math.max(whileManyFail(load, epochSecond), restored.at(load, epochSecond));
+    return Math.max(
+        whileManyFail(load, epochSecond),
+        failures.lasts()
+            ? restored.at(load, epochSecond)
+            : restored.holding(failures.ordered(), load, epochSecond));
   }
 
   private int whileManyFail(double load, long epochSecond) {

@@ -65,6 +65,15 @@ class RollbackTest {
     assertThat(shop.play("10m", SURGE.of(0.3)).lastCount()).isBetween(4, 5);
   }
 
+  /** At this load the restored count is just between eight and nine. */
+  @Test
+  void noiseOfTheLoadDoesNotMoveIt() {
+    Run shop = typed(160).service(new ServiceProfile().queue(2)).start();
+    shop.play("20m", SURGE.of(0.6).at("15m"));
+
+    assertThat(shop.play("20m").counts()).containsOnly(8);
+  }
+
   @Test
   void itStepsDownUntilRequestsFailAndThenHolds() {
     Run shop = typed(160).service(new ServiceProfile().queue(8)).start();
