@@ -23,8 +23,8 @@ public final class SimulatedDay {
             .service(
                 new ServiceProfile().queue(ServiceProfile.UNBOUNDED).workVaries(0.9).timeout(10)));
     play(
-        "a slow start and a warm-up",
-        shop().startup(120).service(new ServiceProfile().warmUp(120)));
+        "a JVM on Kubernetes",
+        shop().onKubernetes().startup(120).service(new ServiceProfile().warmUp(120)));
     play(
         "three hours at a rate limiter",
         shop().with(Fault.FREE_REQUESTS.of(600).at("10h").lasting("3h")));

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.eclipse.microprofile.context.spi.ContextManagerProvider;
 
 /**
  * Builds the optimizer without its HTTP server, by the wiring of the service. It reads no nodes.
@@ -34,6 +35,11 @@ public record EmbeddedOptimizer(
     PrometheusSettings prometheus,
     QueryApi.Connector connector,
     TreeCache.Runner treeFits) {
+
+  static {
+    // Without Quarkus, Mutiny registers this at its first use, and fails if two threads do so.
+    ContextManagerProvider.instance();
+  }
 
   /**
    * Starts an instance with empty caches.

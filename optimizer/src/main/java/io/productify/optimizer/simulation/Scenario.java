@@ -77,6 +77,7 @@ public final class Scenario {
   private int scrapeSeconds = 15;
   private int scrapeOffsetSeconds;
   private int proxies = 1;
+  private boolean nomad = true;
   private long seed = 1;
   private Optional<ReplicaKind> coarse = Optional.empty();
 
@@ -147,6 +148,12 @@ public final class Scenario {
     return this;
   }
 
+  /** Leaves out the series of Nomad, so that the history does not tell the counts. */
+  public Scenario onKubernetes() {
+    nomad = false;
+    return this;
+  }
+
   public Scenario proxies(int count) {
     proxies = count;
     return this;
@@ -184,7 +191,7 @@ public final class Scenario {
         new Installation(
             optimizer(),
             new Scrapes(
-                new Scrapes.Setup(begin, scrapeSeconds, coarse.isPresent(), proxies, 100),
+                new Scrapes.Setup(begin, scrapeSeconds, coarse.isPresent(), proxies, nomad, 100),
                 service.bucketBounds(),
                 all),
             all);

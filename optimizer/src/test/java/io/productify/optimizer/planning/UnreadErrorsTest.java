@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class UnreadErrorsTest {
 
   @Test
-  void errorsThatCannotBeReadAreNotTakenForNoneAndLowerNoCountAndNomadsSeriesAreNotNeeded() {
+  void errorsThatCannotBeReadAreNotTakenForNoneAndLowerNoCount() {
     MetricsSource onlyLoad =
         new MetricsSource() {
           @Override

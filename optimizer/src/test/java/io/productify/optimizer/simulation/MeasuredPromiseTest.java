@@ -24,8 +24,8 @@ class MeasuredPromiseTest {
   private final Scenario scenario = new Scenario().earlierCount(10);
 
   @Test
-  void beginsWithTheRunningReplicas() {
-    Timeline first = scenario.start().play("15s");
+  void beginsWithTheRunningReplicasAndNeedsNoSeriesOfNomad() {
+    Timeline first = scenario.onKubernetes().start().play("15s");
 
     assertThat(first.lastCount()).isBetween(10, 11);
     assertThat(first.lastDecision().reason())

@@ -56,8 +56,8 @@ record QueryResults(Scrapes scrapes) {
       case "failed share" -> one(at -> perRequest(FAILED, at, span));
       case "response seconds" -> one(at -> 1000 * perRequest(SECONDS, at, span));
       case "latency seconds" -> one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span));
-      case MetricNames.ALLOCS_CPU_ALLOCATED -> whileKnown(Gauge.READY, CPU_MHZ);
-      case MetricNames.ALLOCS_MEMORY_ALLOCATED -> whileKnown(Gauge.READY, MEMORY_BYTES);
+      case MetricNames.ALLOCS_CPU_ALLOCATED -> whileKnown(Gauge.ALLOCATIONS, CPU_MHZ);
+      case MetricNames.ALLOCS_MEMORY_ALLOCATED -> whileKnown(Gauge.ALLOCATIONS, MEMORY_BYTES);
       case "average cpu", "max cpu" -> one(at -> gauge(Gauge.CPU_PERCENT, at));
       case "measured" -> one(at -> gauge(Gauge.READY, at));
       case "average limit memory", "max limit memory" ->
@@ -164,18 +164,18 @@ record QueryResults(Scrapes scrapes) {
   /** The newest replicas stop first, so the fewest of a span are those that have outlived it. */
   private LongToDoubleFunction replaced(int seconds) {
     return at -> {
-      double before = gauge(Gauge.READY, at - seconds);
+      double before = gauge(Gauge.ALLOCATIONS, at - seconds);
       boolean released = gauge(Gauge.RELEASES, at) > gauge(Gauge.RELEASES, at - seconds);
       double left =
-          released || Double.isNaN(gauge(Gauge.READY, at))
+          released || Double.isNaN(gauge(Gauge.ALLOCATIONS, at))
               ? 0
-              : scrapes.gauge(Gauge.READY).range(at, seconds).min().orElse(before);
+              : scrapes.gauge(Gauge.ALLOCATIONS).range(at, seconds).min().orElse(before);
       return left < before ? 1 - left / before : Double.NaN;
     };
   }
 
   private double meanReplicas(long at, int span) {
-    return scrapes.gauge(Gauge.READY).range(at, span).average().orElse(Double.NaN);
+    return scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN);
   }
 
   private List<Result> buckets(int span) {

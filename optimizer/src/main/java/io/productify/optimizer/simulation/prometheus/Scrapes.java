@@ -28,6 +28,8 @@ public final class Scrapes {
   /** The gauges of the orchestrator and the replicas. */
   enum Gauge {
     READY,
+    /** The same replicas in the series of Nomad. */
+    ALLOCATIONS,
     /** The number of times that all replicas were replaced. */
     RELEASES,
     CPU_PERCENT,
@@ -38,6 +40,7 @@ public final class Scrapes {
    * The way in which a service is measured.
    *
    * @param proxies 0 if the replicas count their own requests
+   * @param nomad whether the allocations of Nomad have series
    * @param cpuPercentAtCapacity processor use of a saturated replica
    */
   public record Setup(
@@ -45,6 +48,7 @@ public final class Scrapes {
       int intervalSeconds,
       boolean coarse,
       int proxies,
+      boolean nomad,
       double cpuPercentAtCapacity) {}
 
   private record Scrape(Snapshot snapshot, double[] counters) {}
@@ -133,6 +137,7 @@ public final class Scrapes {
   private void storeGauges(Snapshot snapshot) {
     long at = snapshot.epochSecond() - backdatedSeconds;
     gauge(Gauge.READY).set(at, snapshot.running() > 0 ? snapshot.running() : Double.NaN);
+    gauge(Gauge.ALLOCATIONS).set(at, setup.nomad() ? gauge(Gauge.READY).at(at) : Double.NaN);
     gauge(Gauge.RELEASES).set(at, events.changes(Fault.RELEASE, snapshot.epochSecond()));
     gauge(Gauge.CPU_PERCENT).set(at, setup.cpuPercentAtCapacity() * snapshot.utilization());
     if (snapshot.waiting() > 0 || has(Gauge.WAITING)) {

@@ -97,6 +97,7 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
                 grid.stepSeconds(),
                 true,
                 setup.service().isCounted() ? 1 : 0,
+                true,
                 setup.cpuPercentAtCapacity()),
             service.bucketBounds(),
             events);

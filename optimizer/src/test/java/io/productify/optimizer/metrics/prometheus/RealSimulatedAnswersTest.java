@@ -119,7 +119,7 @@ class RealSimulatedAnswersTest {
         new RequestService(new ServiceProfile().alwaysFails(0.05), now -> 100, events, 1);
     Scrapes scrapes =
         new Scrapes(
-            new Scrapes.Setup(first, interval, false, PROXIES, 100),
+            new Scrapes.Setup(first, interval, false, PROXIES, true, 100),
             service.bucketBounds(),
             events);
     Traffic.Counted counted =
