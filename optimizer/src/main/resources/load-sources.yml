@@ -1,50 +1,96 @@
-# The sources that `load = "SOURCE:NAME"` may name. docs/how-to/name-the-load.md explains the fields.
+# The sources that `load = "SOURCE:NAME"` may name. docs/reference/load-sources.md explains the fields.
 # Of the conventions of a source, and of their name_labels, the first that has data is read.
+#
+# The statuses of gRPC: 1 Cancelled, 2 Unknown, 4 DeadlineExceeded, 8 ResourceExhausted, 13 Internal,
+# 14 Unavailable, 15 DataLoss.
 
 traefik:
   conventions:
-    # The router counts a request once, also when it is retried or no server is left.
-    - name_labels: [service]
-      matchers: service!~".*@internal"
+    # The router counts a request once, also when it is retried. It counts those that find no
+    # server only with allowEmptyServices.
+    - &traefik
+      name_labels: [service]
+      matchers: service!~".*@internal",exported_service!~".*@internal"
       requests: traefik_router_requests_total
-      # Traefik 3 writes the status of a gRPC call as its code: Unknown, DeadlineExceeded, Internal,
-      # Unavailable, DataLoss.
-      errors: &traefik-errors ['{code=~"5.."}', '{protocol="grpc",code=~"2|4|13|14|15"}']
+      # Traefik 3 takes the status of a gRPC call from the headers. A successful call has it in a
+      # trailer, and so gets the code 2.
+      errors: ['{code=~"5.."}', '{protocol=~"grpc|grpc-web",code=~"4|13|14|15"}']
+      refused: '{code=~"429|8"}'
+      abandoned: '{code=~"499|1"}'
+      without_work: '{code=~"40[1345]"}'
+      blind_spots: gRPC calls that miss their deadline or fail after their headers count as answered, so prefer the source grpc for them
       histogram: traefik_router_request_duration_seconds{protocol!~"websocket|sse"}
       ready: traefik_service_server_up
-    - name_labels: [service]
-      matchers: service!~".*@internal"
+    - <<: *traefik
       requests: traefik_service_requests_total
-      errors: *traefik-errors
       histogram: traefik_service_request_duration_seconds{protocol!~"websocket|sse"}
-      ready: traefik_service_server_up
 
 envoy:
   conventions:
-    # Consul Connect, at the sidecars of the service itself.
-    - name_labels: [consul_source_service]
-      matchers: envoy_cluster_name=local_app
-      scope_labels: [consul_source_namespace]
-      requests: envoy_cluster_upstream_rq_xx
-      errors: ['{envoy_response_code_class="5"}']
-      histogram: envoy_cluster_upstream_rq_time
-      unit: milliseconds
+    # Consul Connect, at the sidecars of the service itself. A filter of statistics may leave only
+    # the classes of the status.
+    - <<:
+        - &sidecar
+          name_labels: [consul_source_service]
+          matchers: envoy_cluster_name=local_app
+          scope_labels: [consul_source_namespace]
+        - &by-code
+          requests: envoy_cluster_upstream_rq
+          errors: '{envoy_response_code=~"5.."}'
+          refused: '{envoy_response_code="429"}'
+        - &envoy
+          # A request whose client gave up has no status. The first counter has the requests that got
+          # a connection, the others those that did not.
+          arrivals:
+            - envoy_cluster_upstream_rq_total
+            - envoy_cluster_upstream_rq_cancelled
+            - envoy_cluster_upstream_rq_pending_failure_eject
+            - envoy_cluster_upstream_rq_pending_overflow
+            - envoy_cluster_upstream_rq_active_overflow
+            - envoy_cluster_upstream_cx_none_healthy
+          retries: envoy_cluster_upstream_rq_retry
+          in_progress: envoy_cluster_upstream_rq_active
+          blind_spots:
+            - errors of gRPC count as answered
+            - the response time leaves out timeouts and aborts
+          histogram: envoy_cluster_upstream_rq_time
+          unit: milliseconds
+    - <<:
+        - *sidecar
+        - &by-class
+          requests: envoy_cluster_upstream_rq_xx
+          errors: '{envoy_response_code_class="5"}'
+        - *envoy
     # Consul Connect at the callers, or a cluster of any Envoy.
-    - name_labels: [consul_destination_service, envoy_cluster_name]
-      matchers: envoy_cluster_name!=local_app
-      scope_labels: [consul_destination_namespace]
-      requests: envoy_cluster_upstream_rq_xx
-      errors: ['{envoy_response_code_class="5"}']
-      histogram: envoy_cluster_upstream_rq_time
-      unit: milliseconds
-      ready: envoy_cluster_membership_healthy
+    - <<:
+        - &cluster
+          name_labels: [consul_destination_service, envoy_cluster_name]
+          matchers: envoy_cluster_name!=local_app
+          scope_labels: [consul_destination_namespace]
+          ready: envoy_cluster_membership_healthy
+        - *by-code
+        - *envoy
+    - <<: [*cluster, *by-class, *envoy]
+
+envoy-gateway:
+  conventions:
+    # Each rule of a route is a cluster. NAME is NAMESPACE/ROUTE.
+    - <<:
+        - &route
+          name_labels: [envoy_cluster_name]
+          name_pattern: (?:http|grpc)route/NAME/rule/.+
+        - *by-code
+        - *envoy
+    - <<: [*route, *by-class, *envoy]
 
 haproxy:
   conventions:
     - name_labels: [proxy]
       requests: haproxy_backend_http_requests_total
-      errors: ['haproxy_backend_http_responses_total{code="5xx"}']
-      gauge: haproxy_backend_response_time_average_seconds
+      errors: haproxy_backend_http_responses_total{code="5xx"}
+      abandoned: haproxy_backend_client_aborts_total
+      blind_spots: requests whose client gave up count as answered, unless the backend has option abortonclose
+      gauge: [haproxy_backend_response_time_average_seconds, haproxy_backend_queue_time_average_seconds]
       ready: haproxy_backend_active_servers
 
 caddy:
@@ -52,71 +98,188 @@ caddy:
     # Only the histogram has the status.
     - name_labels: [host, server]
       requests: caddy_http_request_duration_seconds_count
-      errors: ['{code=~"5.."}']
+      errors: '{code=~"5.."}'
+      refused: '{code="429"}'
+      abandoned: '{code="499"}'
+      without_work: '{code=~"40[1345]"}'
+      blind_spots:
+        - up to Caddy 2.11.4, requests whose client gave up count as answered
+        - a handler's error without a status is not counted
       histogram: caddy_http_request_duration_seconds
 
 nginx:
   conventions:
-    - name_labels: [exported_service, service, ingress]
-      scope_labels: [exported_namespace, namespace]
+    - <<: &status
+        errors: '{status=~"5.."}'
+        refused: '{status="429"}'
+        without_work: '{status=~"40[1345]"}'
+      name_labels: [service, ingress]
+      scope_labels: [namespace]
       namespace_label: exported_namespace
       requests: nginx_ingress_controller_requests
-      errors: ['{status=~"5.."}']
-      histogram: nginx_ingress_controller_request_duration_seconds{status!="101"}
+      abandoned: '{status="499"}'
+      blind_spots:
+        - its rate limiter's refusals count as failed, unless limit-req-status-code and limit-conn-status-code are 429
+        - with --report-status-classes, refused and abandoned requests count as answered
+      histogram: nginx_ingress_controller_request_duration_seconds{status!~"1.."}
+
+kong:
+  conventions:
+    - name_labels: [service, route]
+      scope_labels: [workspace]
+      requests: kong_http_requests_total
+      errors: '{code=~"5.."}'
+      refused: '{code="429"}'
+      abandoned: '{code="499"}'
+      histogram: kong_upstream_latency_ms
+      unit: milliseconds
 
 istio:
   conventions:
-    # Caller and callee both count a request.
-    - name_labels: [destination_workload]
+    # Caller and callee both count a request. The callee gives 0 to one that its caller has ended.
+    - &istio
+      name_labels: [destination_workload]
       matchers: reporter=destination
       scope_labels: [destination_workload_namespace]
       namespace_label: destination_workload_namespace
       requests: istio_requests_total
       errors: ['{response_code=~"5.."}', '{grpc_response_status=~"2|4|13|14|15"}']
+      refused: ['{response_code="429"}', '{grpc_response_status="8"}']
+      abandoned: ['{response_code=~"0|499"}', '{grpc_response_status="1"}']
+      without_work: '{response_code=~"40[1345]"}'
+      # An overflow, no healthy upstream, a failed connection. The first two have chosen no workload.
+      failed_at_callers:
+        - name_labels: [destination_workload]
+          namespace_label: destination_workload_namespace
+          requests: istio_requests_total{reporter="source",response_flags=~"(.*,)?U[OHF](,.*)?"}
+        - &no-workload
+          name_labels: [destination_service_name]
+          namespace_label: destination_service_namespace
+          requests: istio_requests_total{reporter=~"source|waypoint",destination_workload=~"unknown|",response_flags=~"(.*,)?U[OHF](,.*)?"}
+      blind_spots:
+        - a failed attempt counts as failed, also if a retry hid it
+        - requests that found no replica are counted only if the Service has the name of the workload
       histogram: istio_request_duration_milliseconds
+      unit: milliseconds
+    # Ambient mode.
+    - <<: *istio
+      matchers: reporter=waypoint
+      failed_at_callers: *no-workload
+
+linkerd:
+  per_replica: true
+  conventions:
+    - name_labels: [deployment, statefulset]
+      matchers: direction=inbound,target_port!=4191,route_name!=probe
+      scope_labels: [namespace]
+      requests: response_total
+      errors: '{classification="failure"}'
+      refused: ['{status_code="429"}', '{grpc_status="8"}']
+      abandoned: '{grpc_status="1"}'
+      without_work: '{status_code=~"40[1345]"}'
+      arrivals: request_total
+      blind_spots: HTTP requests whose client gave up are load, but are not counted as bad
+      histogram: response_latency_ms
       unit: milliseconds
 
 micrometer:
   per_replica: true
   conventions:
-    - name_labels: &application [application, app, service, job]
+    - <<: *status
+      name_labels: &application [application, app, service, job]
       scope_labels: [namespace]
       requests: http_server_requests_seconds_count
       errors: ['{status=~"5.."}', '{outcome="SERVER_ERROR"}']
+      abandoned: '{status=~"499|RESET"}'
+      blind_spots: &inside requests whose client gave up count as answered, unless the server notices that
       histogram: http_server_requests_seconds
 
 otel:
   per_replica: true
   conventions:
-    # Names that were translated for Prometheus. A collector that is scraped gives exported_job.
-    - name_labels: &service [exported_job, job, service_name]
+    # Names that were translated for Prometheus.
+    - name_labels: &service [job, service_name]
       requests: http_server_request_duration_seconds_count
       errors: ['{http_response_status_code=~"5.."}', '{error_type!=""}']
+      refused: '{http_response_status_code="429"}'
+      abandoned: '{http_response_status_code="499"}'
+      without_work: '{http_response_status_code=~"40[1345]"}'
+      blind_spots: *inside
       histogram: http_server_request_duration_seconds
     # Names with dots, with and without the unit.
-    - name_labels: [job]
+    - &dotted
+      name_labels: [job]
       requests: http.server.request.duration_seconds_count
-      errors: &dotted-errors ['{http.response.status_code=~"5.."}', '{error.type!=""}']
+      errors: ['{http.response.status_code=~"5.."}', '{error.type!=""}']
+      refused: '{http.response.status_code="429"}'
+      abandoned: '{http.response.status_code="499"}'
+      without_work: '{http.response.status_code=~"40[1345]"}'
+      blind_spots: *inside
       histogram: http.server.request.duration_seconds
-    - name_labels: [job]
+    - <<: *dotted
       requests: http.server.request.duration_count
-      errors: *dotted-errors
       histogram: http.server.request.duration
     # Semantic conventions before 1.21.
     - name_labels: *service
       requests: http_server_duration_milliseconds_count
-      errors: ['{http_status_code=~"5.."}']
+      errors: '{http_status_code=~"5.."}'
+      refused: '{http_status_code="429"}'
+      abandoned: '{http_status_code="499"}'
+      without_work: '{http_status_code=~"40[1345]"}'
+      blind_spots: *inside
       histogram: http_server_duration_milliseconds
       unit: milliseconds
+
+spanmetrics:
+  conventions:
+    # The connector of the OpenTelemetry Collector.
+    - &spans
+      name_labels: [service_name]
+      matchers: span_kind=SPAN_KIND_SERVER
+      requests: traces_span_metrics_calls_total
+      errors: ['{status_code="STATUS_CODE_ERROR"}', '{otel_status_code="ERROR"}']
+      refused: '{http_response_status_code="429"}'
+      without_work: '{http_response_status_code=~"40[1345]"}'
+      blind_spots:
+        - sampling lowers the load
+        - 429s and 404s count as answered, unless http.response.status_code is a dimension
+      histogram: traces_span_metrics_duration_milliseconds
+      unit: milliseconds
+    # Tempo and Beyla.
+    - <<: *spans
+      name_labels: [service_name, service]
+      requests: traces_spanmetrics_calls_total
+      histogram: traces_spanmetrics_latency
+      unit: seconds
 
 http:
   per_replica: true
   conventions:
-    - name_labels: *application
+    - &http
+      name_labels: *application
       scope_labels: [namespace]
       requests: http_requests_total
       errors: ['{code=~"5.."}', '{status=~"5.."}', '{status_code=~"5.."}']
+      refused: ['{code="429"}', '{status="429"}', '{status_code="429"}']
+      abandoned: ['{code="499"}', '{status="499"}', '{status_code="499"}']
+      without_work: ['{code=~"40[1345]"}', '{status=~"40[1345]"}', '{status_code=~"40[1345]"}']
+      blind_spots:
+        - *inside
+        - with statuses in classes such as 4xx, refused requests count as answered
       histogram: http_request_duration_seconds
+    # Express and prometheus-net.
+    - <<: *http
+      requests: http_request_duration_seconds_count
+
+django:
+  per_replica: true
+  conventions:
+    - name_labels: *application
+      scope_labels: [namespace]
+      requests: django_http_responses_total_by_status_total
+      errors: '{status=~"5.."}'
+      refused: '{status="429"}'
+      histogram: django_http_requests_latency_including_middlewares_seconds
 
 grpc:
   per_replica: true
@@ -125,14 +288,43 @@ grpc:
     - name_labels: [application, app, service, job, grpc_service]
       scope_labels: [namespace]
       requests: grpc_server_handled_total
-      errors: ['{grpc_code=~"(?i)unknown|deadline_?exceeded|internal|unavailable|data_?loss"}']
+      errors: '{grpc_code=~"(?i)unknown|deadline_?exceeded|internal|unavailable|data_?loss"}'
+      refused: '{grpc_code=~"(?i)resource_?exhausted"}'
+      abandoned: '{grpc_code=~"(?i)cancell?ed"}'
+      arrivals: grpc_server_started_total
       histogram: grpc_server_handling_seconds{grpc_type=~"(?i)unary"}
-    # gRPC's own metrics, and those of OpenTelemetry's conventions.
+    # gRPC's own metrics.
     - name_labels: *service
       requests: grpc_server_call_duration_seconds_count
-      errors: ['{grpc_status=~"UNKNOWN|DEADLINE_EXCEEDED|INTERNAL|UNAVAILABLE|DATA_LOSS"}']
+      errors: '{grpc_status=~"UNKNOWN|DEADLINE_EXCEEDED|INTERNAL|UNAVAILABLE|DATA_LOSS"}'
+      refused: '{grpc_status="RESOURCE_EXHAUSTED"}'
+      abandoned: '{grpc_status="CANCELLED"}'
       histogram: grpc_server_call_duration_seconds
+    # OpenTelemetry's conventions from 1.39 on, those before, and Beyla's.
     - name_labels: *service
       requests: rpc_server_call_duration_seconds_count
-      errors: ['{error_type!=""}']
+      errors: '{error_type!~"|UNIMPLEMENTED"}'
+      refused: '{rpc_response_status_code="RESOURCE_EXHAUSTED"}'
+      abandoned: '{rpc_response_status_code="CANCELLED"}'
       histogram: rpc_server_call_duration_seconds
+    - &rpc
+      name_labels: *service
+      requests: rpc_server_duration_milliseconds_count
+      errors: '{rpc_grpc_status_code=~"2|4|13|14|15"}'
+      refused: '{rpc_grpc_status_code="8"}'
+      abandoned: '{rpc_grpc_status_code="1"}'
+      histogram: rpc_server_duration_milliseconds
+      unit: milliseconds
+    - <<: *rpc
+      name_labels: [service_name, job]
+      requests: rpc_server_duration_seconds_count
+      histogram: rpc_server_duration_seconds
+      unit: seconds
+    # Micrometer. Its label service is that of gRPC.
+    - name_labels: [application, app, job]
+      scope_labels: [namespace]
+      requests: grpc_server_processing_duration_seconds_count
+      errors: '{statusCode=~"UNKNOWN|DEADLINE_EXCEEDED|INTERNAL|UNAVAILABLE|DATA_LOSS"}'
+      refused: '{statusCode="RESOURCE_EXHAUSTED"}'
+      abandoned: '{statusCode="CANCELLED"}'
+      histogram: grpc_server_processing_duration_seconds{methodType="UNARY"}

@@ -27,7 +27,7 @@ public final class SimulatedDay {
         shop().onKubernetes().startup(120).service(new ServiceProfile().warmUp(120)));
     play(
         "three hours at a rate limiter",
-        shop().with(Fault.FREE_REQUESTS.of(600).at("10h").lasting("3h")));
+        shop().with(Fault.RATE_LIMITED.of(600).at("10h").lasting("3h")));
   }
 
   private static Scenario shop() {

@@ -53,7 +53,7 @@ function draw() {
   render('readout', step ? chart.readout(step) : '');
 }
 
-function budget({ summary: { service_level: promise }, unserved_by_day: days, planned_at: planned }) {
+function budget({ summary: { service_level: promise }, unserved_by_day: days, planned_at: planned, rate_limited: limited, blind_spots: blind }) {
   if (!promise) {
     return html`<p class="value">No promise</p><p>With <code>service_level = 99.9</code> in the policy, the fewest replicas run that serve 99.9 % of the load.</p>`;
   }
@@ -72,7 +72,9 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
     <p>You promise that ${level(promise.promised)} of the load is served over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
-    <p class="quiet">Not served, by day (UTC). The line is the promise.</p>`;
+    <p class="quiet">Not served, by day (UTC). The line is the promise.</p>
+    ${limited > 0 ? html`<p>A rate limiter refuses ${number(limited)} requests/s. They are no load, and spend no budget.</p>` : ''}
+    ${blind?.length ? html`<p class="quiet">Blind spots of this source: ${blind.join('; ')}.</p>` : ''}`;
 }
 
 function compared({ compared: day, observing }) {

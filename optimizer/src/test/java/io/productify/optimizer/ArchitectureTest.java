@@ -162,6 +162,7 @@ class ArchitectureTest {
           "forecast",
           "headroom",
           "capacity",
+          "outcomes",
           "demand",
           "engine",
           "baseline",

@@ -23,13 +23,14 @@ public final class Client implements AutoCloseable {
   private final Queue<CompletableFuture<Answer>> sent = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-  private Client(String address) {
-    this.request = HttpRequest.newBuilder(URI.create(address)).timeout(TIMEOUT).build();
+  private Client(String address, Duration timeout) {
+    this.request = HttpRequest.newBuilder(URI.create(address)).timeout(timeout).build();
   }
 
   /** Starts to send a request at each of these times, which ascend. */
-  static Client start(String address, Iterator<Instant> arrivals) {
-    Client client = new Client(address);
+  static Client start(String address, Iterator<Instant> arrivals) { return start(address, arrivals, TIMEOUT); }
+
+static Client start(String address, Iterator<Instant> arrivals, Duration timeout) { Client client = new Client(address, timeout);
     Thread thread = new Thread(() -> client.send(arrivals), "client of " + address);
     thread.setDaemon(true);
     thread.start();

@@ -33,7 +33,8 @@ record Proxy(String load, int port, int metricsPort) {
         mode http
         timeout connect 30s
         timeout client 30s
-        timeout server 30s
+        timeout server 15s
+        option abortonclose
       frontend web
         bind 127.0.0.1:%d
         default_backend shop
@@ -57,7 +58,11 @@ record Proxy(String load, int port, int metricsPort) {
       }
       http://127.0.0.1:%1$d {
         bind 127.0.0.1
-        reverse_proxy 127.0.0.1:%3$d
+        reverse_proxy 127.0.0.1:%3$d {
+          transport http {
+            response_header_timeout 15s
+          }
+        }
       }
       """;
 
@@ -78,7 +83,7 @@ record Proxy(String load, int port, int metricsPort) {
             "--global.sendAnonymousUsage=false",
             "--entryPoints.web.address=127.0.0.1:" + proxy.port,
             "--entryPoints.traefik.address=127.0.0.1:" + proxy.metricsPort,
-            "--metrics.prometheus.addRoutersLabels=true",
+            "--serversTransport.forwardingTimeouts.responseHeaderTimeout=15s", "--metrics.prometheus.addRoutersLabels=true",
             "--providers.file.filename=" + scene.write(program + "-routes.yml", routes)));
   }
 

@@ -1,5 +1,9 @@
 package io.productify.e2e.sources;
 
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -37,7 +41,7 @@ class RealProgramsTest {
   @Test
   void eachSourceIsFoundAndCountsTheRequestsThatTheClientSent() throws IOException {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "sources")) {
-      int server = server(scene);
+      Backend backend = new Backend(scene); int server = backend.port();
       List<Proxy> proxies =
           List.of(
               Proxy.traefik(scene, "traefik", server),
@@ -90,7 +94,7 @@ class RealProgramsTest {
         // Prometheus extrapolates a rate to the ends of its span. Counted retries would add 50 % or
         // more.
         assertThat(load.requests()).as(load.name()).isBetween(0.75 * REQUESTS, 1.35 * REQUESTS);
-      }
+      } assertEachEndIsCountedOrNamedAsABlindSpot(backend, proxies, optimizer);
     }
   }
 
@@ -108,24 +112,37 @@ class RealProgramsTest {
     }
   }
 
-  private static int server(Scene scene) {
-    HttpServer server = LocalServer.open();
-    server.createContext(
-        "/",
-        exchange -> {
-          exchange.sendResponseHeaders(200, -1);
-          exchange.close();
-        });
-    server.start();
-    scene.own(() -> server.stop(0));
-    return server.getAddress().getPort();
-  }
+  /** Sends 11 good requests, 1 that times out, 2 errors, 4 aborts and 8 refusals, so that the sum tells which were counted as bad. */
+private static void assertEachEndIsCountedOrNamedAsABlindSpot(Backend backend, List<Proxy> proxies, OptimizerService optimizer) throws IOException {
+List<Load> loads = proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
+for (Load load : loads) { Await.until("a promise for " + load.name(), LIMIT, () -> load.promise().path("measured").asBoolean()); }
+List<CompletableFuture<Integer>> timeouts = proxies.stream().map(proxy -> Backend.get(proxy, "timeout")).toList();
+for (Proxy proxy : proxies) {
+assertThat(Stream.generate(() -> Backend.get(proxy, "").join()).limit(11)).containsOnly(200);
+assertThat(Stream.generate(() -> Backend.get(proxy, "error").join()).limit(2)).containsOnly(500);
+assertThat(Stream.generate(() -> Backend.get(proxy, "refusal").join()).limit(8)).containsOnly(429);
+for (int i = 0; i < 4; i++) { backend.abort(proxy); } }
+assertThat(timeouts).map(CompletableFuture::join).containsOnly(504);
+// One plan then reads all of them, with no request near the ends of its span.
+Instant settled = Instant.now().plusSeconds(3 * STEP_SECONDS);
+Await.until("three more steps", LIMIT, () -> Instant.now().isAfter(settled));
+for (Load load : loads) {
+Await.until("the bad requests of " + load.name(), LIMIT, () -> load.promise().path("served").asDouble(100) < 100);
+JsonNode page = JSON.readTree(Http.get(optimizer.address() + "/applications/-/" + load.name().split(":", 2)[1], TOKEN));
+String blind = page.path("blind_spots").toString();
+int seen = 1 + 2 + (blind.contains("up to Caddy") ? 0 : 4) + (blind.contains("429") ? 0 : 8);
+assertThat(26 * (1 - page.at("/summary/service_level/served").asDouble() / 100)).as(load.name()).isCloseTo(seen, within(0.1)); } }
 
   /** A load as the optimizer reads it for a plan. */
   private record Load(OptimizerService optimizer, String name, String matchers) {
 
     /** Returns the newest rates; none while there is no plan. */
-    JsonNode rates() {
+    JsonNode rates() { return plan(JSON.createObjectNode()).at("/explanation/observed_tail"); }
+
+/** Returns the service level of a plan that counts the requests. */
+JsonNode promise() { return plan(JSON.createObjectNode().put("service_level", 99.9).put("refusals_are_overload", true)).path("service_level"); }
+
+private JsonNode plan(ObjectNode overrides) {
       ObjectNode request = JSON.createObjectNode();
       request
           .putObject("check")
@@ -133,12 +150,11 @@ class RealProgramsTest {
           .put("source", "test")
           .put("load", name)
           .put("load_matchers", matchers);
-      request.putObject("overrides").put("requests_per_second_per_replica", 10);
+      request.set("overrides", overrides.put("requests_per_second_per_replica", 10));
       request.put("current_replicas", 1).put("min_replicas", 1).put("max_replicas", 100);
       try {
         String address = optimizer.address() + "/optimize?explain=true&tail=60";
-        return JSON.readTree(Http.postJson(address, TOKEN, request.toString()).body())
-            .at("/explanation/observed_tail");
+        return JSON.readTree(Http.postJson(address, TOKEN, request.toString()).body());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * @param startupSeconds time from starting a replica until it serves; null if every request failed
  * @param startupLearned whether that time was learned
  * @param capacity missing unless it is learned
+ * @param rateLimited requests per second that a rate limiter refuses; they are no load, and spend
+ *     no error budget
+ * @param blindSpots which requests the source of the load counts otherwise than their clients saw
+ *     them
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
  *     to the day of the newest answer
  * @param compared the last 24 hours with other ways to scale; null in the first hour
@@ -50,6 +54,8 @@ public record ApplicationBody(
     @Nullable Integer startupSeconds,
     boolean startupLearned,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
+    double rateLimited,
+    List<String> blindSpots,
     List<EventBody> events,
     List<@Nullable Double> unservedByDay,
     @Nullable ComparedBody compared,
@@ -123,6 +129,8 @@ public record ApplicationBody(
         view.map(ApplicationView::startupSeconds).orElse(null),
         view.filter(ApplicationView::startupLearned).isPresent(),
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
+        view.map(told -> told.counting().rateLimited()).orElse(0.0),
+        view.map(told -> told.counting().blindSpots()).orElse(List.of()),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
         ApplicationSummary.known(view.map(ApplicationView::unservedByDay).orElse(new double[0])),
         view.map(told -> ComparedBody.of(told, now, promised)).orElse(null),

@@ -93,14 +93,14 @@ public final class CapacityLearner {
    * @param usualSeconds the usual response time of the last days
    * @param waitingSeconds the response time now, without those that no queue explains
    * @param patienceSeconds time in which more replicas must end a harm
-   * @param budgetLeft whether the lack of replicas has left some of the error budget
+   * @param mayProbe whether some of the error budget is left, and a harm would be seen
    */
   public record Conditions(
       Objective objective,
       double usualSeconds,
       double waitingSeconds,
       int patienceSeconds,
-      boolean budgetLeft) {}
+      boolean mayProbe) {}
 
   /** Returns a learner that knows the same. */
   public CapacityLearner copy() {
@@ -215,6 +215,26 @@ public final class CapacityLearner {
     trial = Optional.empty();
     backoff = backoff.after(overdue.get(), epochSecond);
     return overdue.get().harm().rate() > capacity ? overdue.get().lost() : 0;
+  }
+
+  /** Ends a trial without a lesson, because its harm was none. */
+  public void cancelTrial() {
+    trial = Optional.empty();
+    unexpected = 0;
+  }
+
+  /**
+   * Returns the capacity to plan with until there is a sample: the typed one, or else one that
+   * keeps the count.
+   */
+  public Capacity guess(double replicaRate, Conditions conditions) {
+    CapacityLearner first = new CapacityLearner();
+    double ceiling = conditions.objective().ceiling();
+    first.assume(
+        Double.isFinite(ceiling)
+            ? ceiling
+            : Math.max(replicaRate / FIRST_UTILIZATION, IN_PROGRESS / conditions.usualSeconds()));
+    return first.capacity(conditions, 0).orElseThrow();
   }
 
   /** Learns from a sample, and returns the requests that replicas were lacking for. */
@@ -409,7 +429,7 @@ public final class CapacityLearner {
               capacity,
               curve.proven() * (1 + (probeLoss < probeBudget ? probe(curve, conditions) : 0)));
     }
-    boolean mayRise = conditions.budgetLeft() && trial.isEmpty() && !background.isHigh(objective);
+    boolean mayRise = conditions.mayProbe() && trial.isEmpty() && !background.isHigh(objective);
     double rise = mayRise ? Math.min(LARGEST_RISE, RISE_PER_MINUTE * sample.seconds() / 60) : 0;
     capacity = Math.min(objective.ceiling(), Math.min(goal, capacity * (1 + rise)));
     seen.cover(capacity, curve.hasLimit() ? curve.harmful() : capacity);

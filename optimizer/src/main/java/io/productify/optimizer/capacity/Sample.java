@@ -6,6 +6,7 @@ package io.productify.optimizer.capacity;
  * @param endEpochSecond end of the interval
  * @param seconds its length, above 0
  * @param requestsPerSecond the load of all replicas, above 0
+ * @param requests those that were counted, above 0
  * @param fewest fewest replicas that served in it, at least 1
  * @param most most replicas that may have served in it
  * @param failedShare share of the requests with an error
@@ -17,6 +18,7 @@ public record Sample(
     long endEpochSecond,
     int seconds,
     double requestsPerSecond,
+    double requests,
     int fewest,
     int most,
     double failedShare,
@@ -26,10 +28,6 @@ public record Sample(
 
   /** Counts that differ by less tell the rate of one replica well enough. */
   private static final double EXACT = 1.05;
-
-  double requests() {
-    return requestsPerSecond * seconds;
-  }
 
   /** Returns the highest rate that one replica may have had, requests per second. */
   double rate() {
@@ -60,6 +58,7 @@ public record Sample(
         endEpochSecond,
         seconds,
         requestsPerSecond,
+        requests,
         fewest,
         most,
         failedShare,

@@ -9,21 +9,21 @@ import java.util.function.ToDoubleFunction;
  * they end the harm was it a lack of replicas. If they lessen it, another round follows. A round
  * without a verdict ends by the clock. Not thread-safe.
  */
-final class Trial {
+public final class Trial {
 
   /** Replicas get this share of the rate at which the harm was seen. */
-  private static final double RELIEF = 0.65;
+  public static final double RELIEF = 0.65;
 
   /** Below this share of that rate, the replicas have come. */
-  private static final double RELIEVED = 0.8;
+  public static final double RELIEVED = 0.8;
 
   /** Harm is over when so many bad requests were to be expected, and a twentieth of them came. */
-  private static final double MISSING_EVENTS = 5;
+  public static final double MISSING_EVENTS = 5;
 
-  private static final double REMNANT = 0.05;
+  public static final double REMNANT = 0.05;
 
   /** Time that a round waits for its replicas beyond their startup, as for a new node. */
-  private static final int WAITING_SECONDS = 600;
+  public static final int WAITING_SECONDS = 600;
 
   /** What a further sample shows. */
   enum Verdict {

@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics;
 
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
   public static Optional<LatencyCapacity> of(UsageHistory history, double latencySeconds) {
     double[] none = new double[history.grid().length()];
     double[] rates = history.column(Usage.REPLICA_RATE).orElse(none);
-    double[] seconds = history.column(Usage.LATENCY_SECONDS).orElse(none);
+    double[] seconds = knownLatencies(history, latencySeconds);
     double usual = new Median().evaluate(seconds);
     return separating(
         rates,
@@ -61,9 +62,25 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
     double[] none = new double[history.grid().length()];
     double[] failed = history.column(Usage.FAILED_SHARE).orElse(none);
     double[] seconds =
-        history
-            .column(latency.isPresent() ? Usage.LATENCY_SECONDS : Usage.RESPONSE_SECONDS)
+        latency
+            .map(objective -> knownLatencies(history, objective.seconds()))
+            .or(() -> history.column(Usage.RESPONSE_SECONDS))
             .orElse(none);
+    // A history cannot tell full replicas from a rate limiter, so such points show neither room nor
+    // a limit.
+    double[] unanswered =
+        Arrays.stream(history.column(Usage.UNANSWERED_SHARE).orElse(none))
+            .map(share -> share > 0 ? share : 0)
+            .toArray();
+    double usuallyUnanswered =
+        new Median()
+                .evaluate(
+                    IntStream.range(0, failed.length)
+                        .filter(point -> failed[point] >= 0)
+                        .mapToDouble(point -> unanswered[point])
+                        .toArray())
+            + 1
+            - serviceLevel / 100;
     double slow =
         latency.map(LatencyObjective::seconds).orElseGet(() -> 3 * new Median().evaluate(seconds));
     double tolerated = new Median().evaluate(failed) + 1 - serviceLevel / 100;
@@ -72,8 +89,28 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
         point ->
             history.has(Usage.FAILED_SHARE)
                 && failed[point] >= 0
+                && (unanswered[point] <= usuallyUnanswered || seconds[point] > slow)
                 && (latency.isEmpty() || seconds[point] > 0),
         point -> failed[point] > tolerated || seconds[point] > slow);
+  }
+
+  /**
+   * Returns the latencies, without those that exceed a limit only by a guess within their bucket.
+   */
+  private static double[] knownLatencies(UsageHistory history, double limitSeconds) {
+    double[] seconds =
+        history.column(Usage.LATENCY_SECONDS).orElse(new double[history.grid().length()]);
+    history
+        .column(Usage.LATENCY_FLOOR)
+        .ifPresent(
+            floors ->
+                Arrays.setAll(
+                    seconds,
+                    point ->
+                        seconds[point] > limitSeconds && floors[point] < limitSeconds
+                            ? Double.NaN
+                            : seconds[point]));
+    return seconds;
   }
 
   private static Optional<LatencyCapacity> separating(

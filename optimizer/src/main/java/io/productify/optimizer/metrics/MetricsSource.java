@@ -98,6 +98,7 @@ public interface MetricsSource {
    * @param reporters whose rates the window adds up; empty for a recorded load, which is whole
    * @param signals empty if they were not wanted, or must be read from their own source
    * @param outcomes empty if they were not wanted, or could not be read
+   * @param blindSpots which requests the source counts otherwise than their clients saw them
    */
   public record MetricsReading(
       MetricsWindow window,
@@ -106,7 +107,8 @@ public interface MetricsSource {
       Optional<Search> search,
       Optional<Reporters> reporters,
       Optional<SignalReading> signals,
-      Optional<Outcomes> outcomes) {
+      Optional<Outcomes> outcomes,
+      List<String> blindSpots) {
 
     /** Creates a reading without remarks. */
     public MetricsReading(MetricsWindow window, Optional<Allocation> allocation) {
@@ -117,18 +119,27 @@ public interface MetricsSource {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          List.of());
     }
 
     /** Returns this reading with other values. */
     public MetricsReading with(MetricsWindow otherWindow, Optional<Allocation> otherAllocation) {
       return new MetricsReading(
-          otherWindow, otherAllocation, sizeDoubt, search, reporters, signals, outcomes);
+          otherWindow,
+          otherAllocation,
+          sizeDoubt,
+          search,
+          reporters,
+          signals,
+          outcomes,
+          blindSpots);
     }
 
     /** Returns this reading with the outcomes of its requests. */
     public MetricsReading with(Optional<Outcomes> counted) {
-      return new MetricsReading(window, allocation, sizeDoubt, search, reporters, signals, counted);
+      return new MetricsReading(
+          window, allocation, sizeDoubt, search, reporters, signals, counted, blindSpots);
     }
   }
 }

@@ -8,22 +8,43 @@ import java.util.OptionalInt;
  * How the requests of the last seconds ended, as the load's source has counted them.
  *
  * @param spanSeconds the time that they cover; at least the one that was asked for
- * @param requestsPerSecond the requests
- * @param failedShare share of them that failed, 0 to 1
- * @param slowShare share of the answers that took longer than the latency; empty if none was asked
- *     for, or there is no histogram
- * @param responseSeconds mean response time; empty if the source measures none
+ * @param slow empty if no latency was asked for, or there is no histogram
  * @param replicas what the source knows of the replicas
  * @param backfill those of the earlier span that was asked for; empty if the source has none
  */
 public record Outcomes(
     int spanSeconds,
-    double requestsPerSecond,
-    double failedShare,
-    OptionalDouble slowShare,
-    OptionalDouble responseSeconds,
+    Rates rates,
+    Optional<SlowShare> slow,
     Replicas replicas,
     Optional<Outcomes> backfill) {
+
+  /**
+   * Requests per second. Each request is in one of these.
+   *
+   * @param refused by a full replica or by a rate limiter
+   * @param abandoned their client gave up
+   * @param withoutWork answers that may have taken no work, such as 404s
+   * @param failedAtCallers they did not reach the counter of the load
+   */
+  public record Rates(
+      double answered,
+      double failed,
+      double refused,
+      double abandoned,
+      double withoutWork,
+      double failedAtCallers) {
+
+    /** Returns those that are surely load. */
+    public double accepted() {
+      return answered + failed + abandoned;
+    }
+  }
+
+  /** Returns the share of the answers that surely took longer than the latency. */
+  public double slowShare() {
+    return slow.map(SlowShare::least).orElse(0.0);
+  }
 
   /**
    * The facts about replicas; each is empty if it was not asked for or is not known.

@@ -11,8 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param app key of the application, see {@link Identity#key}
  * @param task Nomad task; empty for all tasks of the job or group
  * @param identity name, namespace, job and load of the application
+ * @param refusalsApart whether its load is read without the refused requests, because a later stage
+ *     judges them
  */
-public record ScalingTarget(String group, String app, String task, Identity identity) {
+public record ScalingTarget(
+    String group, String app, String task, Identity identity, boolean refusalsApart) {
+
+  /** Creates a target whose load has the refused requests too. */
+  public ScalingTarget(String group, String app, String task, Identity identity) {
+    this(group, app, task, identity, false);
+  }
 
   /** Creates the target of an application that has only a name. */
   public ScalingTarget(String group, String app, String task) {
@@ -33,6 +41,10 @@ public record ScalingTarget(String group, String app, String task, Identity iden
         !identity.job().isEmpty() || (identity.load().isPresent() && !group.isEmpty());
     return new ScalingTarget(
         group, identity.key(), task.isEmpty() && !selected ? identity.name() : task, identity);
+  }
+
+  public ScalingTarget withRefusalsApart() {
+    return new ScalingTarget(group, app, task, identity, true);
   }
 
   /** Returns the name by which the configuration knows the application. */

@@ -75,6 +75,10 @@ public final class UsageHistory {
     REPLICA_RATE,
     /** Time within which most requests of the step were answered, seconds. */
     LATENCY_SECONDS,
+    /** The lower bound of the bucket with that time, seconds. */
+    LATENCY_FLOOR,
+    /** Share of the requests of the step that were refused or abandoned. */
+    UNANSWERED_SHARE,
     /** Share of the requests of the step that failed. */
     FAILED_SHARE;
 

@@ -5,27 +5,29 @@ import io.productify.optimizer.capacity.StartupTime;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
+import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.request.PlanningContext;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * The input for an application whose requests are counted with their errors.
  *
  * @param outcomes empty if they could not be read
- * @param grid the window of the load
- * @param quality of the load
+ * @param window the load without the refused requests
  * @param earlier the capacity by the history, if it was asked for and has come
  * @param budgetLeft whether the lack of replicas has left some of the error budget
+ * @param blindSpots which requests the source counts otherwise than their clients saw them
  */
 public record CountedRequests(
     CountedState state,
     Optional<Outcomes> outcomes,
-    TimeGrid grid,
-    DataQuality quality,
+    MetricsWindow window,
     Optional<LatencyCapacity> earlier,
-    boolean budgetLeft) {
+    boolean budgetLeft,
+    List<String> blindSpots) {
 
   /**
    * Older orders are not asked for, and outcomes so far in the future are those of another clock.
@@ -34,6 +36,17 @@ public record CountedRequests(
 
   /** A release is the cause of a harm that begins within this time. */
   private static final int RELEASE_SECONDS = 900;
+
+  /** The history is asked for until the application is so old. */
+  public static final int RECALL_SECONDS = 900;
+
+  /** Tells whether the history is still to be asked for a capacity. */
+  public static boolean recalls(PlanningContext context, ReplicaKnowledge known) {
+    boolean young =
+        known.firstEpochSecond() == 0
+            || context.now().getEpochSecond() - known.firstEpochSecond() < RECALL_SECONDS;
+    return young && !known.recalled() && context.parameters().learnsCapacity();
+  }
 
   /** Returns the question for the outcomes since those that are known. */
   public static Outcomes.Query query(PlanningContext context, CountedState state) {
@@ -55,6 +68,14 @@ public record CountedRequests(
         state.gaps().piece(context));
   }
 
+  TimeGrid grid() {
+    return window.grid();
+  }
+
+  DataQuality quality() {
+    return window.quality();
+  }
+
   ReplicaKnowledge known() {
     return state.replicas();
   }
@@ -64,11 +85,12 @@ public record CountedRequests(
    * step.
    */
   int newSeconds(PlanningContext context) {
-    long since = grid.endEpochSecond() - known().untilEpochSecond();
+    long since = grid().endEpochSecond() - known().untilEpochSecond();
     if (known().untilEpochSecond() == 0 || since <= -LONGEST_SECONDS) {
-      return grid.stepSeconds();
+      return grid().stepSeconds();
     }
     return (int)
-        Math.max(0, state.gaps().continues(context) ? since : Math.min(since, grid.stepSeconds()));
+        Math.max(
+            0, state.gaps().continues(context) ? since : Math.min(since, grid().stepSeconds()));
   }
 }

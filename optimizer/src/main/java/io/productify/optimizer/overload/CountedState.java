@@ -4,18 +4,21 @@ import io.productify.optimizer.capacity.CapacityLearner;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.capacity.StartupTime;
 import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.outcomes.UnansweredRequests;
 import io.productify.optimizer.safety.Rollback;
 import java.util.List;
 
 /** The state that follows from counted requests, beside the error budget. Immutable. */
-public record CountedState(ReplicaKnowledge replicas, Rollback rollback, OutcomeGaps gaps) {
+public record CountedState(
+    ReplicaKnowledge replicas, Rollback rollback, OutcomeGaps gaps, UnansweredRequests unanswered) {
 
   /** Before the first request. */
   public static final CountedState NONE =
-      new CountedState(ReplicaKnowledge.NONE, Rollback.NONE, OutcomeGaps.NONE);
+      new CountedState(
+          ReplicaKnowledge.NONE, Rollback.NONE, OutcomeGaps.NONE, UnansweredRequests.NONE);
 
   public CountedState with(ReplicaKnowledge next) {
-    return new CountedState(next, rollback, gaps);
+    return new CountedState(next, rollback, gaps, unanswered);
   }
 
   /**
@@ -33,7 +36,8 @@ public record CountedState(ReplicaKnowledge replicas, Rollback rollback, Outcome
     return new CountedState(
         stored.replicas,
         stored.rollback.keeping(rollback),
-        follows ? stored.gaps.readAs(gaps) : stored.gaps);
+        follows ? stored.gaps.readAs(gaps) : stored.gaps,
+        stored.unanswered);
   }
 
   /** Saves the state, or returns the saved one. */
@@ -41,6 +45,7 @@ public record CountedState(ReplicaKnowledge replicas, Rollback rollback, Outcome
     return new CountedState(
         replicas.exchange(state.part("replica")),
         rollback.exchange(state.part("safety")),
-        gaps.exchange(state.part("outcomes")));
+        gaps.exchange(state.part("outcomes")),
+        unanswered.exchange(state.part("outcomes")));
   }
 }

@@ -12,12 +12,16 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.headroom.Measurement;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.outcomes.Interval;
+import io.productify.optimizer.outcomes.Refusals;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.safety.Observation;
 import io.productify.optimizer.safety.Rollback;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The stage {@code overload} where requests are counted: passes their outcomes to the learners of
@@ -36,6 +40,9 @@ final class MeasuredOverload {
   private final CountedRequests counted;
   private final CapacityLearner.Conditions conditions;
   private final CapacityLearner learner;
+  private final JudgedOutcomes requests;
+  private final Symptoms symptoms;
+  private final Optional<String> latencyDoubt;
   private final int running;
   private final boolean learns;
   private final int newSeconds;
@@ -46,17 +53,31 @@ final class MeasuredOverload {
     this.context = context;
     this.signals = signals;
     this.counted = counted;
+    Objective objective =
+        new Objective(
+            parameters.serviceLevel(),
+            parameters.latency(),
+            parameters.serviceLevelWindowDays(),
+            signals.capacity());
+    int patience = PATIENCE_SECONDS + startupSeconds();
+    this.requests =
+        new JudgedOutcomes(
+            counted,
+            new Refusals.Conditions(
+                parameters.refusalsAreOverload(),
+                patience,
+                context.request().counts().limits().ceiling()));
+    this.symptoms = new Symptoms(objective, signals);
+    this.latencyDoubt = counted.outcomes().flatMap(Outcomes::slow).flatMap(symptoms::doubt);
     this.conditions =
         new CapacityLearner.Conditions(
-            new Objective(
-                parameters.serviceLevel(),
-                parameters.latency(),
-                parameters.serviceLevelWindowDays(),
-                signals.capacity()),
+            objective,
             signals.baselineSeconds(),
             signals.seconds(),
-            PATIENCE_SECONDS + startupSeconds(),
-            counted.budgetLeft());
+            patience,
+            counted.budgetLeft()
+                && latencyDoubt.isEmpty()
+                && !requests.refusals().hideAnOverload());
     this.learner = counted.known().capacity().copy();
     this.running = context.request().counts().current();
     this.learns = parameters.learnsCapacity();
@@ -79,61 +100,94 @@ final class MeasuredOverload {
             .outcomes()
             .filter(
                 read -> newSeconds > 0 && !counted.quality().has(DataQuality.Defect.UNCONFIRMED));
-    counted
-        .earlier()
-        .filter(any -> learns)
-        .ifPresent(earlier -> learner.recall(earlier, conditions.objective()));
     ReplicaKnowledge next = next(outcomes);
-    double lost =
-        outcomes.map(read -> lost(read, next.serving())).orElse(0.0)
-            + learner.expire(
-                end, conditions.patienceSeconds() + counted.state().gaps().pauseSeconds());
-    Rollback rollback = rollback(outcomes, next.serving());
-    Optional<Capacity> capacity = learner.capacity(conditions, end).filter(any -> learns);
+    outcomes.ifPresent(
+        read -> requests.add(read, span(read, next.serving()), signals.baselineSeconds()));
+    if (newSeconds == 0) {
+      counted.outcomes().ifPresent(requests::repeat);
+    }
+    double lost = learn(next.serving());
+    CountedState after =
+        new CountedState(next, rollback(outcomes, next.serving()), gaps(outcomes), requests.next());
+    double load = signals.requestsPerSecond() + after.unanswered().shed().at(end);
+    Optional<Capacity> learned = learner.capacity(conditions, end);
+    Optional<Capacity> capacity =
+        Optional.of(learned.orElseGet(() -> learner.guess(load / Math.max(1, running), conditions)))
+            .filter(any -> learns);
     Overload.Measured measured =
         new Overload.Measured(
             capacity,
             measurement(outcomes, capacity, lost),
-            rollback.floor(signals.requestsPerSecond(), end),
-            new CountedState(next, rollback, gaps(outcomes)));
-    Overload found = learns ? conclude(fleet, capacity, state) : byResponseTime.get();
+            after.rollback().floor(load, end),
+            after,
+            remarks(next));
+    Overload found = learns ? conclude(fleet, learned, load, state) : byResponseTime.get();
+    int tried = requests.refusals().trialReplicas();
     return new Overload(
-        found.note(),
-        found.minReplicas(),
+        tried > found.minReplicas() ? trying(tried) : found.note(),
+        Math.max(found.minReplicas(), Math.min(tried, fleet.highestNext())),
         found.quality().and(quality(next)),
         found.next(),
         Optional.of(measured));
   }
 
-  /**
-   * The first outcomes are from before the promise. A trial may end, and book its loss, without
-   * any.
-   */
+  private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
+    // Within one step, replicas go at its beginning and come at its end.
+    int most =
+        read.spanSeconds() <= counted.grid().stepSeconds() ? serving.fewest() : serving.most();
+    boolean known =
+        serving.areKnownSince(end - Math.max(newSeconds, read.spanSeconds()))
+            && counted.quality().measuresLoad();
+    return new JudgedOutcomes.Span(newSeconds, serving.fewest(), known ? most : 0);
+  }
+
+  /** Teaches the learner, and returns the requests that were bad for lack of replicas. */
+  private double learn(ServingReplicas serving) {
+    if (learns) {
+      requests
+          .newest()
+          .filter(now -> now.load() > 0 && now.fewest() > 0 && counted.quality().measuresLoad())
+          .ifPresent(
+              now ->
+                  learner.begin(
+                      sample(now.withRefused(0), serving.most()), conditions.objective()));
+      counted.earlier().ifPresent(earlier -> learner.recall(earlier, conditions.objective()));
+    }
+    if (requests.wasMistaken()) {
+      learner.cancelTrial();
+    }
+    double lost = 0;
+    for (Interval each : requests.judged()) {
+      lost += lost(each);
+    }
+    return lost
+        + learner.expire(end, conditions.patienceSeconds() + counted.state().gaps().pauseSeconds());
+  }
+
   private Measurement measurement(
       Optional<Outcomes> outcomes, Optional<Capacity> capacity, double lost) {
-    Optional<Measurement.Requests> newest =
-        outcomes
-            .filter(any -> counted.known().untilEpochSecond() > 0)
-            .map(read -> requests(read, new Outcomes.Span(newSeconds, 0), lost))
-            .or(
-                () ->
-                    Optional.of(new Measurement.Requests(0, 0, 0, 0, lost))
-                        .filter(any -> lost > 0));
     Optional<Outcomes.Span> piece = counted.state().gaps().piece(context);
     return new Measurement(
-        newest,
+        requests.requests(lost),
         outcomes
             .flatMap(Outcomes::backfill)
-            .flatMap(read -> piece.map(span -> requests(read, span, 0))),
+            .flatMap(read -> piece.map(span -> requests.backfill(read, span))),
         capacity.map(Capacity::badShare),
         capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent(),
         conditions.objective().latency());
   }
 
-  private static Measurement.Requests requests(Outcomes read, Outcomes.Span span, double lost) {
-    double all = read.requestsPerSecond() * span.seconds();
-    return new Measurement.Requests(
-        span.ageSeconds(), all, all * read.failedShare(), all * read.slowShare().orElse(0), lost);
+  private List<String> remarks(ReplicaKnowledge next) {
+    return Stream.of(
+            Optional.of(requests.refusals().limited())
+                .filter(rate -> rate > 0)
+                .map(Symptoms::limiter),
+            latencyDoubt,
+            Optional.of(
+                    "the history has not told a capacity: it needs an hour of load with the counts of replicas")
+                .filter(any -> CountedRequests.recalls(context, next)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private OutcomeGaps gaps(Optional<Outcomes> outcomes) {
@@ -145,26 +199,24 @@ final class MeasuredOverload {
     return counted.outcomes().isPresent() ? gaps : gaps.unread(context);
   }
 
-  private boolean areCountsKnown(Outcomes outcomes, ServingReplicas serving) {
-    return serving.areKnownSince(end - Math.max(newSeconds, outcomes.spanSeconds()));
-  }
-
+  /** An interval whose refusals wait for their cause is neither a failure nor a proof. */
   private Rollback rollback(Optional<Outcomes> outcomes, ServingReplicas serving) {
     Rollback before = counted.state().rollback();
-    return outcomes
-        .map(
-            read ->
-                before.after(
-                    new Observation(
-                        end,
-                        newSeconds,
-                        read,
-                        signals.seconds(),
-                        areCountsKnown(read, serving) && counted.quality().measuresLoad()
-                            ? serving.most()
-                            : 0,
-                        running + context.request().counts().pending(),
-                        conditions.objective().serviceLevel())))
+    return requests.judged().stream()
+        .filter(each -> each.endEpochSecond() == end)
+        .findAny()
+        .flatMap(
+            now ->
+                outcomes.map(
+                    read ->
+                        new Observation(
+                            now,
+                            read.spanSeconds(),
+                            signals.seconds(),
+                            now.most() > 0 ? serving.most() : 0,
+                            running + context.request().counts().pending(),
+                            conditions.objective().serviceLevel())))
+        .map(before::after)
         .orElse(before);
   }
 
@@ -203,40 +255,48 @@ final class MeasuredOverload {
   }
 
   /** Returns the requests that were bad for lack of replicas, and learns from them. */
-  private double lost(Outcomes outcomes, ServingReplicas serving) {
-    double load = outcomes.requestsPerSecond();
-    if (!(load > 0)) {
+  private double lost(Interval seen) {
+    double load = seen.offered();
+    if (!(load > 0 && seen.counted() > 0)) {
       return 0;
     }
-    if (serving.fewest() == 0) {
-      return load * newSeconds * outcomes.failedShare();
-    }
-    if (!learns || !counted.quality().measuresLoad()) {
+    if (seen.fewest() == 0 || !learns || !counted.quality().measuresLoad()) {
       double each =
           learner
               .capacity(conditions, 0)
               .filter(any -> learns)
               .map(Capacity::requestsPerSecond)
               .orElse(signals.capacity());
-      return load
-          * newSeconds
-          * Math.min(outcomes.failedShare(), Math.max(0, 1 - serving.fewest() * each / load));
+      return seen.counted()
+          * Math.min(
+              seen.badShare(),
+              seen.fewest() == 0 ? 1 : Math.max(0, 1 - seen.fewest() * each / load));
     }
-    // Within one step, replicas go at its beginning and come at its end.
-    boolean oneStep = outcomes.spanSeconds() <= counted.grid().stepSeconds();
-    Sample sample =
-        new Sample(
-            end,
-            newSeconds,
-            load,
-            serving.fewest(),
-            oneStep ? serving.fewest() : serving.most(),
-            outcomes.failedShare(),
-            outcomes.slowShare().orElse(0),
-            outcomes.responseSeconds().orElse(0),
-            outcomes.replicas().replacedShare().orElse(0) >= 0.5);
-    learner.begin(sample, conditions.objective());
-    return areCountsKnown(outcomes, serving) ? learner.observe(sample, conditions) : 0;
+    return seen.most() > 0 ? learner.observe(sample(seen, seen.most()), conditions) : 0;
+  }
+
+  private Sample sample(Interval seen, int most) {
+    return new Sample(
+        seen.endEpochSecond(),
+        seen.seconds(),
+        seen.offered(),
+        seen.counted(),
+        seen.fewest(),
+        most,
+        seen.badShare(),
+        seen.slowShare(),
+        seen.responseSeconds(),
+        counted
+            .outcomes()
+            .filter(read -> read.replicas().replacedShare().orElse(0) >= 0.5)
+            .isPresent());
+  }
+
+  private Optional<Plan.Note> trying(int replicas) {
+    return Optional.of(
+        Plan.Note.responseTime(
+            "%s: trying whether %d replicas help"
+                .formatted(symptoms.of(requests.newest()), replicas)));
   }
 
   private DataQuality quality(ReplicaKnowledge next) {
@@ -247,26 +307,22 @@ final class MeasuredOverload {
     return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
 
-  private Overload conclude(Fleet fleet, Optional<Capacity> capacity, OverloadState state) {
-    double load = signals.requestsPerSecond();
-    Symptoms symptoms = new Symptoms(conditions.objective(), signals);
+  private Overload conclude(
+      Fleet fleet, Optional<Capacity> capacity, double load, OverloadState state) {
     int tried = learner.trialReplicas(load);
     if (tried > 0) {
       boolean waiting = signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
       return new Overload(
-          Optional.of(
-              Plan.Note.responseTime(
-                  "%s: trying whether %d replicas help"
-                      .formatted(symptoms.of(counted.outcomes()), tried))),
+          trying(tried),
           Math.min(tried, fleet.highestNext()),
           waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
           state);
     }
     boolean inVain =
-        counted
-            .outcomes()
+        requests
+            .newest()
             .filter(symptoms::isHarmed)
-            .filter(read -> learner.wasTriedInVain(read.failedShare(), conditions.objective()))
+            .filter(read -> learner.wasTriedInVain(read.badShare(), conditions.objective()))
             .isPresent();
     int unproven =
         capacity
@@ -275,7 +331,7 @@ final class MeasuredOverload {
     return new Overload(
         Optional.of(
                 Plan.Note.noRelief(
-                    symptoms.of(counted.outcomes())
+                    symptoms.of(requests.newest())
                         + ", and more replicas did not help: the promise is out of our hands"))
             .filter(note -> inVain),
         Math.min(unproven, fleet.withPending()),

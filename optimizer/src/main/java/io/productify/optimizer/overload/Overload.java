@@ -4,6 +4,7 @@ import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.headroom.Measurement;
 import io.productify.optimizer.metrics.DataQuality;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,9 +36,14 @@ public record Overload(
    * @param knownGood the fewest replicas by the counts that served well; 0 if no failure calls for
    *     them
    * @param next the state for the next request
+   * @param remarks what the counts cannot tell, or leave out, for the reason
    */
   public record Measured(
-      Optional<Capacity> capacity, Measurement measurement, int knownGood, CountedState next) {}
+      Optional<Capacity> capacity,
+      Measurement measurement,
+      int knownGood,
+      CountedState next,
+      List<String> remarks) {}
 
   /** Returns the learned capacity of a replica. */
   public Optional<Capacity> capacity() {

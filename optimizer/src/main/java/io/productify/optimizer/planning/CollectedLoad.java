@@ -3,9 +3,10 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.DemandModel.Levels;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.metrics.Allocation;
-import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.outcomes.ShedLoad;
+import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.overload.OverloadSignals;
 import java.util.Set;
 
@@ -25,8 +26,23 @@ public record CollectedLoad(
     OverloadSignals overloadSignals,
     Objectives objectives) {
 
-  CollectedLoad with(DataQuality further) {
+  /**
+   * Returns this load with the defects that an overload shows, and the requests that it has shed.
+   */
+  CollectedLoad with(Overload overload) {
+    ShedLoad shed =
+        overload
+            .measured()
+            .map(measured -> measured.next().unanswered().shed())
+            .orElse(ShedLoad.NONE);
+    MeasuredLoad offered =
+        new MeasuredLoad(
+            load.grid(),
+            shed.addedTo(load.requestsPerSecond(), load.grid()),
+            shed.addedTo(load.samples(), load.grid()),
+            load.past(),
+            load.quality());
     return new CollectedLoad(
-        load.with(further), levels, allocation, present, overloadSignals, objectives);
+        offered.with(overload.quality()), levels, allocation, present, overloadSignals, objectives);
   }
 }

@@ -154,7 +154,10 @@ public record Decision(
 
   /** Returns whether the caller must not change the count, even if it has changed meanwhile. */
   public boolean noChange() {
-    return mode == Mode.OBSERVE || plan.plan().filter(Plan::changesNothing).isPresent();
+    boolean lateAndHeld = problem.isEmpty() && plan.desired()[0] == request.counts().current();
+    return mode == Mode.OBSERVE
+        || lateAndHeld
+        || plan.plan().filter(Plan::changesNothing).isPresent();
   }
 
   /** Returns the cost of the plan; empty for an engine without prices. */

@@ -158,7 +158,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             ? Size.OPTIONAL
             : Size.REQUIRED;
     return new MetricsQuery(
-        request.target(),
+        context.target(),
         request.counts().current(),
         context.now(),
         request.reported().allocation().isPresent() ? Size.REPORTED : size,

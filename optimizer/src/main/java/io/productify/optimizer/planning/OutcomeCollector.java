@@ -16,9 +16,6 @@ import java.util.concurrent.CompletionStage;
 record OutcomeCollector(
     Objectives.Source histories, PlanningContext context, ApplicationState state) {
 
-  /** The history is asked for until the application is so old. */
-  private static final int RECALL_SECONDS = 900;
-
   /** Fails with {@code MissingHistogramException} if a latency was never measured. */
   CompletionStage<CountedRequests> counted(MetricsReading reading) {
     PlanningParameters parameters = context.parameters();
@@ -27,17 +24,17 @@ record OutcomeCollector(
         parameters.latency().isPresent()
             && reading
                 .outcomes()
-                .filter(read -> read.requestsPerSecond() > 0 && read.slowShare().isEmpty())
+                .filter(read -> read.rates().answered() > 0 && read.slow().isEmpty())
                 .isPresent();
-    if (untimed && known.untilEpochSecond() < context.now().getEpochSecond() - RECALL_SECONDS) {
+    if (untimed
+        && known.untilEpochSecond()
+            < context.now().getEpochSecond() - CountedRequests.RECALL_SECONDS) {
       throw new Objectives.MissingHistogramException(
           context.target().identity().loadOrDefault().missingBuckets());
     }
-    boolean young =
-        known.firstEpochSecond() == 0
-            || context.now().getEpochSecond() - known.firstEpochSecond() < RECALL_SECONDS;
+
     CompletionStage<Optional<LatencyCapacity>> earlier =
-        young && !known.recalled() && parameters.learnsCapacity()
+        CountedRequests.recalls(context, known)
             ? histories.earlier(
                 context.target(), parameters.serviceLevel(), parameters.latency(), context.now())
             : CompletableFuture.completedStage(Optional.empty());
@@ -46,13 +43,12 @@ record OutcomeCollector(
             new CountedRequests(
                 state.counted(),
                 reading.outcomes().filter(read -> !untimed),
-                reading.window().grid(),
-                reading.window().quality(),
+                reading.window(),
                 capacity,
                 state
                     .learners()
                     .headroom()
-                    .hasBudgetLeft(
-                        parameters.serviceLevel(), parameters.serviceLevelWindowDays())));
+                    .hasBudgetLeft(parameters.serviceLevel(), parameters.serviceLevelWindowDays()),
+                reading.blindSpots()));
   }
 }

@@ -70,6 +70,10 @@ final class Reason {
             .map(headroom -> needed(headroom, problem, safe.raw()[0]) + kept(headroom))
             .orElse("")
         + BoundCount.remarks(problem, firstStep, safe)
+        + expected.overload().measured().stream()
+            .flatMap(measured -> measured.remarks().stream())
+            .map(remark -> SEPARATOR + remark)
+            .collect(Collectors.joining())
         + starting(problem.fleet().pending())
         + doubt(load, safe)
         + remarks(safe);

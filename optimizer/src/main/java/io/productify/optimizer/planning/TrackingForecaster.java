@@ -33,10 +33,7 @@ public record TrackingForecaster(Forecaster forecaster, double refitThreshold, b
       PlanningContext context, CollectedMetrics metrics, Overload overload) {
     return metrics
         .load()
-        .map(
-            read ->
-                forecast(
-                    context, read.with(overload.quality()), overload, metrics.state().learners()));
+        .map(read -> forecast(context, read.with(overload), overload, metrics.state().learners()));
   }
 
   private ExpectedLoad forecast(

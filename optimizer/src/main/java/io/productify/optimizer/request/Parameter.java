@@ -78,6 +78,10 @@ public enum Parameter {
   LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
   /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
   LEARN_CAPACITY(flag(), null),
+  /**
+   * Whether refusals such as 429 come from full replicas, or never do; by default a trial tells.
+   */
+  REFUSALS_ARE_OVERLOAD(flag(), null),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */

@@ -24,8 +24,14 @@ public record PlanningContext(
   /** Time to answer after the solver, which exceeds its limit by up to 80 ms. */
   private static final long ROOM_TO_ANSWER_MILLIS = 150;
 
+  /**
+   * Returns the target. Without a service level nothing judges its refusals, so they are load
+   * unless the policy denies that.
+   */
   public ScalingTarget target() {
-    return request.target();
+    return parameters.serviceLevel() > 0 || !parameters.refusalsAreOverload().orElse(true)
+        ? request.target().withRefusalsApart()
+        : request.target();
   }
 
   public Instant now() {

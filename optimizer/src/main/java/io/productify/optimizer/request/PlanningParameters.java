@@ -301,6 +301,11 @@ public final class PlanningParameters {
     return (Boolean) value(Parameter.LEARN_CAPACITY).orElse(true);
   }
 
+  /** Tells whether refused requests come from full replicas; empty if a trial must tell. */
+  public Optional<Boolean> refusalsAreOverload() {
+    return value(Parameter.REFUSALS_ARE_OVERLOAD).map(Boolean.class::cast);
+  }
+
   /** Returns the time limit of the solver. */
   public Duration solverTimeLimit() {
     return Duration.ofMillis(whole(Parameter.MILP_TIME_LIMIT_MS));

@@ -3,8 +3,9 @@ package io.productify.optimizer.safety;
 import io.productify.optimizer.headroom.Checkpoint;
 
 /**
- * Tells whether requests fail more than usual, and whether that lasts. Clients that give up in a
- * long queue are no errors, so far slower answers count as if all requests failed. Immutable.
+ * Tells whether requests fail more than usual, and whether that lasts. Not every source sees
+ * clients that give up in a long queue, so far slower answers count as if all requests failed.
+ * Immutable.
  *
  * @param usualFailedShare mean of about the last hour
  * @param usualSeconds geometric mean of the response times of that hour; 0 if there is none
@@ -50,7 +51,7 @@ record FailureDetector(
   private static final double HALF_LIFE_SECONDS = 3600;
 
   FailureDetector after(Observation seen) {
-    double share = seen.outcomes().failedShare();
+    double share = seen.failedShare();
     double usual = epochSecond == 0 ? share : Math.min(usualFailedShare, share + MANY);
     double failed = Math.min(Math.max(MANY, usual), share);
     double excess =
@@ -59,8 +60,7 @@ record FailureDetector(
             : seen.surelyFailedShare() - usual;
     double bad = excess > Math.max(NOTABLE, 1 - seen.serviceLevel() / 100) ? excess : 0;
     double weight = 1 - Math.pow(0.5, seen.seconds() / HALF_LIFE_SECONDS);
-    int steady =
-        isFailing() && seen.ordered() >= ordered ? steadySeconds : -seen.outcomes().spanSeconds();
+    int steady = isFailing() && seen.ordered() >= ordered ? steadySeconds : -seen.spanSeconds();
     return new FailureDetector(
         usual + weight * (failed - usual),
         usualSeconds(seen, weight),
@@ -73,7 +73,7 @@ record FailureDetector(
 
   /** Errors are often fast, so their times would make good answers look slow afterwards. */
   private double usualSeconds(Observation seen, double weight) {
-    if (seen.responseSeconds() == 0 || seen.outcomes().failedShare() > usualFailedShare + MANY) {
+    if (seen.responseSeconds() == 0 || seen.failedShare() > usualFailedShare + MANY) {
       return usualSeconds;
     }
     return usualSeconds == 0
@@ -92,7 +92,7 @@ record FailureDetector(
     return !isFailing()
         && newest.load() > 0
         && newest.ordered() > 0
-        && newest.outcomes().failedShare() <= usualFailedShare + MANY
+        && newest.failedShare() <= usualFailedShare + MANY
         && !isSlow(newest, newest.responseSeconds());
   }
 

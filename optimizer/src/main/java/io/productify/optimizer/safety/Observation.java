@@ -1,12 +1,11 @@
 package io.productify.optimizer.safety;
 
-import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.outcomes.Interval;
 
 /**
  * The newest outcomes, as the safety shell sees them.
  *
- * @param epochSecond their end
- * @param seconds the time that they add to the known ones
+ * @param spanSeconds the time that they cover
  * @param waitingSeconds the response time without those that no queue explains, such as of closing
  *     streams
  * @param serving the most replicas that served them; 0 if that or the load is not known
@@ -14,20 +13,31 @@ import io.productify.optimizer.metrics.Outcomes;
  * @param serviceLevel percent
  */
 public record Observation(
-    long epochSecond,
-    int seconds,
-    Outcomes outcomes,
+    Interval requests,
+    int spanSeconds,
     double waitingSeconds,
     int serving,
     int ordered,
     double serviceLevel) {
 
+  long epochSecond() {
+    return requests.endEpochSecond();
+  }
+
+  int seconds() {
+    return requests.seconds();
+  }
+
   double load() {
-    return outcomes.requestsPerSecond();
+    return requests.offered();
   }
 
   double responseSeconds() {
-    return outcomes.responseSeconds().orElse(0);
+    return requests.responseSeconds();
+  }
+
+  double failedShare() {
+    return requests.badShare();
   }
 
   /**
@@ -35,8 +45,8 @@ public record Observation(
    * count as none.
    */
   double surelyFailedShare() {
-    double requests = load() * outcomes.spanSeconds();
-    double failed = requests * outcomes.failedShare();
-    return failed > 0 ? Math.max(0, failed - 2 * Math.sqrt(failed)) / requests : 0;
+    double all = load() * seconds();
+    double failed = all * failedShare();
+    return failed > 0 ? Math.max(0, failed - 2 * Math.sqrt(failed)) / all : 0;
   }
 }

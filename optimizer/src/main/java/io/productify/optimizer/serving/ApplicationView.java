@@ -3,6 +3,7 @@ package io.productify.optimizer.serving;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.headroom.Headroom;
+import io.productify.optimizer.overload.CountedRequests;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.request.PlanRequest;
 import java.time.Duration;
@@ -38,7 +39,31 @@ public record ApplicationView(
     double[] unservedByDay,
     LocalCalendar calendar,
     boolean startupLearned,
-    Optional<Capacity> capacity) {
+    Optional<Capacity> capacity,
+    Counting counting) {
+
+  /**
+   * The requests that are in neither load nor error budget, or in the wrong place.
+   *
+   * @param rateLimited requests per second that a rate limiter refuses
+   * @param blindSpots which requests the source counts otherwise than their clients saw them
+   */
+  public record Counting(double rateLimited, List<String> blindSpots) {
+
+    static Counting of(Decision decision) {
+      return new Counting(
+          decision
+              .load()
+              .flatMap(load -> load.overload().measured())
+              .map(measured -> measured.next().unanswered().refusals().limited())
+              .orElse(0.0),
+          decision
+              .load()
+              .flatMap(load -> load.collected().overloadSignals().counted())
+              .map(CountedRequests::blindSpots)
+              .orElse(List.of()));
+    }
+  }
 
   /** Adds a decision to a timeline. */
   static ApplicationView of(Decision decision, Timeline timeline) {
@@ -65,7 +90,8 @@ public record ApplicationView(
             .map(load -> load.collected().load().past().calendar())
             .orElse(LocalCalendar.UTC),
         decision.parameters().isStartupLearned(),
-        decision.capacity().map(Capacity::withoutCurve));
+        decision.capacity().map(Capacity::withoutCurve),
+        Counting.of(decision));
   }
 
   /** Returns the story after a later decision. A late answer keeps what was known of the load. */
@@ -84,7 +110,8 @@ public record ApplicationView(
             unservedByDay,
             calendar,
             startupLearned,
-            capacity);
+            capacity,
+            counting);
   }
 
   /** Returns the time before a moment, at most 24 hours. */

@@ -48,7 +48,7 @@ import org.apache.commons.math3.util.ArithmeticUtils;
  *
  * <pre>
  * new Scenario().load(Scenario.shop(120)).history("7d")
- *     .with(FREE_REQUESTS.of(600).at("10h").lasting("3h"))
+ *     .with(RATE_LIMITED.of(600).at("10h").lasting("3h"))
  *     .start().play("2d").good()
  * </pre>
  */
@@ -148,7 +148,7 @@ public final class Scenario {
     return this;
   }
 
-  /** Leaves out the series of Nomad, so that the history does not tell the counts. */
+  /** Leaves out the series of Nomad. */
   public Scenario onKubernetes() {
     nomad = false;
     return this;

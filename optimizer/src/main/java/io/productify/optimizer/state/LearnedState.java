@@ -63,7 +63,10 @@ final class LearnedState {
 
   private int revision() {
     return Objects.hash(
-        headroom.revision(), counted().replicas().revision(), counted().rollback().revision());
+        headroom.revision(),
+        counted().replicas().revision(),
+        counted().rollback().revision(),
+        counted().unanswered().refusals().revision());
   }
 
   synchronized void save() {

@@ -24,7 +24,8 @@ class CapacityLearnerTest {
     for (int step = 1; step <= 10; step++) {
       int replicas = step == 1 ? 2 : 4;
       learner.observe(
-          new Sample(15L * step, 15, 30, replicas, replicas, step == 1 ? 0.34 : 0, 0, 0.2, false),
+          new Sample(
+              15L * step, 15, 30, 15 * 30, replicas, replicas, step == 1 ? 0.34 : 0, 0, 0.2, false),
           conditions);
     }
 
@@ -40,7 +41,7 @@ class CapacityLearnerTest {
     Objective objective = new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY);
     for (int minute = 1; minute <= 100; minute++) {
       learner.observe(
-          new Sample(60L * minute, 60, 2000, 50, 50, 0, 0, 0.1, false),
+          new Sample(60L * minute, 60, 2000, 60 * 2000, 50, 50, 0, 0, 0.1, false),
           new CapacityLearner.Conditions(objective, 0.1, 0.1, 120, minute == 100));
     }
 
@@ -58,7 +59,7 @@ class CapacityLearnerTest {
             0.1,
             120,
             true);
-    learner.observe(new Sample(10_000, 15, 100, 4, 4, 0.5, 0, 0.1, false), conditions);
+    learner.observe(new Sample(10_000, 15, 100, 15 * 100, 4, 4, 0.5, 0, 0.1, false), conditions);
 
     learner.expire(10_000 + secondsLater, 120);
 
@@ -75,7 +76,7 @@ class CapacityLearnerTest {
     for (int minute = 1; minute <= 11; minute++) {
       double seconds = minute < 11 ? usualSeconds : 4 * usualSeconds;
       learner.observe(
-          new Sample(60L * minute, 60, rate, 1, 1, 0, 0, seconds, false),
+          new Sample(60L * minute, 60, rate, 60 * rate, 1, 1, 0, 0, seconds, false),
           new CapacityLearner.Conditions(objective, usualSeconds, seconds, 120, true));
     }
 

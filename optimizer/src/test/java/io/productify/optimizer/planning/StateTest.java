@@ -96,7 +96,8 @@ class StateTest {
             Optional.empty(),
             Optional.of(new Reporters(reporters, false, 4)),
             Optional.empty(),
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
   }
 
   private static PlanRequest request() {

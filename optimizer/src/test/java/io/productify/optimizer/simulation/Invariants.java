@@ -149,9 +149,11 @@ final class Invariants {
                   .isLessThanOrEqualTo(1.001 * bad + 1);
             });
     Traffic.Counted counted = step.traffic().counted();
-    requests += step.seconds() * counted.requests();
-    failed += step.seconds() * counted.failed();
-    peak = Math.max(peak, counted.requests());
-    failedPeak = Math.max(failedPeak, counted.failed());
+    double refused = counted.clientErrors().refused();
+    double bad = counted.failed() + counted.clientErrors().abandoned() + refused;
+    requests += step.seconds() * (counted.requests() + refused);
+    failed += step.seconds() * bad;
+    peak = Math.max(peak, counted.requests() + refused);
+    failedPeak = Math.max(failedPeak, bad);
   }
 }

@@ -1,8 +1,10 @@
 package io.productify.optimizer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.simulation.fault.Fault;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,34 @@ class InvariantsTest {
             assertThat(outage.secondsAfter(step))
                 .as("seconds of the outage")
                 .isLessThanOrEqualTo(drawn.startupSeconds + 120L));
+  }
+
+  /**
+   * Scrapes are complete, and clients do not retry, which no proxy could tell from new requests.
+   */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theReportedBadShareIsThatOfTheClients(long seed) {
+    RandomScenario drawn =
+        new RandomScenario(seed, false)
+            .withFaults(
+                HOURS - 1,
+                Fault.SURGE,
+                Fault.RELEASE,
+                Fault.SLOW_DEPENDENCY,
+                Fault.SHARED_LIMIT,
+                Fault.REPLICA_CRASH,
+                Fault.FULL_CLUSTER,
+                Fault.SCAN,
+                Fault.RESTART);
+    drawn.service.retries(0).alwaysFails(0);
+
+    Timeline all = drawn.scenario.start().play(HOURS + "h");
+
+    double hundredRequests = 100 * 100 / all.total(step -> step.traffic().sent());
+    assertThat(100 - all.slo().served())
+        .as("make simulate SEED=%d HOURS=%d%n%s%n%s", seed, HOURS, drawn.scenario, all)
+        .isCloseTo(100 - all.good(), within(0.1 * Math.max(hundredRequests, 100 - all.good())));
   }
 
   /** Its evidence moves too: 93 buckets of 2.5 % are a factor of ten. */

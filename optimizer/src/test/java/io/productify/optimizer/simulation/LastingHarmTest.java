@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LastingHarmTest {
 
   @Test
-  void aClientAtTheRateLimiterLeavesNoOutageBehind() {
+  void answersFromACacheLeaveNoOutageBehind() {
     Run shop = new Scenario().with(FREE_REQUESTS.of(600).at("1h").lasting("3h")).start();
     shop.play("4h");
 

@@ -23,6 +23,7 @@ final class RandomScenario {
 
   private final SplittableRandom random;
   private final double peak;
+  final ServiceProfile service;
 
   /**
    * @param roomy whether {@code max} is far above the need
@@ -35,7 +36,7 @@ final class RandomScenario {
     double work = Math.min(1, workers * 0.8 * needed / peak);
     int startup = pick(15, 60, 120);
     int warmUp = pick(0, 0, 60);
-    ServiceProfile service =
+    service =
         new ServiceProfile()
             .workers(workers, work)
             .workVaries(pick(0.3, 0.6, 0.9))
@@ -44,7 +45,8 @@ final class RandomScenario {
             .retries(pick(0, 0, 2))
             .alwaysFails(pick(0.0, 1e-4, 3e-3))
             .warmUp(warmUp)
-            .dropsAtStop(pick(0, 0, 3));
+            .dropsAtStop(pick(0, 0, 3))
+            .sheds(seed % 3 == 0);
     LongToDoubleFunction shop = Scenario.shop(peak);
     int firstSecond = random.nextInt(86_400);
     startupSeconds = startup + warmUp;
@@ -66,8 +68,12 @@ final class RandomScenario {
 
   /** Adds about six events an hour. Half of them come within minutes of the one before. */
   RandomScenario withFaults(int hours) {
+    return withFaults(hours, Fault.values());
+  }
+
+  RandomScenario withFaults(int hours, Fault... kinds) {
     for (long second = 300; second < 3600L * hours; second += random.nextInt(pick(240, 2160))) {
-      Fault fault = pick(Fault.values());
+      Fault fault = pick(kinds);
       int length = random.nextInt(pick(60, 300, 2400));
       scenario.with(new Event(fault, amount(fault), second, length));
       if (TAKEOVERS.contains(fault) && random.nextBoolean()) {
@@ -84,7 +90,7 @@ final class RandomScenario {
       case FAILING_DEPENDENCY -> pick(0.02, 0.5, 1.0);
       case SLOW_DEPENDENCY, SLOW_PROMETHEUS, SLOW_SOLVER -> pick(0.3, 0.7, 3.0);
       case SHARED_LIMIT -> peak * pick(0.3, 0.7);
-      case FREE_REQUESTS -> peak * pick(1, 6);
+      case FREE_REQUESTS, RATE_LIMITED, SCAN -> peak * pick(1, 6);
       case REPLICA_CRASH, LOST_SCRAPES -> pick(1, 2);
       case LATE_SCRAPES -> pick(8, 40, 200);
       case FULL_CLUSTER,

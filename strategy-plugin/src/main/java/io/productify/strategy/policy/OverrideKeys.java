@@ -35,7 +35,7 @@ final class OverrideKeys {
           "capacity_per_replica",
           "milp_time_limit_ms",
           "latency_percent",
-          "learn_capacity",
+          "learn_capacity", "refusals_are_overload",
           "enabled",
           "min_replicas",
           "max_replicas",

@@ -86,9 +86,7 @@ public record LabelMatcher(String label, String operator, String value) {
     LabelMatcher matcher = new LabelMatcher(found.group("label"), found.group("operator"), value);
     if (matcher.operator.endsWith("~")) {
       try {
-        // Prometheus takes a brace that begins no repetition as text, as in /orders/{id}.
-        Pattern.compile(
-            value.replaceAll("(?<![\\\\pP])\\{(?![0-9])", "\\\\{").replace("(?P<", "(?<"));
+        compiled(value);
       } catch (PatternSyntaxException e) {
         throw new IllegalArgumentException(
             "has an invalid regular expression for %s: %s"
@@ -96,6 +94,40 @@ public record LabelMatcher(String label, String operator, String value) {
       }
     }
     return matcher;
+  }
+
+  private static Pattern compiled(String regex) {
+    // Prometheus takes a brace that begins no repetition as text, as in /orders/{id}.
+    return Pattern.compile(
+        regex.replaceAll("(?<![\\\\pP])\\{(?![0-9])", "\\\\{").replace("(?P<", "(?<"));
+  }
+
+  /** Tells whether a value of the label meets the condition; a missing label is an empty text. */
+  public boolean matches(String text) {
+    boolean equal =
+        operator.endsWith("~") ? compiled(value).matcher(text).matches() : value.equals(text);
+    return equal != operator.startsWith("!");
+  }
+
+  /**
+   * Tells whether it only leaves some series out. {@code path!=""} does more: it asks for the
+   * label.
+   */
+  public boolean isNegative() {
+    return operator.startsWith("!") && matches("");
+  }
+
+  /** Returns the opposite condition. */
+  public LabelMatcher negated() {
+    return new LabelMatcher(
+        label,
+        switch (operator) {
+          case "=" -> "!=";
+          case "!=" -> "=";
+          case "=~" -> "!~";
+          default -> "=~";
+        },
+        value);
   }
 
   /** Writes a list in the form that {@link #parseAll} reads. */

@@ -26,41 +26,30 @@ public record LoadSource(String name, boolean perReplica, List<Convention> conve
   /**
    * One set of series.
    *
-   * @param nameLabels labels that may hold the name of an application, at least 1; the first with
-   *     data is read
-   * @param scopeLabels labels that tell applications of the same name apart, such as a namespace
-   * @param namespaceLabel label with the namespace of the application, if the series have one
    * @param requests counter of requests
-   * @param errors counters of failed requests; a series that several of them select counts once
    * @param responseTime empty if the source measures none
    * @param ready gauge whose sum is the replicas that a proxy sends requests to; empty if it has
    *     none
    */
   public record Convention(
-      List<String> nameLabels,
-      List<String> scopeLabels,
-      Optional<String> namespaceLabel,
+      Naming naming,
       Selector requests,
-      List<Selector> errors,
+      Endings endings,
       Optional<ResponseTime> responseTime,
       Optional<Selector> ready) {
 
-    public Convention {
-      if (nameLabels.isEmpty()) {
-        throw new IllegalArgumentException("name_labels must list at least 1 label");
-      }
-      nameLabels = List.copyOf(nameLabels);
-      scopeLabels = List.copyOf(scopeLabels);
-      errors = List.copyOf(errors);
+    public Convention with(Naming other) {
+      return new Convention(other, requests, endings, responseTime, ready);
     }
   }
 
   /**
    * The series of response times.
    *
-   * @param series a histogram without {@code _sum} or {@code _count}, or a gauge
-   * @param histogram whether it is a histogram, classic or native; else it is a gauge of the mean
+   * @param series one histogram without {@code _sum} or {@code _count}, or gauges that add up
+   * @param histogram whether it is a histogram, classic or native; else these are gauges of the
+   *     mean
    * @param unitsPerSecond 1 for seconds, 1000 for milliseconds
    */
-  public record ResponseTime(Selector series, boolean histogram, int unitsPerSecond) {}
+  public record ResponseTime(List<Selector> series, boolean histogram, int unitsPerSecond) {}
 }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.load;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,5 +38,12 @@ public record Selector(String metric, List<LabelMatcher> matchers) {
   /** Returns a part of a histogram: {@code _sum}, {@code _count} or {@code _bucket}. */
   public Selector part(String suffix) {
     return new Selector(metric + suffix, matchers);
+  }
+
+  /** Returns the conditions by which these series are a part of others; empty if they are none. */
+  public Optional<List<LabelMatcher>> beyond(Selector whole) {
+    return metric.equals(whole.metric) && matchers.containsAll(whole.matchers)
+        ? Optional.of(matchers.stream().filter(each -> !whole.matchers.contains(each)).toList())
+        : Optional.empty();
   }
 }

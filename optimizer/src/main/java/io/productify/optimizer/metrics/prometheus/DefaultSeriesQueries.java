@@ -35,10 +35,7 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   /** Returns the value of a gauge, or the rate of a counter, with one series for each alias. */
   String of(Series.Metric metric, int span) {
     Selector series = selector(settings.nameOf(metric));
-    return "sum by (%s) (%s)"
-        .formatted(
-            settings.appLabel(),
-            metric.counter() ? PromQl.rate(series, span, dialect) : PromQl.selector(series));
+    return sum(metric.counter() ? PromQl.rate(series, span, dialect) : PromQl.selector(series));
   }
 
   @Override
@@ -48,8 +45,19 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
 
   @Override
   public Optional<String> sumOfCounters(Function<Selector, String> expression) {
-    return ofCounters(
-        counter -> "sum by (%s) (%s)".formatted(settings.appLabel(), expression.apply(counter)));
+    return ofCounters(counter -> sum(expression.apply(counter)));
+  }
+
+  private String sum(String series) {
+    return "sum by (%s) (%s)"
+        .formatted(
+            settings.appLabel(),
+            ScrapeTargets.ANY.namedBy(settings.appLabel()).withoutCopies(series));
+  }
+
+  @Override
+  public Optional<String> ofReporters(Function<Selector, String> expression) {
+    return ofCounters(counter -> SeriesSettings.orWithoutNegative(identity, counter, expression));
   }
 
   @Override

@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Finds applications that Prometheus scrapes twice, for example by two scrape jobs. Their load
- * counts double.
+ * Finds applications that Prometheus scrapes at two addresses. {@link ScrapeTargets} cannot tell
+ * these from two replicas, so their load counts double.
  *
  * <p>Two series are the same counter of requests if they differ only in labels that Prometheus
  * adds, and if no more requests lie between them than arrive between two scrapes. Two replicas
- * behind one load balancer can be as similar. So series of different instances are only compared if
- * there are more instances than replicas.
+ * behind one load balancer can be as similar. So series are only compared if there are more
+ * instances than replicas.
  */
 final class DoubleScrapes {
 
@@ -49,7 +49,7 @@ final class DoubleScrapes {
   private static final long PATIENCE_MILLIS = 60_000;
 
   private final QueryApi client;
-  private final SeriesSettings series;
+
   private final int scrapeSeconds;
 
   /** One query at a time, since no request waits for the answer. */
@@ -75,12 +75,10 @@ final class DoubleScrapes {
     }
 
     /** Returns the labels that two series of the same counter share. */
-    Map<String, String> sharedLabels(boolean ofSeveralInstances) {
+    Map<String, String> sharedLabels() {
       Map<String, String> shared = new HashMap<>(labels);
       shared.keySet().removeAll(ADDED_LABELS);
-      if (!ofSeveralInstances) {
-        shared.put(MetricNames.INSTANCE_LABEL, instance());
-      }
+
       return shared;
     }
   }
@@ -91,7 +89,8 @@ final class DoubleScrapes {
     boolean countsTheSame(int scrapeSeconds) {
       double between = BURST * scrapeSeconds * Math.max(one.perSecond(), other.perSecond());
       double least = Math.max(LEAST_REQUESTS, LEAST_TIMES * between);
-      return Math.abs(one.requests() - other.requests()) <= between
+      return !one.instance().equals(other.instance())
+          && Math.abs(one.requests() - other.requests()) <= between
           && Math.min(one.requests(), other.requests()) >= least;
     }
 
@@ -110,15 +109,15 @@ final class DoubleScrapes {
   DoubleScrapes(QueryApi client, PrometheusSettings settings, Scheduler scheduler) {
     this.queue = new ReadingQueue(1, PATIENCE_MILLIS, scheduler);
     this.client = client;
-    this.series = settings.series();
+
     this.scrapeSeconds = settings.window().scrapeIntervalSeconds();
   }
 
   /** Checks an application in the background, and logs a warning once for each cause. */
-  void check(ScalingTarget target, Instant at) {
+  void check(SeriesSettings series, ScalingTarget target, Instant at) {
     LoadQueries load = LoadQueries.of(series, target, client.dialect());
     Optional<String> counters = load.ofCounters(PromQl::selector);
-    if (counters.isEmpty()) {
+    if (counters.isEmpty() || load.isCountedByProxy()) {
       return;
     }
     int span = Math.max(RATE_SECONDS, 2 * scrapeSeconds);
@@ -128,15 +127,13 @@ final class DoubleScrapes {
         RATE,
         load.ofCounters(each -> "rate(%s[%ds])".formatted(PromQl.selector(each), span))
             .orElseThrow());
-    if (!load.isCountedByProxy()) {
-      queries.put(REPLICAS, replicas(target));
-    }
+    queries.put(REPLICAS, replicas(target));
     // To count the replicas of all groups is dear, so that only confirms a finding.
     queue
         .run(() -> remedy(load, queries, at))
         .flatMap(
             found -> {
-              if (found.isEmpty() || load.isCountedByProxy()) {
+              if (found.isEmpty()) {
                 return Uni.createFrom().item(found);
               }
               queries.put(REPLICAS, replicas(inAllGroups(target)));
@@ -181,12 +178,9 @@ final class DoubleScrapes {
         PrometheusAnswer.finite(answer.series(REPLICAS)).findFirst().orElse(Double.NaN);
     long instances = counters.stream().map(Counter::instance).distinct().count();
     boolean tooMany = answer.whole() && instances > replicas;
-    return counters.stream()
-        .collect(Collectors.groupingBy(each -> each.sharedLabels(tooMany)))
-        .values()
-        .stream()
+    return counters.stream().collect(Collectors.groupingBy(Counter::sharedLabels)).values().stream()
         .flatMap(DoubleScrapes::pairs)
-        .filter(pair -> pair.countsTheSame(scrapeSeconds))
+        .filter(pair -> tooMany && pair.countsTheSame(scrapeSeconds))
         .findFirst()
         .map(Pair::matcher);
   }

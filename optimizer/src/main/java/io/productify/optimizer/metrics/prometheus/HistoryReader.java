@@ -4,9 +4,12 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.smallrye.mutiny.Uni;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
@@ -19,6 +22,8 @@ import org.jboss.logging.Logger;
 final class HistoryReader {
 
   private static final String RESETS = "resets";
+  private static final String REPORTING = "reporting";
+  private static final String RESPONSE_TIME = "response time";
   private static final double JUMP = 1.1;
 
   private final BackgroundClient background;
@@ -31,30 +36,69 @@ final class HistoryReader {
   }
 
   Uni<MetricsWindow> read(ScalingTarget target, TimeGrid grid, RateSpans spans) {
-    int span = Math.max(grid.stepSeconds(), spans.seconds());
-    int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());
     return background
         .run(
-            (client, dialect) -> {
-              LoadQueries load = LoadQueries.of(series, target, dialect);
-              String resets =
-                  load.ofCounters(counter -> "sum(%s)".formatted(PromQl.resets(counter, resetSpan)))
-                      .map(query -> " or " + PromQl.together(Map.of(RESETS, query)))
-                      .orElse("");
-              return client.range(load.counterNames(), load.requestRate(span) + resets, grid);
-            })
-        .map(answer -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates(answer, grid))))
+            (client, dialect) ->
+                ConventionFinder.within(client, series, target, grid)
+                    .flatMap(
+                        found ->
+                            read(
+                                client,
+                                new WindowReader.Load(target, found, spans),
+                                grid,
+                                dialect)))
+        .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
         .onFailure()
         .invoke(this::warn);
   }
 
-  private static double[] rates(PrometheusAnswer answer, TimeGrid grid) {
-    List<SampleSeries> resetSeries = answer.series(RESETS);
-    double[] resets = SampleSeries.sum(resetSeries, grid);
+  private static Uni<double[]> read(
+      QueryApi client, WindowReader.Load asked, TimeGrid grid, Dialect dialect) {
+    RateSpans spans = asked.spans();
+    int span = Math.max(grid.stepSeconds(), spans.seconds());
+    int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());
+    LoadQueries load = asked.queries(dialect);
+    Map<String, String> further =
+        OfferedLoad.queries(load, counter -> PromQl.rate(counter, span, dialect), span);
+    load.ofCounters(counter -> "sum(%s)".formatted(PromQl.resets(counter, resetSpan)))
+        .ifPresent(query -> further.put(RESETS, query));
+    if (asked.target().identity().matchers().stream().anyMatch(LabelMatcher::isNegative)) {
+      load.ofReporters(counter -> "count(%s)".formatted(PromQl.rate(counter, span, dialect)))
+          .ifPresent(query -> further.put(REPORTING, query));
+    }
+    return client
+        .range(
+            load.counterNames(),
+            load.requestRate(span) + (further.isEmpty() ? "" : " or " + PromQl.together(further)),
+            grid)
+        .flatMap(
+            answer ->
+                load.responseTime(span)
+                    .filter(any -> OfferedLoad.needsResponseTime(answer))
+                    .map(query -> client.range(List.of(RESPONSE_TIME), query, grid))
+                    .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
+                    .map(
+                        times ->
+                            rates(
+                                answer,
+                                further.keySet(),
+                                grid,
+                                SampleSeries.sum(times.requireWhole(), grid))));
+  }
+
+  private static double[] rates(
+      PrometheusAnswer answer, Set<String> further, TimeGrid grid, double[] responseSeconds) {
+    double[] resets = SampleSeries.sum(answer.series(RESETS), grid);
+    double[] reporting = SampleSeries.sum(answer.series(REPORTING), grid);
     double[] rates =
         SampleSeries.sum(
-            answer.requireWhole().stream().filter(one -> !resetSeries.contains(one)).toList(),
+            answer.requireWhole().stream()
+                .filter(one -> !further.contains(one.label(PromQl.SERIES)))
+                .toList(),
             grid);
+    double[] more = OfferedLoad.beyondAnswers(answer, grid, responseSeconds);
+    Arrays.setAll(
+        rates, i -> more[i] + (Double.isNaN(rates[i]) && reporting[i] > 0 ? 0 : rates[i]));
     double last = 0;
     for (int i = 0; i < rates.length; i++) {
       // A sample that is too high shows as a reset only in the step after it.

@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.Endings;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.List;
@@ -35,12 +36,45 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return settings
         .sources()
         .named(load.source())
-        .<LoadQueries>map(source -> new SourceQueries(settings, source, identity, dialect))
+        .<LoadQueries>map(source -> new SourceQueries(settings, source, target, dialect))
         .orElseGet(() -> new DefaultSeriesQueries(settings, identity, dialect));
   }
 
-  /** Returns the requests per second, as one series or as several that add up. */
+  /**
+   * Returns the requests per second that are surely load, as one series or as several that add up.
+   */
   String requestRate(int span);
+
+  /** Returns the requests per second, however they ended. */
+  default String rateOfAll(int span) {
+    return requestRate(span);
+  }
+
+  /**
+   * Returns the sum of a rate of the answers that may have taken no work; empty if none are told
+   * apart.
+   */
+  default Optional<String> withoutWork(Function<Selector, String> rate) {
+    return Optional.empty();
+  }
+
+  /** Returns their mean response time. */
+  default Optional<String> secondsWithoutWork(int span) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the sum of a rate of the arrivals beyond the answers; empty if arrivals are not
+   * counted.
+   */
+  default Optional<String> unanswered(Function<Selector, String> rate) {
+    return Optional.empty();
+  }
+
+  /** Returns the refused and the abandoned requests per second; empty if the source counts none. */
+  default Optional<String> refusedOrAbandonedRate(int span) {
+    return Optional.empty();
+  }
 
   /** Returns the value or rate of each metric that this load has, requests first. */
   Map<Series.Metric, String> window(int span);
@@ -55,19 +89,23 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return Optional.empty();
   }
 
-  /** Returns the rate of each bucket of a classic histogram of response times. */
-  default Optional<String> buckets(int span) {
+  /** Returns the seconds that this latency has at least, by the bounds of a classic histogram. */
+  default Optional<String> latencyFloor(int span, double percent) {
     return Optional.empty();
   }
 
-  /** Returns the share of a native histogram of response times above some seconds. */
-  default Optional<String> nativeSlowShare(int span, double seconds) {
+  /**
+   * Returns the replicas that get requests, by the gauge of a proxy; empty without one.
+   *
+   * @param ofProxies the aggregation of several proxies, such as {@code min}
+   */
+  default Optional<String> ready(String ofProxies) {
     return Optional.empty();
   }
 
-  /** Returns the number of replicas that take their share of the requests; empty if none tells. */
-  default Optional<String> serving(int span) {
-    return Optional.empty();
+  /** Says which requests are counted otherwise than their clients saw them. */
+  default List<String> blindSpots() {
+    return Endings.UNKNOWN.blindSpots();
   }
 
   /**
@@ -79,9 +117,14 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return Optional.empty();
   }
 
+  /** Does the same; if negative matchers leave no counter, with those that they leave out. */
+  default Optional<String> ofReporters(Function<Selector, String> expression) {
+    return Optional.empty();
+  }
+
   /** Returns the sum of such an expression, in the same series as the request rate. */
   default Optional<String> sumOfCounters(Function<Selector, String> expression) {
-    return ofCounters(counter -> "sum(%s)".formatted(expression.apply(counter)));
+    return Optional.empty();
   }
 
   /** Tells whether a proxy counts the requests, so that its instances are not the replicas. */

@@ -1,9 +1,11 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.load.Endings;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import io.productify.optimizer.metrics.load.LoadSource.ResponseTime;
+import io.productify.optimizer.metrics.load.Naming;
 import io.productify.optimizer.metrics.load.Selector;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -26,14 +30,25 @@ import org.yaml.snakeyaml.error.YAMLException;
 public final class LoadSourceFile {
 
   private static final List<String> SOURCE_KEYS = List.of("conventions", "per_replica");
+  private static final List<String> CALLER_KEYS =
+      List.of("name_labels", "requests", "namespace_label");
   private static final List<String> CONVENTION_KEYS =
       List.of(
           "name_labels",
           "requests",
           "matchers",
+          "name_pattern",
           "scope_labels",
           "namespace_label",
           "errors",
+          "refused",
+          "abandoned",
+          "without_work",
+          "arrivals",
+          "retries",
+          "in_progress",
+          "failed_at_callers",
+          "blind_spots",
           "histogram",
           "gauge",
           "unit",
@@ -104,32 +119,83 @@ public final class LoadSourceFile {
   }
 
   private static Convention convention(Map<?, ?> fields, boolean perReplica) {
-    List<String> namespace = labels(fields, "namespace_label");
-    if (namespace.size() > 1) {
-      throw new IllegalArgumentException("namespace_label must be one label, was " + namespace);
-    }
     List<LabelMatcher> always =
         within("matchers", () -> LabelMatcher.parseAll(text(fields.get("matchers"))));
     Selector requests =
         within("requests", () -> Selector.parse(text(fields.get("requests")))).where(always);
     return new Convention(
-        labels(fields, "name_labels"),
-        labels(fields, "scope_labels"),
-        // The label namespace of a proxy is its own.
-        namespace.stream()
-            .findAny()
-            .or(() -> Optional.of(NomadSeries.NAMESPACE).filter(any -> perReplica)),
+        naming(fields, perReplica),
         requests,
-        list(fields.get("errors")).stream()
-            .map(each -> within("errors", () -> errors(text(each), requests, always)))
-            .toList(),
+        endings(fields, text -> selector(text, requests, always)),
         responseTime(fields, always),
         Optional.ofNullable(fields.get("ready"))
             .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))));
   }
 
+  private static Naming naming(Map<?, ?> fields, boolean perReplica) {
+    List<String> namespace = labels(fields, "namespace_label");
+    if (namespace.size() > 1) {
+      throw new IllegalArgumentException("namespace_label must be one label, was " + namespace);
+    }
+    String pattern =
+        fields.containsKey("name_pattern") ? text(fields.get("name_pattern")) : Naming.NAME;
+    if (within("name_pattern", () -> Pattern.compile(pattern))
+            .pattern()
+            .split(Naming.NAME, -1)
+            .length
+        != 2) {
+      throw new IllegalArgumentException("name_pattern must hold NAME once, was " + pattern);
+    }
+    return new Naming(
+        Naming.withExported(labels(fields, "name_labels")),
+        pattern,
+        Naming.withExported(labels(fields, "scope_labels")),
+        // The label namespace of a proxy is its own.
+        namespace.stream()
+            .findAny()
+            .or(() -> Optional.of(NomadSeries.NAMESPACE).filter(any -> perReplica)));
+  }
+
+  private static Endings endings(Map<?, ?> fields, Function<String, Selector> selector) {
+    if (!fields.containsKey("arrivals")
+        && (fields.containsKey("retries") || fields.containsKey("in_progress"))) {
+      throw new IllegalArgumentException("retries and in_progress need arrivals");
+    }
+    return new Endings(
+        each(fields, "errors", selector),
+        each(fields, "refused", LoadSourceFile::status),
+        each(fields, "abandoned", selector),
+        each(fields, "without_work", LoadSourceFile::status),
+        new Endings.Arrivals(
+            each(fields, "arrivals", selector),
+            each(fields, "retries", selector),
+            each(fields, "in_progress", selector)),
+        within(
+            "failed_at_callers",
+            () ->
+                list(fields.get("failed_at_callers")).stream()
+                    .map(caller -> convention(fields(caller, CALLER_KEYS), false))
+                    .toList()),
+        each(fields, "blind_spots", Function.identity()));
+  }
+
+  private static <T> List<T> each(Map<?, ?> fields, String key, Function<String, T> reading) {
+    return within(
+        key, () -> list(fields.get(key)).stream().map(LoadSourceFile::text).map(reading).toList());
+  }
+
+  /** A selector can leave out the series of one matcher, but not those of two together. */
+  private static LabelMatcher status(String text) {
+    List<LabelMatcher> matchers = text.startsWith("{") ? LabelMatcher.parseAll(text) : List.of();
+    if (matchers.size() != 1) {
+      throw new IllegalArgumentException(
+          "each entry must be one matcher in braces, such as '{code=\"429\"}', was " + text);
+    }
+    return matchers.get(0);
+  }
+
   /** Matchers without a metric select from the counter of requests. */
-  private static Selector errors(String text, Selector requests, List<LabelMatcher> always) {
+  private static Selector selector(String text, Selector requests, List<LabelMatcher> always) {
     return text.startsWith("{")
         ? requests.where(LabelMatcher.parseAll(text))
         : Selector.parse(text).where(always);
@@ -149,12 +215,16 @@ public final class LoadSourceFile {
       throw new IllegalArgumentException("unit must be seconds or milliseconds, was " + unit);
     }
     String key = histogram ? "histogram" : "gauge";
-    Selector series = within(key, () -> Selector.parse(text(fields.get(key))));
+    List<Selector> all = each(fields, key, text -> Selector.parse(text).where(always));
+    if (all.isEmpty() || (histogram && all.size() > 1)) {
+      throw new IllegalArgumentException("a response time is one histogram, or at least one gauge");
+    }
+    Selector series = all.get(0);
     if (histogram && series.metric().matches(".*_(bucket|sum|count)")) {
       throw new IllegalArgumentException(
           "histogram must be named without _bucket, _sum or _count, was " + series.metric());
     }
-    return Optional.of(new ResponseTime(series.where(always), histogram, perSecond));
+    return Optional.of(new ResponseTime(all, histogram, perSecond));
   }
 
   private static List<String> labels(Map<?, ?> fields, String key) {

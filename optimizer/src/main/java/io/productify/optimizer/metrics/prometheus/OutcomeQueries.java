@@ -2,47 +2,90 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.Outcomes;
-import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.TreeMap;
 
 /**
  * The queries for the outcomes of an application's requests, and the reading of their answer. They
  * go with the other queries of the present.
  *
- * @param spanSeconds range of their rates
+ * @param ageSeconds time since the end of the window, at which they end too
  * @param offsetSeconds how late samples may come
  */
-record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, int offsetSeconds) {
+record OutcomeQueries(
+    SourceQueries load, Outcomes.Query asked, RateSpans spans, int ageSeconds, int offsetSeconds) {
 
-  /** The prefixes of the next four names. */
+  /** The prefixes of the names of the two spans. */
   private static final String NEWEST = "outcome_";
 
   private static final String BACKFILL = "backfill_";
-  private static final String REQUESTS = "requests";
-  private static final String ERRORS = "errors";
-  private static final String BUCKETS = "buckets";
-  private static final String SLOW = "slow";
 
-  private static final String SECONDS = "outcome_seconds";
   private static final String SERVING = "outcome_serving";
   private static final String COMPLETE = "outcome_complete";
   private static final String REPLACED = "outcome_replaced";
-
-  /** Errors beyond this multiple of the requests are a false sample. */
-  private static final double IMPOSSIBLE = 1.05;
 
   /** The readiness of an order is looked at so often, however old it is. */
   private static final int ORDER_POINTS = 60;
 
   /** Returns the queries by their names. */
-  Map<String, String> of(ScalingTarget target, RateSpans spans) {
-    Map<String, String> queries = counts(NEWEST, spanSeconds);
-    load.responseTime(spanSeconds).ifPresent(query -> queries.put(SECONDS, query));
+  Map<String, String> of() {
+    Map<String, String> queries = replicas();
+    queries.putAll(slowQueries(NEWEST, spanSeconds()));
+    if (offsetSeconds > 0) {
+      queries.replaceAll((name, query) -> earlier(query, offsetSeconds));
+    }
+    Increase newest = new Increase(countedSeconds(), ageSeconds, spans, load.dialect());
+    queries.putAll(new EndingQueries(load, NEWEST).of(newest::ofCounter, newest::ofGauge));
+    asked
+        .backfill()
+        .ifPresent(
+            span ->
+                backfill(rangeOf(span))
+                    .forEach(
+                        (name, query) -> queries.put(name, earlier(query, span.ageSeconds()))));
+    return queries;
+  }
+
+  private int spanSeconds() {
+    return Math.max(asked.seconds(), spans.seconds());
+  }
+
+  private int countedSeconds() {
+    return (asked.seconds() + spans.scrapeSeconds() - 1)
+        / spans.scrapeSeconds()
+        * spans.scrapeSeconds();
+  }
+
+  private int rangeOf(Outcomes.Span span) {
+    return Math.max(span.seconds(), spans.seconds());
+  }
+
+  /** An earlier span has all its samples, and replicas that have ended in it. */
+  private Map<String, String> backfill(int range) {
+    Map<String, String> queries =
+        new EndingQueries(load, BACKFILL)
+            .of(
+                (counter, ofTarget) ->
+                    "(%s) * %d".formatted(PromQl.rate(counter, range, load.dialect()), range),
+                gauge -> "delta(%s[%ds])".formatted(PromQl.selector(gauge), range));
+    queries.putAll(slowQueries(BACKFILL, range));
+    return queries;
+  }
+
+  private Optional<SlowShareQueries> slow(String prefix) {
+    return asked.latencySeconds().stream()
+        .mapToObj(seconds -> new SlowShareQueries(load, prefix, seconds))
+        .findAny();
+  }
+
+  private Map<String, String> slowQueries(String prefix, int range) {
+    return slow(prefix).map(queries -> queries.of(range, range + spans.seconds())).orElse(Map.of());
+  }
+
+  private Map<String, String> replicas() {
+    Map<String, String> queries = new LinkedHashMap<>();
     load.serving(spans.seconds())
         .filter(any -> asked.ordered() > 0)
         .ifPresent(
@@ -58,7 +101,7 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
                           orderStep()));
             });
     if (asked.earlierSeconds() > 0) {
-      NomadSeries nomad = new NomadSeries(target);
+      NomadSeries nomad = new NomadSeries(load.target());
       String earlier =
           nomad.ofTask(
               MetricNames.ALLOCS_CPU_ALLOCATED,
@@ -67,28 +110,6 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
           REPLACED,
           "count(%1$s unless on (alloc_id) %2$s) / count(%1$s)"
               .formatted(earlier, nomad.ofTask(MetricNames.ALLOCS_CPU_ALLOCATED)));
-    }
-    if (offsetSeconds > 0) {
-      queries.replaceAll((name, query) -> earlier(query, offsetSeconds));
-    }
-    asked
-        .backfill()
-        .ifPresent(
-            span ->
-                counts(BACKFILL, Math.max(span.seconds(), spans.seconds()))
-                    .forEach(
-                        (name, query) -> queries.put(name, earlier(query, span.ageSeconds()))));
-    return queries;
-  }
-
-  private Map<String, String> counts(String prefix, int span) {
-    Map<String, String> queries = new LinkedHashMap<>();
-    queries.put(prefix + REQUESTS, load.requestRate(span));
-    load.errorRate(span).ifPresent(query -> queries.put(prefix + ERRORS, query));
-    if (asked.latencySeconds().isPresent()) {
-      load.buckets(span).ifPresent(query -> queries.put(prefix + BUCKETS, query));
-      load.nativeSlowShare(span, asked.latencySeconds().getAsDouble())
-          .ifPresent(query -> queries.put(prefix + SLOW, query));
     }
     return queries;
   }
@@ -102,10 +123,11 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
   }
 
   /** Tells whether an answer has requests, and no way to count their errors. */
-  static boolean lacksErrors(PrometheusAnswer answer) {
-    return answer.whole()
-        && answer.value(NEWEST + REQUESTS) >= 0
-        && Double.isNaN(answer.value(NEWEST + ERRORS));
+  boolean lacksErrors(PrometheusAnswer answer) {
+    return new EndingQueries(load, NEWEST)
+        .answering(answer)
+        .filter(series -> !series.countsErrors())
+        .isPresent();
   }
 
   /** Returns the outcomes of an answer; empty if it lacks some requests, or cannot be true. */
@@ -118,83 +140,33 @@ record OutcomeQueries(LoadQueries load, Outcomes.Query asked, int spanSeconds, i
                 .findAny(),
             known(answer, REPLACED));
     Optional<Outcomes> backfill =
-        asked.backfill().flatMap(span -> counted(answer, BACKFILL, span.seconds()));
-    return counted(answer, NEWEST, spanSeconds)
+        asked
+            .backfill()
+            .flatMap(
+                span ->
+                    new EndingQueries(load, BACKFILL)
+                        .read(answer, rangeOf(span))
+                        .map(
+                            rates ->
+                                new Outcomes(
+                                    span.seconds(),
+                                    rates,
+                                    slow(BACKFILL).flatMap(queries -> queries.read(answer)),
+                                    Outcomes.Replicas.UNKNOWN,
+                                    Optional.empty())));
+    return new EndingQueries(load, NEWEST)
+        .read(answer, countedSeconds())
         .map(
-            newest ->
+            rates ->
                 new Outcomes(
-                    spanSeconds,
-                    newest.requestsPerSecond(),
-                    newest.failedShare(),
-                    newest.slowShare(),
-                    known(answer, SECONDS),
+                    spanSeconds(),
+                    rates,
+                    slow(NEWEST).flatMap(queries -> queries.read(answer)),
                     replicas,
                     backfill));
   }
 
-  private Optional<Outcomes> counted(PrometheusAnswer answer, String prefix, int span) {
-    double requests = answer.value(prefix + REQUESTS);
-    double errors = answer.value(prefix + ERRORS);
-    if (!answer.whole() || !(requests >= 0 && errors >= 0 && errors <= IMPOSSIBLE * requests)) {
-      return Optional.empty();
-    }
-    OptionalDouble slow =
-        asked.latencySeconds().stream()
-            .map(
-                seconds ->
-                    answer.series(prefix + BUCKETS).isEmpty()
-                        ? answer.value(prefix + SLOW)
-                        : slowShare(answer.series(prefix + BUCKETS), seconds))
-            .filter(share -> share >= 0)
-            .findAny();
-    return Optional.of(
-        new Outcomes(
-            span,
-            requests,
-            requests > 0 ? Math.min(1, errors / requests) : 0,
-            slow,
-            OptionalDouble.empty(),
-            Outcomes.Replicas.UNKNOWN,
-            Optional.empty()));
-  }
-
   private static OptionalDouble known(PrometheusAnswer answer, String query) {
     return PrometheusAnswer.finite(answer.series(query)).filter(value -> value >= 0).findFirst();
-  }
-
-  /**
-   * Returns the share of a classic histogram above a time. Within a bucket a tail falls
-   * exponentially; above the last bound all answers count as slow.
-   */
-  private static double slowShare(List<SampleSeries> buckets, double seconds) {
-    TreeMap<Double, Double> within = new TreeMap<>();
-    for (SampleSeries bucket : buckets) {
-      double units = Double.parseDouble(bucket.label(SourceQueries.UNITS));
-      PrometheusAnswer.finite(List.of(bucket))
-          .forEach(
-              rate ->
-                  bound(bucket).ifPresent(bound -> within.merge(bound / units, rate, Math::max)));
-    }
-    double all = within.getOrDefault(Double.POSITIVE_INFINITY, Double.NaN);
-    within.putIfAbsent(0.0, 0.0);
-    Map.Entry<Double, Double> lower = within.floorEntry(seconds);
-    Map.Entry<Double, Double> upper = within.higherEntry(seconds);
-    if (lower == null || upper == null) {
-      return Double.NaN;
-    }
-    double from = Math.max(0, all - lower.getValue());
-    double to = Math.max(0, all - upper.getValue());
-    double part = (seconds - lower.getKey()) / (upper.getKey() - lower.getKey());
-    return all > 0
-        ? (to > 0 && from > 0 ? from * Math.pow(to / from, part) : from * (1 - part)) / all
-        : all;
-  }
-
-  private static OptionalDouble bound(SampleSeries bucket) {
-    try {
-      return OptionalDouble.of(Double.parseDouble(bucket.label("le").replace("Inf", "Infinity")));
-    } catch (NumberFormatException e) {
-      return OptionalDouble.empty();
-    }
   }
 }

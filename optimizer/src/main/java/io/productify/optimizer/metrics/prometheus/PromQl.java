@@ -2,6 +2,8 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.Selector;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,7 +31,15 @@ final class PromQl {
   private static final Pattern HISTOGRAM_PART = Pattern.compile("(.+)_(sum|count)");
 
   /** The labels that tell one replica or proxy from another. */
-  private static final String REPORTER = "(instance, pod, alloc_id)";
+  static final List<String> REPORTER_LABELS = List.of("instance", "pod", "alloc_id");
+
+  private static final String REPORTER = "(" + String.join(", ", REPORTER_LABELS) + ")";
+
+  /**
+   * A counter that goes back three times in so many scrapes is that of changing workers, not of a
+   * restart.
+   */
+  private static final int JUMPING_SCRAPES = 40;
 
   private PromQl() {}
 
@@ -40,11 +50,39 @@ final class PromQl {
    */
   static String together(Map<String, String> queries) {
     return queries.entrySet().stream()
-        .map(
-            query ->
-                "label_replace(%s,\"%s\",%s,\"\",\"\")"
-                    .formatted(query.getValue(), SERIES, quoted(query.getKey())))
+        .map(query -> labelled(query.getValue(), SERIES, query.getKey()))
         .collect(Collectors.joining(" or "));
+  }
+
+  /** Gives each series of a query a label. */
+  static String labelled(String query, String label, String value) {
+    return "label_replace(%s,\"%s\",%s,\"\",\"\")".formatted(query, label, quoted(value));
+  }
+
+  /** Returns the sum of those queries that have a result. */
+  static String sumOf(List<String> queries) {
+    Map<String, String> numbered = new LinkedHashMap<>();
+    queries.forEach(query -> numbered.put(Integer.toString(numbered.size()), query));
+    return queries.size() == 1 ? queries.get(0) : "sum(%s)".formatted(together(numbered));
+  }
+
+  /** Writes the clause of an aggregation. */
+  static String by(List<String> labels) {
+    return labels.stream()
+        .distinct()
+        .map(label -> label.contains(".") ? quoted(label) : label)
+        .collect(Collectors.joining(",", "by (", ")"));
+  }
+
+  /** Returns the number of series of a counter, or of the native histogram that holds it. */
+  static String count(Selector counter) {
+    String names =
+        literal(counter.metric())
+            + nativeHistogram(counter).map(series -> "|" + literal(series.metric())).orElse("");
+    return "count({__name__=~%s,%s})"
+        .formatted(
+            quoted(names),
+            counter.matchers().stream().map(PromQl::matcher).collect(Collectors.joining(",")));
   }
 
   /** Writes a selector. Every value in it stays text. */
@@ -66,13 +104,19 @@ final class PromQl {
    * native one; a series that exists in both forms counts once.
    */
   static String rate(Selector counter, int spanSeconds, Dialect dialect) {
+    return classicOrNative(counter, dialect, series -> rate(series, spanSeconds));
+  }
+
+  /** Returns an expression of a counter, or else of the native histogram that holds it. */
+  static String classicOrNative(
+      Selector counter, Dialect dialect, Function<Selector, String> expression) {
     Matcher part = HISTOGRAM_PART.matcher(counter.metric());
     if (!dialect.nativeHistograms() || !part.matches()) {
-      return rate(counter, spanSeconds);
+      return expression.apply(counter);
     }
     Selector histogram = new Selector(part.group(1), counter.matchers());
     return "%s or histogram_%s(%s)"
-        .formatted(rate(counter, spanSeconds), part.group(2), rate(histogram, spanSeconds));
+        .formatted(expression.apply(counter), part.group(2), expression.apply(histogram));
   }
 
   private static String rate(Selector series, int spanSeconds) {
@@ -95,16 +139,24 @@ final class PromQl {
       // late.
       rates = "%s > (%s) or %2$s".formatted(rate(counter, spans.seconds()), rates);
     }
-    return "(%s) unless %s".formatted(rates, resets(counter, spans.memorySeconds()));
+    return "(%s) unless %s".formatted(rates, unsteady(counter, spans));
+  }
+
+  /** Returns the series that have just gone back, or keep doing so. */
+  private static String unsteady(Selector counter, RateSpans spans) {
+    return "(%s or %s)".formatted(resets(counter, spans.memorySeconds()), jumping(counter, spans));
+  }
+
+  /** Returns the series that keep going back, as if each scrape reached another worker. */
+  static String jumping(Selector counter, RateSpans spans) {
+    return "resets(%s[%ds]) > 2"
+        .formatted(selector(counter), JUMPING_SCRAPES * spans.scrapeSeconds());
   }
 
   /** Returns the number of replicas or proxies whose series all have such a rate. */
   static String reporters(Selector counter, RateSpans spans, Dialect dialect) {
-    return "count(count by %1$s (%2$s) unless count by %1$s (%3$s))"
-        .formatted(
-            REPORTER,
-            survivingRate(counter, spans, dialect),
-            resets(counter, spans.memorySeconds()));
+    return "sum(0 * count by %1$s (%3$s) or count by %1$s (%2$s) > bool 0)"
+        .formatted(REPORTER, survivingRate(counter, spans, dialect), unsteady(counter, spans));
   }
 
   /** Prometheus 2 has no {@code irate} of a native histogram. */
@@ -124,7 +176,7 @@ final class PromQl {
   }
 
   /** Returns the native histogram that would hold a counter; empty if its name is no such part. */
-  private static Optional<Selector> nativeHistogram(Selector counter) {
+  static Optional<Selector> nativeHistogram(Selector counter) {
     Matcher part = HISTOGRAM_PART.matcher(counter.metric());
     return part.matches()
         ? Optional.of(new Selector(part.group(1), counter.matchers()))
@@ -165,6 +217,18 @@ final class PromQl {
     return "%s or histogram_quantile(%s, %s)"
         .formatted(
             classic, quantile, nativeSum(new Selector(name, buckets.matchers()), spanSeconds));
+  }
+
+  /**
+   * Returns the lower bound of the bucket with a quantile, at the slowest replica or proxy: the
+   * lowest quantile of a histogram that has only this bucket.
+   */
+  static String latencyFloor(Selector buckets, double quantile, int spanSeconds) {
+    String each =
+        "sum by (le, %s) (%s)"
+            .formatted(String.join(", ", REPORTER_LABELS), rate(buckets, spanSeconds));
+    return "max(histogram_quantile(1e-9, %1$s >= bool ignoring (le) group_left () %2$s * max without (le) (%1$s)))"
+        .formatted(each, quantile);
   }
 
   /** Returns the share of a native histogram above a value. */

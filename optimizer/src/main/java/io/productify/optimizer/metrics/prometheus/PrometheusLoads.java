@@ -1,9 +1,11 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.load.Endings;
 import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.load.Naming;
 import io.productify.optimizer.metrics.load.Selector;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -63,11 +65,13 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             source -> source.conventions().forEach(one -> all.add(Map.entry(source.name(), one))));
     Convention configured =
         new Convention(
-            List.of(settings.appLabel()),
-            List.of(NomadSeries.NAMESPACE),
-            Optional.of(NomadSeries.NAMESPACE),
+            new Naming(
+                List.of(settings.appLabel()),
+                Naming.NAME,
+                List.of(NomadSeries.NAMESPACE),
+                Optional.of(NomadSeries.NAMESPACE)),
             new Selector(settings.requestCounter(), List.of()),
-            List.of(),
+            Endings.UNKNOWN,
             Optional.empty(),
             Optional.empty());
     all.add(Map.entry(NamedLoad.DEFAULT, configured));
@@ -81,11 +85,13 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .inDialect(
             dialect -> {
               String rate =
-                  "sum %1$s (%2$s) or sum %1$s (%3$s)"
-                      .formatted(
-                          grouping(convention, dialect),
-                          PromQl.rate(counter, SHORT_SECONDS, dialect),
-                          PromQl.rate(counter, LONG_SECONDS, dialect));
+                  Stream.of(SHORT_SECONDS, LONG_SECONDS)
+                      .map(
+                          span ->
+                              ScrapeTargets.ANY.sumBy(
+                                  grouping(convention, dialect),
+                                  PromQl.rate(counter, span, dialect)))
+                      .collect(Collectors.joining(" or "));
               return client.instant(List.of(counter.metric()), rate, now);
             })
         .map(answer -> byKey(convention, answer, Double::sum))
@@ -99,7 +105,8 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   /** The interval is only a remark, so a load is also listed if this query fails. */
   private Uni<Map<Key, Double>> intervals(Convention convention, Selector counter, Instant now) {
-    String query = PromQl.scrapeInterval(counter, grouping(convention, client.dialect()));
+    String query =
+        PromQl.scrapeInterval(counter, PromQl.by(grouping(convention, client.dialect())));
     return client
         .instant(List.of(counter.metric()), query, now)
         .onFailure()
@@ -107,23 +114,24 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .map(answer -> byKey(convention, answer, Math::max));
   }
 
-  private static String grouping(Convention convention, Dialect dialect) {
-    return Stream.concat(convention.nameLabels().stream(), convention.scopeLabels().stream())
+  private static List<String> grouping(Convention convention, Dialect dialect) {
+    return Stream.concat(
+            convention.naming().labels().stream(), convention.naming().scopeLabels().stream())
         .filter(label -> dialect.dottedLabels() || !label.contains("."))
-        .map(label -> label.contains(".") ? PromQl.quoted(label) : label)
-        .collect(Collectors.joining(",", "by (", ")"));
+        .toList();
   }
 
   private static Map<Key, Double> byKey(
       Convention convention, PrometheusAnswer answer, BinaryOperator<Double> merge) {
     Map<Key, Double> values = new HashMap<>();
     for (SampleSeries series : answer.series()) {
-      List<LabelMatcher> scope = first(convention.scopeLabels(), series).stream().toList();
-      first(convention.nameLabels(), series)
+      List<LabelMatcher> scope = first(convention.naming().scopeLabels(), series).stream().toList();
+      first(convention.naming().labels(), series)
+          .flatMap(label -> convention.naming().nameIn(label.value()))
           .ifPresent(
               name ->
                   PrometheusAnswer.finite(List.of(series))
-                      .forEach(value -> values.merge(new Key(name.value(), scope), value, merge)));
+                      .forEach(value -> values.merge(new Key(name, scope), value, merge)));
     }
     return values;
   }

@@ -14,6 +14,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.prometheus.WindowReader.Load;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
@@ -30,19 +31,25 @@ import org.jboss.logging.Logger;
  *
  * <p>A reading takes two queries: one for the load, and one for the allocations, the signals and
  * the scrape interval, as far as they are needed. If one fails, the reading fails, unless the plan
- * needs no allocations. If one is answered only in part, the window is partial. After each history,
- * {@link DoubleScrapes} checks the application. The stages complete on a Vert.x event loop.
+ * needs no allocations. If one is answered only in part, the window is partial. Now and then a
+ * third one finds the convention of a named load. After each history, {@link DoubleScrapes} checks
+ * the application. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
 
   /** With two queries each they use the 20 queries that Prometheus runs at once. */
   private static final int READINGS_AT_ONCE = 10;
 
+  private static final String JUMPING = "jumping";
+  private static final String JUMPING_REMEDY =
+      "its counters keep going back, as if each scrape reached another worker: export their sum (in Python, with PROMETHEUS_MULTIPROC_DIR), or name the load of a proxy";
+
   private final PrometheusSettings settings;
   private final QueryApi client;
   private final BackgroundClient background;
   private final ReadingQueue queue;
   private final ScrapeIntervals intervals;
+  private final ConventionFinder conventions;
   private final WindowReader windows;
   private final SignalReader signals;
   private final HistoryReader histories;
@@ -77,6 +84,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.queue =
         new ReadingQueue(READINGS_AT_ONCE, settings.endpoint().timeoutMs(), connector.scheduler());
     this.intervals = new ScrapeIntervals(settings);
+    this.conventions = new ConventionFinder(settings);
     this.windows = new WindowReader(client, background, settings, connector);
     this.signals = new SignalReader(settings, signalNames);
     this.histories = new HistoryReader(background, settings.series());
@@ -96,46 +104,65 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     return !withoutErrors.containsKey(target.app())
         && load.flatMap(named -> settings.series().sources().named(named.source()))
             .filter(
-                source -> source.conventions().stream().anyMatch(each -> !each.errors().isEmpty()))
+                source ->
+                    source.conventions().stream()
+                        .anyMatch(each -> !each.endings().errors().isEmpty()))
             .isPresent();
   }
 
-  private Optional<OutcomeQueries> outcomes(MetricsQuery query, RateSpans spans, Dialect dialect) {
-    return query
-        .outcomes()
-        .map(
-            asked ->
-                new OutcomeQueries(
-                    LoadQueries.of(settings.series(), query.target(), dialect),
-                    asked,
-                    Math.max(asked.seconds(), spans.seconds()),
-                    settings.limits().offsetSeconds()));
+  private TimeGrid grid(MetricsQuery query) {
+    return settings
+        .window()
+        .gridEndingAt(query.now().minusSeconds(settings.limits().offsetSeconds()));
+  }
+
+  private Optional<OutcomeQueries> outcomes(MetricsQuery query, Load load, Dialect dialect) {
+    int age = (int) (query.now().getEpochSecond() - grid(query).endEpochSecond());
+    return load.queries(dialect) instanceof SourceQueries source
+        ? query
+            .outcomes()
+            .map(
+                asked ->
+                    new OutcomeQueries(
+                        source, asked, load.spans(), age, settings.limits().offsetSeconds()))
+        : Optional.empty();
   }
 
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
-    TimeGrid grid =
-        settings.window().gridEndingAt(query.now().minusSeconds(settings.limits().offsetSeconds()));
-    RateSpans assumed = intervals.spans(target.app());
-    return Uni.combine()
-        .all()
-        .unis(windows.read(target, grid, assumed), present(query))
-        .collectFailures()
-        .withUni(
-            (load, present) -> {
-              RateSpans spans = intervals.spans(target.app());
-              return spans.seconds() != assumed.seconds()
-                  ? windows
-                      .readAgain(target, grid, spans)
-                      .map(again -> reading(query, again, present, spans))
-                  : Uni.createFrom().item(reading(query, load, present, assumed));
-            })
+    return conventions
+        .current(client, target, query.now())
+        .flatMap(series -> reading(query, new Load(target, series, intervals.spans(target.app()))))
         .onFailure()
         .transform(PrometheusClient::joined);
   }
 
+  /** What depends on the scrape interval is read again if that turns out to be another. */
+  private Uni<MetricsReading> reading(MetricsQuery query, Load assumed) {
+    return Uni.combine()
+        .all()
+        .unis(windows.read(assumed, grid(query)), present(query, assumed))
+        .collectFailures()
+        .withUni(
+            (scraped, present) -> {
+              Load load =
+                  new Load(assumed.target(), assumed.series(), intervals.spans(assumed.app()));
+              return Uni.combine()
+                  .all()
+                  .unis(
+                      load.spans().seconds() == assumed.spans().seconds()
+                          ? Uni.createFrom().item(scraped)
+                          : windows.readWhole(load, grid(query)),
+                      load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
+                          ? Uni.createFrom().item(present)
+                          : present(query, load))
+                  .collectFailures()
+                  .with((window, answer) -> reading(query, window, answer, load));
+            });
+  }
+
   private MetricsReading reading(
-      MetricsQuery query, ScrapedLoad scraped, PrometheusAnswer present, RateSpans spans) {
+      MetricsQuery query, ScrapedLoad scraped, PrometheusAnswer present, Load read) {
     ScalingTarget target = query.target();
     ReplicaSizes sizes = ReplicaSizes.of(present, query.currentReplicas());
     if (sizes.differ()) {
@@ -148,13 +175,19 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     MetricsWindow window = scraped.window();
     Optional<Search> search = Optional.empty();
     if (window.median(Series.REQUEST_RATE, 1).isEmpty()) {
-      search = Optional.of(new Search(load.counterNames(), load.remedy()));
+      search =
+          Optional.of(
+              new Search(
+                  load.counterNames(),
+                  present.value(JUMPING) > 0 ? JUMPING_REMEDY : load.remedy()));
       intervals.doubt(target.app());
+      conventions.doubt(target.app());
     }
-    if (OutcomeQueries.lacksErrors(present)) {
+    Optional<OutcomeQueries> outcomes = outcomes(query, read, client.dialect());
+    if (outcomes.filter(asked -> asked.lacksErrors(present)).isPresent()) {
       withoutErrors.put(target.app(), true);
     }
-    int memorySteps = spans.memorySteps(window.grid().stepSeconds());
+    int memorySteps = read.spans().memorySteps(window.grid().stepSeconds());
     return new MetricsReading(
         query.size() == Size.REQUIRED ? window.with(present.quality()) : window,
         sizes.median(),
@@ -164,11 +197,12 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         query.signals()
             ? Optional.of(signals.reading(target, present, query.now()))
             : Optional.empty(),
-        outcomes(query, spans, client.dialect()).flatMap(queries -> queries.read(present)));
+        outcomes.flatMap(queries -> queries.read(present)),
+        read.queries(client.dialect()).blindSpots());
   }
 
   /** Reads all that is needed only of the present. */
-  private Uni<PrometheusAnswer> present(MetricsQuery query) {
+  private Uni<PrometheusAnswer> present(MetricsQuery query, Load load) {
     ScalingTarget target = query.target();
     if (query.size() == Size.REQUIRED && !new NomadSeries(target).knowsGroup()) {
       log.warn(
@@ -180,7 +214,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     Uni<PrometheusAnswer> answer =
         client.inDialect(
             dialect -> {
-              Map<String, String> queries = presentQueries(query, due, dialect);
+              Map<String, String> queries = presentQueries(query, load, due, dialect);
               return queries.isEmpty()
                   ? Uni.createFrom().item(PrometheusAnswer.NONE)
                   : signals.ask(client, ReplicaSizes.METRICS, queries, query.now());
@@ -190,20 +224,25 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     return query.size() == Size.REQUIRED ? learned : signals.orNothing("Nomad's series", learned);
   }
 
-  private Map<String, String> presentQueries(MetricsQuery query, boolean due, Dialect dialect) {
+  private Map<String, String> presentQueries(
+      MetricsQuery query, Load load, boolean due, Dialect dialect) {
     ScalingTarget target = query.target();
     Map<String, String> queries = new LinkedHashMap<>();
     if (query.size() != Size.REPORTED) {
       queries.putAll(ReplicaSizes.queries(target));
     }
     if (query.signals()) {
-      queries.putAll(
-          signals.queries(target, intervals.spans(target.app()), dialect, query.warmUp()));
+      queries.putAll(signals.queries(load, dialect, query.warmUp()));
     }
-    RateSpans spans = intervals.spans(target.app());
-    outcomes(query, spans, dialect).ifPresent(asked -> queries.putAll(asked.of(target, spans)));
+    outcomes(query, load, dialect).ifPresent(asked -> queries.putAll(asked.of()));
+    if (load.queries(dialect) instanceof SourceQueries source
+        && conventions.hasJustSearched(target.app(), query.now())) {
+      source
+          .ofCounters(counter -> "count(%s)".formatted(PromQl.jumping(counter, load.spans())))
+          .ifPresent(text -> queries.put(JUMPING, text));
+    }
     if (due) {
-      ScrapeIntervals.query(LoadQueries.of(settings.series(), target, dialect))
+      ScrapeIntervals.query(load.queries(dialect))
           .ifPresent(text -> queries.put(ScrapeIntervals.QUERY, text));
     }
     return queries;
@@ -214,7 +253,12 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     withoutErrors.remove(target.app());
     return histories
         .read(target, grid, intervals.spans(target.app()))
-        .invoke(read -> doubleScrapes.check(target, Instant.ofEpochSecond(grid.endEpochSecond())))
+        .invoke(
+            read ->
+                doubleScrapes.check(
+                    conventions.known(target.app()),
+                    target,
+                    Instant.ofEpochSecond(grid.endEpochSecond())))
         .subscribeAsCompletionStage();
   }
 

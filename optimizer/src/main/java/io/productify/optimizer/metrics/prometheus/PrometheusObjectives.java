@@ -98,6 +98,7 @@ public final class PrometheusObjectives implements Objectives.Source {
             old ->
                 signals
                     .answers(
+                        target,
                         queries -> queries.outcomes(target, LatencyCapacity.STEP_SECONDS, latency),
                         lastDays(now))
                     .thenApply(history -> LatencyCapacity.of(history, serviceLevel, latency)))
@@ -120,6 +121,7 @@ public final class PrometheusObjectives implements Objectives.Source {
         old ->
             signals
                 .answers(
+                    target,
                     queries ->
                         queries.latencies(target, LatencyCapacity.STEP_SECONDS, latency.percent()),
                     lastDays(now))

@@ -49,6 +49,7 @@ public final class PrometheusSignals
   private final SignalReader signals;
   private final NodeReader nodes;
   private final ScrapeIntervals intervals;
+  private final ConventionFinder conventions;
   private final Duration soon;
   private final Scheduler scheduler;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
@@ -70,6 +71,7 @@ public final class PrometheusSignals
     this.signals = new SignalReader(prometheus, settings);
     this.nodes = new NodeReader(client, settings);
     this.intervals = new ScrapeIntervals(prometheus);
+    this.conventions = new ConventionFinder(prometheus);
     this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
 
@@ -91,21 +93,31 @@ public final class PrometheusSignals
       ScalingTarget target, Duration warmUp, Instant now) {
     boolean due = intervals.isDue(target.app(), now);
     Uni<PrometheusAnswer> all =
-        client.inDialect(
-            dialect -> {
-              Map<String, String> queries =
-                  signals.queries(target, intervals.spans(target.app()), dialect, warmUp);
-              ScrapeIntervals.query(LoadQueries.of(prometheus.series(), target, dialect))
-                  .filter(query -> due)
-                  .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
-              return signals.ask(client, List.of("the signals"), queries, now);
-            });
+        conventions
+            .current(client, target, now)
+            .onFailure()
+            .recoverWithItem(() -> conventions.known(target.app()))
+            .flatMap(
+                series ->
+                    client.inDialect(
+                        dialect -> {
+                          WindowReader.Load load =
+                              new WindowReader.Load(target, series, intervals.spans(target.app()));
+                          Map<String, String> queries = signals.queries(load, dialect, warmUp);
+                          ScrapeIntervals.query(load.queries(dialect))
+                              .filter(query -> due)
+                              .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
+                          return signals.ask(client, List.of("the signals"), queries, now);
+                        }));
     return signals
         .orNothing("the signals", all)
         .map(
             answer -> {
               if (due) {
                 intervals.learn(target.app(), answer, now);
+              }
+              if (Double.isNaN(answer.value(Signal.REQUEST_RATE.label()))) {
+                conventions.doubt(target.app());
               }
               return signals.reading(target, answer, now);
             })
@@ -153,23 +165,21 @@ public final class PrometheusSignals
    * @param grid at most 11,000 points, the limit of Prometheus
    */
   public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
-    return background
-        .run((slow, dialect) -> history(slow, queries(dialect).usage(target), grid))
-        .subscribeAsCompletionStage();
+    return history(target, queries -> queries.usage(target), grid).subscribeAsCompletionStage();
   }
 
   /** Reads the rate of one replica and its latency; fails like {@link #usage}. */
   public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
     return answers(
+        target,
         queries -> queries.latencies(target, grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT),
         grid);
   }
 
   /** Reads a history of how replicas answered. */
   CompletionStage<UsageHistory> answers(
-      Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
-    return background
-        .run((slow, dialect) -> history(slow, asked.apply(queries(dialect)), grid))
+      ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
+    return history(target, asked, grid)
         .onFailure()
         .invoke(
             failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
@@ -183,7 +193,20 @@ public final class PrometheusSignals
         .subscribeAsCompletionStage();
   }
 
-  private static Uni<UsageHistory> history(
+  private Uni<UsageHistory> history(
+      ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
+    return background.run(
+        (slow, dialect) ->
+            ConventionFinder.within(slow, prometheus.series(), target, grid)
+                .flatMap(
+                    series ->
+                        columns(
+                            slow,
+                            asked.apply(new SignalQueries(prometheus, series, settings, dialect)),
+                            grid)));
+  }
+
+  private static Uni<UsageHistory> columns(
       QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
     List<Uni<Map.Entry<Usage, double[]>>> columns =
         asked.entrySet().stream()

@@ -28,7 +28,10 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
     Map<String, String> queries = new LinkedHashMap<>();
     load.sumOfCounters(counter -> PromQl.lastRate(counter, spans, dialect))
         .ifPresent(query -> queries.put(CEILING, query));
-    load.ofCounters(counter -> PromQl.reporters(counter, spans, dialect))
+    queries.putAll(
+        OfferedLoad.queries(
+            load, counter -> PromQl.lastRate(counter, spans, dialect), spans.memorySeconds()));
+    load.ofReporters(counter -> PromQl.reporters(counter, spans, dialect))
         .ifPresent(query -> queries.put(REPORTERS, query));
     return queries;
   }
@@ -43,17 +46,30 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
     MetricsWindow window = answer.window(names, grid);
     double[] rates = SampleSeries.sum(answer.series(names.requestCounter()), grid);
     int[] reporters = new int[rates.length];
-    if (answer.series(CEILING).isEmpty()) {
+    if (answer.series(CEILING).isEmpty() && answer.series(REPORTERS).isEmpty()) {
       Arrays.setAll(reporters, i -> Double.isNaN(rates[i]) ? 0 : 1);
       return new ScrapedLoad(window, reporters);
     }
     double[] ceilings = SampleSeries.sum(answer.series(CEILING), grid);
     double[] counts = SampleSeries.sum(answer.series(REPORTERS), grid);
+    double[] more =
+        OfferedLoad.beyondAnswers(
+            answer, grid, window.column(Series.RESPONSE_TIME).orElse(new double[rates.length]));
+    // In a sum of aliases, a missing value is a gap of one of them.
+    boolean alone = answer.series(CEILING).size() <= 1;
     double last = rateBefore;
     for (int i = 0; i < rates.length; i++) {
       reporters[i] = (int) counts[i];
-      double nearest = Math.max(Double.isNaN(rates[i]) ? 0 : rates[i], last);
-      double ceiling = reporters[i] == 0 ? Double.NaN : ceilings[i];
+      double nearest = Math.max(more[i] + (Double.isNaN(rates[i]) ? 0 : rates[i]), last);
+      // Reporters without a series of the load have had only requests that are left out.
+
+      double ceiling =
+          reporters[i] == 0
+              ? Double.NaN
+              : more[i]
+                  + (Double.isNaN(ceilings[i]) && Double.isNaN(rates[i]) && alone
+                      ? 0
+                      : ceilings[i]);
       rates[i] = Double.isNaN(last) ? ceiling : Math.min(ceiling, nearest);
       last = Double.isNaN(rates[i]) ? last : rates[i];
     }

@@ -4,15 +4,19 @@ import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.LoadSources;
+import io.productify.optimizer.metrics.load.Selector;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Names and labels of an application's load series in Prometheus.
@@ -108,5 +112,31 @@ public record SeriesSettings(
             label ->
                 all.add(new LabelMatcher(label, "=~", PromQl.literal(identity.namespace()) + "|")));
     return all;
+  }
+
+  /** Returns these settings with only one source. */
+  SeriesSettings with(LoadSource source) {
+    return new SeriesSettings(
+        appLabel,
+        matchers,
+        names,
+        appAliases,
+        new LoadSources(List.of(source), sources.queryAllowed()));
+  }
+
+  /** Returns the series of a counter with those that a policy's negative matchers leave out. */
+  static Selector withoutNegative(Identity identity, Selector counter) {
+    List<LabelMatcher> kept = new ArrayList<>(counter.matchers());
+    identity.matchers().stream().filter(LabelMatcher::isNegative).forEach(kept::remove);
+    return new Selector(counter.metric(), kept);
+  }
+
+  /** Returns an expression of a counter or, if that has no result, of those series too. */
+  static String orWithoutNegative(
+      Identity identity, Selector counter, Function<Selector, String> expression) {
+    return Stream.of(counter, withoutNegative(identity, counter))
+        .distinct()
+        .map(expression)
+        .collect(Collectors.joining(" or ", "(", ")"));
   }
 }

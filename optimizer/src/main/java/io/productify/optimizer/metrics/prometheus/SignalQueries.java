@@ -8,7 +8,6 @@ import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.metrics.load.Selector;
 import java.time.Duration;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +33,17 @@ final class SignalQueries {
   private final int rateWindowSeconds;
 
   SignalQueries(PrometheusSettings prometheus, SignalSettings settings, Dialect dialect) {
+    this(prometheus, prometheus.series(), settings, dialect);
+  }
+
+  /** Creates the queries for the conventions that an application was found in. */
+  SignalQueries(
+      PrometheusSettings prometheus,
+      SeriesSettings series,
+      SignalSettings settings,
+      Dialect dialect) {
     this.settings = settings;
-    this.series = prometheus.series();
+    this.series = series;
     this.dialect = dialect;
     this.rateWindowSeconds = prometheus.window().rateWindowSeconds();
   }
@@ -105,26 +113,17 @@ final class SignalQueries {
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
   Map<Usage, String> latencies(ScalingTarget target, int stepSeconds, double percent) {
     int span = Math.max(stepSeconds, rateWindowSeconds);
-    String scrapes =
-        new NomadSeries(target)
-            .ofTask(
-                MetricNames.ALLOCS_CPU_ALLOCATED,
-                tasks -> "count_over_time(%s[%ds])".formatted(tasks, span));
-    String allocations =
-        target.task().isEmpty() ? "max by (alloc_id) (%s)".formatted(scrapes) : scrapes;
-    // The higher of two counts, because a Nomad client that is not scraped hides its allocations.
-    Map<String, String> counts = new LinkedHashMap<>();
-    counts.put("allocations", "sum(%1$s) / max(%1$s)".formatted(allocations));
-    instances(target, "").ifPresent(query -> counts.put("instances", query));
-    String meanReplicas = "(max(%s) and count(%s))".formatted(PromQl.together(counts), scrapes);
     LoadQueries load = load(target);
+    String meanReplicas = new ReplicaCounts(target, load, span).mean(instances(target, ""));
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
     queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), meanReplicas));
     if (load instanceof DefaultSeriesQueries) {
       Selector buckets =
           own(settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target);
       queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, percent / 100, span, dialect));
+      queries.put(Usage.LATENCY_FLOOR, PromQl.latencyFloor(buckets, percent / 100, span));
     }
+    load.latencyFloor(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_FLOOR, query));
     load.latency(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
     return queries;
   }
@@ -144,7 +143,13 @@ final class SignalQueries {
             errors ->
                 queries.put(
                     Usage.FAILED_SHARE, "%s / %s".formatted(errors, load.requestRate(span))));
+    load.refusedOrAbandonedRate(span)
+        .ifPresent(
+            rate ->
+                queries.put(
+                    Usage.UNANSWERED_SHARE, "%s / %s".formatted(rate, load.rateOfAll(span))));
     if (latency.isEmpty()) {
+      queries.remove(Usage.LATENCY_FLOOR);
       queries.remove(Usage.LATENCY_SECONDS);
       load.responseTime(span)
           .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
@@ -226,7 +231,7 @@ final class SignalQueries {
 
   private void application(Map<Signal, String> queries, ScalingTarget target, int span) {
     LoadQueries load = load(target);
-    queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.requestRate(span)));
+    queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.rateOfAll(span)));
     load.responseTime(span)
         .ifPresent(seconds -> queries.put(Signal.RESPONSE_MS, "1000 * " + seconds));
     settings

@@ -43,12 +43,12 @@ final class SignalReader {
   }
 
   /** Returns the queries by their names. */
-  Map<String, String> queries(
-      ScalingTarget target, RateSpans spans, Dialect dialect, Duration warmUp) {
-    SignalQueries written = new SignalQueries(prometheus, settings, dialect);
+  Map<String, String> queries(WindowReader.Load load, Dialect dialect, Duration warmUp) {
+    ScalingTarget target = load.target();
+    SignalQueries written = new SignalQueries(prometheus, load.series(), settings, dialect);
     Map<String, String> queries = new LinkedHashMap<>();
     written
-        .of(target, spans.seconds(), warmUp)
+        .of(target, load.spans().seconds(), warmUp)
         .forEach((signal, text) -> queries.put(signal.label(), text));
     written.newestSample(target).ifPresent(query -> queries.put(MEASURED_AT, query));
     queries.put(JOBS, written.jobs(target));

@@ -1,11 +1,13 @@
 package io.productify.optimizer.metrics.prometheus;
 
-import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.Endings;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import io.productify.optimizer.metrics.load.LoadSource.ResponseTime;
+import io.productify.optimizer.metrics.load.Naming;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -21,43 +22,58 @@ import java.util.stream.Stream;
  * name labels with {@code or}. A sum has no labels, so at each moment the first one with data wins:
  * no request counts twice, and the history goes on when a program changes its names.
  */
-record SourceQueries(SeriesSettings settings, LoadSource source, Identity identity, Dialect dialect)
+record SourceQueries(
+    SeriesSettings settings, LoadSource source, ScalingTarget target, Dialect dialect)
     implements LoadQueries {
 
-  /** The label that tells the units of a bucket's bound in a second. */
-  static final String UNITS = "units";
-
-  /** A convention, and the matchers that select the application by one of its name labels. */
-  private record Candidate(Convention convention, List<LabelMatcher> matchers) {
-
-    Selector requests() {
-      return convention.requests().where(matchers);
-    }
+  /** Returns the series of each convention and name label, in the order in which they are tried. */
+  List<SourceSeries> candidates() {
+    return source.conventions().stream().flatMap(this::series).toList();
   }
 
-  private Stream<Candidate> candidates() {
-    return source.conventions().stream()
-        .flatMap(
-            convention ->
-                convention.nameLabels().stream()
-                    .map(label -> settings.matchersOf(identity, label, convention.namespaceLabel()))
-                    .map(matchers -> new Candidate(convention, matchers)));
+  /** Returns the series of the application under each name label of a convention. */
+  Stream<SourceSeries> series(Convention convention) {
+    return convention
+        .naming()
+        .eachLabel()
+        .map(
+            naming -> {
+              String label = naming.labels().get(0);
+              List<LabelMatcher> matchers =
+                  settings.matchersOf(target.identity(), label, naming.namespaceLabel());
+              matchers.set(
+                  0, new LabelMatcher(label, "=~", naming.valueOf(matchers.get(0).value())));
+              matchers.addAll(naming.further());
+              boolean ofService =
+                  label.equals(Naming.EXPORTED + "service")
+                      || (source.perReplica() && naming.serviceIsName());
+              ScrapeTargets targets =
+                  ofService ? ScrapeTargets.ANY.behindServices() : ScrapeTargets.ANY;
+              return new SourceSeries(
+                  convention.with(naming),
+                  matchers,
+                  targets.namedBy(label),
+                  dialect,
+                  target.refusalsApart());
+            });
   }
 
-  private Optional<String> firstWithData(Function<Candidate, Optional<String>> query) {
-    List<String> queries = candidates().map(query).flatMap(Optional::stream).toList();
-    return queries.isEmpty()
-        ? Optional.empty()
-        : Optional.of("(" + String.join(" or ", queries) + ")");
-  }
-
-  private String sumOfRates(Selector counter, int span) {
-    return "sum(%s)".formatted(PromQl.rate(counter, span, dialect));
+  Optional<String> firstWithData(Function<SourceSeries, Optional<String>> query) {
+    return candidates().stream()
+        .map(query)
+        .flatMap(Optional::stream)
+        .reduce("%s or on () %s"::formatted)
+        .map("(%s)"::formatted);
   }
 
   @Override
   public String requestRate(int span) {
-    return firstWithData(each -> Optional.of(sumOfRates(each.requests(), span))).orElseThrow();
+    return sumOfCounters(counter -> PromQl.rate(counter, span, dialect)).orElseThrow();
+  }
+
+  @Override
+  public String rateOfAll(int span) {
+    return firstWithData(each -> Optional.of(each.sumOfRates(each.requests(), span))).orElseThrow();
   }
 
   @Override
@@ -72,20 +88,24 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
   }
 
   /** Returns the seconds that are spent on answers, per second. */
-  private String seconds(Candidate candidate, ResponseTime time, int span) {
-    Selector series = time.series().where(candidate.matchers());
+  private static String seconds(SourceSeries each, ResponseTime time, int span) {
+    List<Selector> series = time.series().stream().map(each::ofLoad).toList();
     String spent =
         time.histogram()
-            ? sumOfRates(series.part("_sum"), span)
-            : "avg(%s > 0) * %s".formatted(PromQl.selector(series), answers(candidate, time, span));
+            ? each.sumOfRates(series.get(0).part("_sum"), span)
+            : PromQl.sumOf(
+                    series.stream()
+                        .map(gauge -> "avg(%s > 0)".formatted(PromQl.selector(gauge)))
+                        .toList())
+                + " * "
+                + answers(each, time, span);
     return inSeconds(spent, time);
   }
 
-  private String answers(Candidate candidate, ResponseTime time, int span) {
-    return sumOfRates(
-        time.histogram()
-            ? time.series().where(candidate.matchers()).part("_count")
-            : candidate.requests(),
+  private static String answers(SourceSeries each, ResponseTime time, int span) {
+    return each.sumOfRates(
+        each.ofLoad(
+            time.histogram() ? time.series().get(0).part("_count") : each.convention().requests()),
         span);
   }
 
@@ -94,26 +114,61 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
   }
 
   @Override
-  public Optional<String> errorRate(int span) {
-    return firstWithData(candidate -> errorRate(candidate, span));
+  public Optional<String> withoutWork(Function<Selector, String> rate) {
+    return firstWithData(
+        each -> each.sumOf(each.convention().requests(), each.withoutWork(), rate));
+  }
+
+  @Override
+  public Optional<String> secondsWithoutWork(int span) {
+    return firstWithData(
+        each ->
+            each.histogram()
+                .flatMap(
+                    time ->
+                        Stream.of("_sum", "_count")
+                            .flatMap(
+                                part ->
+                                    each
+                                        .sumOf(
+                                            time.series().get(0).part(part),
+                                            each.withoutWork(),
+                                            series -> PromQl.rate(series, span, dialect))
+                                        .stream())
+                            .reduce("%s / %s"::formatted)
+                            .map(mean -> inSeconds(mean, time))));
+  }
+
+  @Override
+  public Optional<String> unanswered(Function<Selector, String> rate) {
+    return firstWithData(
+        each -> each.unanswered(counter -> each.sum(rate.apply(counter)), List.of()));
   }
 
   /** A counter of errors appears with the first error, so requests without one mean none. */
-  private Optional<String> errorRate(Candidate candidate, int span) {
-    List<Selector> errors = candidate.convention().errors();
-    boolean dotted =
-        errors.stream()
-            .flatMap(each -> each.matchers().stream())
-            .anyMatch(LabelMatcher::hasDottedLabel);
-    if (errors.isEmpty() || (dotted && !dialect.dottedLabels())) {
-      return Optional.empty();
-    }
-    String rates =
-        errors.stream()
-            .map(each -> PromQl.rate(each.where(candidate.matchers()), span, dialect))
-            .collect(Collectors.joining(" or "));
-    return Optional.of(
-        "sum(%s) or 0 * %s".formatted(rates, sumOfRates(candidate.requests(), span)));
+  @Override
+  public Optional<String> errorRate(int span) {
+    return firstWithData(
+        each ->
+            each.sumOf(each.endings().errors(), series -> PromQl.rate(series, span, dialect))
+                .filter(any -> each.countsErrors())
+                .map(
+                    errors ->
+                        "%s or 0 * %s".formatted(errors, each.sumOfRates(each.requests(), span))));
+  }
+
+  @Override
+  public Optional<String> refusedOrAbandonedRate(int span) {
+    return firstWithData(
+        each ->
+            each.sumOf(
+                    Stream.concat(
+                            each.refused().stream()
+                                .map(status -> each.convention().requests().where(List.of(status))),
+                            each.endings().abandoned().stream())
+                        .toList(),
+                    series -> PromQl.rate(series, span, dialect))
+                .filter(any -> each.countsErrors()));
   }
 
   @Override
@@ -123,60 +178,42 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
             inSeconds(PromQl.latency(series.part("_bucket"), percent / 100, span, dialect), time));
   }
 
-  private Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
-    return firstWithData(each -> histogram(each, query));
-  }
-
-  private static Optional<String> histogram(
-      Candidate candidate, BiFunction<Selector, ResponseTime, String> query) {
-    return candidate
-        .convention()
-        .responseTime()
-        .filter(ResponseTime::histogram)
-        .map(time -> query.apply(time.series().where(candidate.matchers()), time));
-  }
-
-  /** Conventions may have other bounds, so the first with any bucket gives all of them. */
   @Override
-  public Optional<String> buckets(int span) {
-    return candidates()
-        .flatMap(
-            each ->
-                histogram(
-                    each,
-                    (series, time) ->
-                        "label_replace(sum by (le) (%s),\"%s\",\"%d\",\"\",\"\")"
-                            .formatted(
-                                PromQl.rate(series.part("_bucket"), span, dialect),
-                                UNITS,
-                                time.unitsPerSecond()))
-                    .stream())
-        .reduce("%s or on () %s"::formatted);
-  }
-
-  @Override
-  public Optional<String> nativeSlowShare(int span, double seconds) {
+  public Optional<String> latencyFloor(int span, double percent) {
     return ofHistogram(
-            (series, time) ->
-                PromQl.nativeShareAbove(series, seconds * time.unitsPerSecond(), span))
-        .filter(any -> dialect.nativeHistograms());
+        (series, time) ->
+            inSeconds(PromQl.latencyFloor(series.part("_bucket"), percent / 100, span), time));
   }
 
-  /** A replica takes its share if it has half the rate of the busiest one. */
+  /** Returns a query of the histogram of the load; empty without one. */
+  Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
+    return firstWithData(
+        each -> each.histogram().map(time -> query.apply(each.ofLoad(time.series().get(0)), time)));
+  }
+
+  /** Returns the number of replicas that take their share: half the rate of the busiest one. */
+  Optional<String> serving(int span) {
+    return source.perReplica()
+        ? ofCounters(requests -> PromQl.sharing(PromQl.rate(requests, span, dialect)))
+        : ready("min");
+  }
+
   @Override
-  public Optional<String> serving(int span) {
-    if (source.perReplica()) {
-      return ofCounters(requests -> PromQl.sharing(PromQl.rate(requests, span, dialect)));
-    }
+  public Optional<String> ready(String ofProxies) {
     return firstWithData(
         each ->
             each.convention()
                 .ready()
                 .map(
                     gauge ->
-                        "min(sum by (instance) (%s))"
+                        "%s(%s)"
                             .formatted(
-                                PromQl.selector(gauge.where(each.matchers().subList(0, 1))))));
+                                ofProxies,
+                                each.targets()
+                                    .sumBy(
+                                        PromQl.REPORTER_LABELS,
+                                        PromQl.selector(
+                                            gauge.where(each.matchers().subList(0, 1)))))));
   }
 
   @Override
@@ -185,8 +222,26 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
   }
 
   @Override
+  public Optional<String> ofReporters(Function<Selector, String> expression) {
+    return ofCounters(
+        counter -> SeriesSettings.orWithoutNegative(target.identity(), counter, expression));
+  }
+
+  @Override
+  public Optional<String> sumOfCounters(Function<Selector, String> expression) {
+    return firstWithData(
+        each -> Optional.of(each.sum(expression.apply(each.ofLoad(each.convention().requests())))));
+  }
+
+  @Override
   public boolean isCountedByProxy() {
     return !source.perReplica();
+  }
+
+  @Override
+  public List<String> blindSpots() {
+    SourceSeries first = candidates().get(0);
+    return (first.countsErrors() ? first.endings() : Endings.UNKNOWN).blindSpots();
   }
 
   @Override
@@ -198,15 +253,14 @@ record SourceQueries(SeriesSettings settings, LoadSource source, Identity identi
   public String remedy() {
     List<String> labels =
         source.conventions().stream()
-            .flatMap(each -> each.nameLabels().stream())
+            .flatMap(each -> each.naming().labels().stream())
             .distinct()
             .toList();
-    List<LabelMatcher> all =
-        settings.matchersOf(identity, labels.get(0), source.conventions().get(0).namespaceLabel());
+    List<LabelMatcher> all = candidates().get(0).matchers();
     List<LabelMatcher> further = all.subList(1, all.size());
     return "looked for %s in the label %s%s; check load and load_matchers in the policy: optimizer doctor lists the loads that Prometheus has"
         .formatted(
-            PromQl.quoted(identity.loadOrDefault().name()),
+            PromQl.quoted(target.identity().loadOrDefault().name()),
             String.join(" or ", labels),
             further.isEmpty() ? "" : ", with " + LabelMatcher.text(further));
   }

@@ -27,7 +27,7 @@ final class WindowReader {
 
   private final QueryApi client;
   private final BackgroundClient background;
-  private final SeriesSettings series;
+
   private final WindowCache windows;
   private final Uni<Void> patience;
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
@@ -35,7 +35,11 @@ final class WindowReader {
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /** The load of an application, and the ranges of its rates. */
-  private record Load(ScalingTarget target, RateSpans spans) {
+  record Load(ScalingTarget target, SeriesSettings series, RateSpans spans) {
+    LoadQueries queries(Dialect dialect) {
+      return LoadQueries.of(series, target, dialect);
+    }
+
     String app() {
       return target.app();
     }
@@ -48,16 +52,16 @@ final class WindowReader {
       QueryApi.Connector connector) {
     this.client = client;
     this.background = background;
-    this.series = settings.series();
+
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
     this.patience =
         connector.delay(Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2));
   }
 
-  Uni<ScrapedLoad> read(ScalingTarget target, TimeGrid whole, RateSpans spans) {
+  Uni<ScrapedLoad> read(Load load, TimeGrid whole) {
     if (windows.isAheadOf(whole)) {
-      List<String> requests = LoadQueries.of(series, target, client.dialect()).counterNames();
+      List<String> requests = load.queries(client.dialect()).counterNames();
       return Uni.createFrom()
           .failure(
               new MetricsUnavailableException(
@@ -65,8 +69,9 @@ final class WindowReader {
                       + requests.get(0),
                   requests));
     }
-    Load load = new Load(target, spans);
-    TimeGrid part = windows.toRead(load.app(), whole, spans.memorySteps(whole.stepSeconds()) - 1);
+
+    TimeGrid part =
+        windows.toRead(load.app(), whole, load.spans().memorySteps(whole.stepSeconds()) - 1);
     if (part.equals(whole)) {
       return readWhole(load, whole);
     }
@@ -79,12 +84,8 @@ final class WindowReader {
                     .orElseGet(() -> readWhole(load, whole)));
   }
 
-  /** Reads the whole window again, because its rates need another range. */
-  Uni<ScrapedLoad> readAgain(ScalingTarget target, TimeGrid whole, RateSpans spans) {
-    return readWhole(new Load(target, spans), whole);
-  }
-
-  private Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
+  /** Reads the whole window, as when its rates need another range. */
+  Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
     Uni<ScrapedLoad> atOnce = query(load, whole).invoke(read -> windows.keep(load.app(), read));
     if (whole.length() <= NEWEST_POINTS) {
       return atOnce;
@@ -138,7 +139,8 @@ final class WindowReader {
   }
 
   private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid, Dialect dialect) {
-    LoadQueries ofLoad = LoadQueries.of(series, load.target(), dialect);
+    LoadQueries ofLoad = load.queries(dialect);
+    SeriesSettings series = load.series();
     Map<String, String> queries = new LinkedHashMap<>();
     ofLoad
         .window(load.spans().seconds())

@@ -12,8 +12,12 @@ public enum Fault {
   SLOW_DEPENDENCY,
   /** A dependency takes only so many requests per second from all replicas together. */
   SHARED_LIMIT,
-  /** So many more requests per second cost no work, as those that a rate limiter answers. */
+  /** So many more requests per second get a 200 without work, as from a cache. */
   FREE_REQUESTS,
+  /** So many more requests per second get a 429 from a rate limiter. */
+  RATE_LIMITED,
+  /** So many more requests per second get a 404 without work. */
+  SCAN,
   /** So many replicas crash, and the orchestrator replaces them. */
   REPLICA_CRASH,
   /** The cluster has no room for another replica. */

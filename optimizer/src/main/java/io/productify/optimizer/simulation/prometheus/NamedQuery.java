@@ -29,7 +29,7 @@ record NamedQuery(String name, String text, boolean labelled) {
     int from = 0;
     for (int i = 0; i <= promQl.length(); i++) {
       if (i == promQl.length() || (depth == 0 && promQl.startsWith(OR, i))) {
-        String part = promQl.substring(from, i);
+        String part = promQl.substring(from, i).replaceFirst("^on \\(\\) ", "");
         Matcher named = LABELLED.matcher(part);
         NamedQuery query =
             named.matches()

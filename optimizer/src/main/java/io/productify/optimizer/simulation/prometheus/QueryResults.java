@@ -7,10 +7,12 @@ import static io.productify.optimizer.simulation.prometheus.Scrapes.SECONDS;
 
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.simulation.prometheus.Scrapes.Gauge;
+import io.productify.optimizer.simulation.service.Traffic;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -28,34 +30,74 @@ record QueryResults(Scrapes scrapes) {
   /** Memory use that triggers no default threshold. */
   private static final double QUIET_MEMORY_PERCENT = 25;
 
+  /** The counter of requests has so many series. */
+  private static final int STATUSES = 5;
+
+  /** The series of the load (200, 500 and 499), each from a function of the counters. */
+  private static final List<ToDoubleFunction<IntToDoubleFunction>> STATUSES_OF_LOAD =
+      List.of(
+          of ->
+              of.applyAsDouble(REQUESTS)
+                  - of.applyAsDouble(FAILED)
+                  - of.applyAsDouble(Scrapes.ABANDONED),
+          of -> of.applyAsDouble(FAILED),
+          of -> of.applyAsDouble(Scrapes.ABANDONED));
+
   /** A series of a result: its value by the epoch second, {@code NaN} where it has none. */
   record Result(Map<String, String> labels, LongToDoubleFunction value) {}
 
   List<Result> of(NamedQuery query) {
     int span = query.span();
     return switch (query.name()) {
+      // Traefik's router, by the label service.
+      case "convention 1" ->
+          one(
+              at ->
+                  scrapes.sum(
+                      proxy -> Double.isNaN(proxy[REQUESTS].at(at)) ? Double.NaN : STATUSES));
       case "pfy_total_requests",
           "pfy_response_time_seconds_count",
-          "traefik_router_requests_total",
-          "outcome_requests",
-          "backfill_requests" ->
+          "traefik_router_requests_total" ->
           one(at -> scrapes.rate(REQUESTS, at, span));
+      case "outcome_requests" -> new StatusResults(scrapes).newest(query);
+      case "backfill_requests" -> new StatusResults(scrapes).byRates(span);
+      case "without_work" ->
+          one(
+              query.text().contains("irate")
+                  ? lastRates(query, List.of(of -> of.applyAsDouble(Scrapes.NOT_FOUND)))
+                  : at -> scrapes.rate(Scrapes.NOT_FOUND, at, span));
+      case "without_work_seconds" ->
+          one(
+              at ->
+                  scrapes.rate(Scrapes.NOT_FOUND, at, span) > 0
+                      ? Traffic.NO_WORK_SECONDS
+                      : Double.NaN);
+      case "unanswered share" -> one(at -> unansweredShare(at, span));
+      case "response time" -> one(at -> perRequest(SECONDS, at, span));
       case "pfy_response_time_seconds_sum" -> one(at -> scrapes.rate(SECONDS, at, span));
       case "pfy_executor_queue_waiting" ->
           one(at -> scrapes.has(Gauge.WAITING) ? gauge(Gauge.WAITING, at) : Double.NaN);
-      case "ceiling" -> one(ceiling(query));
+      case "ceiling" ->
+          one(
+              lastRates(
+                  query,
+                  scrapes.setup().coarse()
+                      ? List.of(of -> of.applyAsDouble(REQUESTS))
+                      : STATUSES_OF_LOAD));
       case "reporters" -> one(at -> reporters(at, span));
       case "scrape_interval" -> one(at -> scrapes.setup().coarse() ? 1 : scrapeInterval(at));
-      case "outcome_errors", "backfill_errors" -> one(at -> scrapes.rate(FAILED, at, span));
-      case "outcome_seconds" -> one(at -> perRequest(SECONDS, at, span));
-      case "outcome_buckets", "backfill_buckets" -> buckets(span);
+      case "outcome_mean", "backfill_mean" ->
+          one(quotient(rateOrLate(query, SECONDS), rateOrLate(query, REQUESTS)));
+      case "outcome_buckets", "backfill_buckets" -> buckets(query);
       case "outcome_serving" -> one(this::serving);
       case "outcome_complete" -> one(complete(query));
       case "outcome_replaced" -> one(replaced((int) query.number("offset (\\d+)s")));
       case "replica rate" -> one(at -> scrapes.rate(REQUESTS, at, span) / meanReplicas(at, span));
       case "failed share" -> one(at -> perRequest(FAILED, at, span));
       case "response seconds" -> one(at -> 1000 * perRequest(SECONDS, at, span));
-      case "latency seconds" -> one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span));
+      case "latency seconds" ->
+          one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span, true));
+      case "latency floor" -> one(quantile(query.number("([\\d.]+) \\* max"), span, false));
       case MetricNames.ALLOCS_CPU_ALLOCATED -> whileKnown(Gauge.ALLOCATIONS, CPU_MHZ);
       case MetricNames.ALLOCS_MEMORY_ALLOCATED -> whileKnown(Gauge.ALLOCATIONS, MEMORY_BYTES);
       case "average cpu", "max cpu" -> one(at -> gauge(Gauge.CPU_PERCENT, at));
@@ -91,21 +133,48 @@ record QueryResults(Scrapes scrapes) {
    * With a scrape to spare, the query takes the higher of {@code rate} and {@code irate} for each
    * status.
    */
-  private LongToDoubleFunction ceiling(NamedQuery query) {
+  private LongToDoubleFunction lastRates(
+      NamedQuery query, List<ToDoubleFunction<IntToDoubleFunction>> statuses) {
     int memory = (int) query.number("irate\\(.*?\\[(\\d+)s]");
     int span = (int) query.number("\\[(\\d+)s]\\) > \\(");
     return at ->
         scrapes.sum(
             proxy -> {
-              double last = lastRate(proxy[REQUESTS], at, memory);
-              double more = span == 0 ? Double.NaN : proxy[REQUESTS].rate(at, span) - last;
-              if (Double.isNaN(more)) {
-                return last;
+              double sum = 0;
+              for (ToDoubleFunction<IntToDoubleFunction> status : statuses) {
+                double last = status.applyAsDouble(counter -> lastRate(proxy[counter], at, memory));
+                double mean =
+                    span == 0
+                        ? Double.NaN
+                        : status.applyAsDouble(counter -> proxy[counter].rate(at, span));
+                sum += mean > last ? mean : last;
               }
-              double moreFailed =
-                  proxy[FAILED].rate(at, span) - lastRate(proxy[FAILED], at, memory);
-              return last + Math.max(0, more - moreFailed) + Math.max(0, moreFailed);
+              return sum;
             });
+  }
+
+  private double unansweredShare(long at, int span) {
+    IntToDoubleFunction rate = counter -> scrapes.rate(counter, at, span);
+    return IntStream.of(Scrapes.REFUSED, Scrapes.ABANDONED).mapToDouble(rate).sum()
+        / IntStream.of(REQUESTS, Scrapes.REFUSED, Scrapes.NOT_FOUND).mapToDouble(rate).sum();
+  }
+
+  /** Returns the sum of the rates over the first range of a query, or else over its second. */
+  private LongToDoubleFunction rateOrLate(NamedQuery query, int counter) {
+    int span = query.span();
+    int lateSpan = (int) query.number(" or rate\\(.*?\\[(\\d+)s]");
+    return at ->
+        scrapes.setup().coarse()
+            ? scrapes.rate(counter, at, span)
+            : scrapes.sum(
+                proxy ->
+                    proxy[counter].rate(
+                        at, Double.isNaN(proxy[counter].rate(at, span)) ? lateSpan : span));
+  }
+
+  private static LongToDoubleFunction quotient(
+      LongToDoubleFunction sum, LongToDoubleFunction count) {
+    return at -> sum.applyAsDouble(at) / count.applyAsDouble(at);
   }
 
   private double reporters(long at, int span) {
@@ -175,10 +244,16 @@ record QueryResults(Scrapes scrapes) {
   }
 
   private double meanReplicas(long at, int span) {
-    return scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN);
+    int step = span / 5;
+    return LongStream.iterate(at - at % step, point -> point >= at - span, point -> point - step)
+        .mapToDouble(this::serving)
+        .filter(Double::isFinite)
+        .average()
+        .orElseGet(
+            () -> scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN));
   }
 
-  private List<Result> buckets(int span) {
+  private List<Result> buckets(NamedQuery query) {
     double[] bounds = scrapes.bounds();
     return IntStream.range(0, bounds.length == 0 ? 0 : bounds.length + 1)
         .mapToObj(
@@ -189,14 +264,14 @@ record QueryResults(Scrapes scrapes) {
                         i < bounds.length ? Double.toString(bounds[i]) : "+Inf",
                         "units",
                         "1"),
-                    at -> scrapes.rate(i < bounds.length ? FIRST_BUCKET + i : REQUESTS, at, span)))
+                    rateOrLate(query, i < bounds.length ? FIRST_BUCKET + i : REQUESTS)))
         .toList();
   }
 
   /**
    * Returns {@code histogram_quantile}: linear within a bucket, and at most the last finite bound.
    */
-  private LongToDoubleFunction quantile(double share, int span) {
+  private LongToDoubleFunction quantile(double share, int span, boolean interpolated) {
     double[] bounds = scrapes.bounds();
     return at -> {
       double rank = share * scrapes.rate(REQUESTS, at, span);
@@ -205,7 +280,8 @@ record QueryResults(Scrapes scrapes) {
       for (int i = 0; i < bounds.length; i++) {
         double within = scrapes.rate(FIRST_BUCKET + i, at, span);
         if (!(within < rank)) {
-          return lower + (bounds[i] - lower) * (rank - below) / (within - below);
+          return lower
+              + (interpolated ? 1 : 0) * (bounds[i] - lower) * (rank - below) / (within - below);
         }
         below = within;
         lower = bounds[i];

@@ -23,7 +23,10 @@ public final class Scrapes {
 
   static final int FAILED = 1;
   static final int SECONDS = 2;
-  static final int FIRST_BUCKET = 3;
+  static final int ABANDONED = 3;
+  static final int REFUSED = 4;
+  static final int NOT_FOUND = 5;
+  static final int FIRST_BUCKET = 6;
 
   /** The gauges of the orchestrator and the replicas. */
   enum Gauge {
@@ -93,7 +96,15 @@ public final class Scrapes {
   public void count(Traffic.Counted counted, int seconds) {
     double[] rates =
         Arrays.copyOf(
-            new double[] {counted.requests(), counted.failed(), counted.seconds()}, totals.length);
+            new double[] {
+              counted.requests(),
+              counted.failed(),
+              counted.seconds(),
+              counted.clientErrors().abandoned(),
+              counted.clientErrors().refused(),
+              counted.clientErrors().notFound()
+            },
+            totals.length);
     Arrays.fill(rates, FIRST_BUCKET, rates.length, Double.NaN);
     System.arraycopy(counted.within(), 0, rates, FIRST_BUCKET, counted.within().length);
     countedSeconds += seconds;

@@ -93,6 +93,16 @@ final class TimeSeries {
     return gap < EXTRAPOLATED * distance ? gap : distance / 2;
   }
 
+  /** Returns {@code last_over_time}. */
+  double last(long at, int span) {
+    for (int i = newest(at); i >= 0 && time(i) >= at - span; i--) {
+      if (!Double.isNaN(values[i])) {
+        return values[i];
+      }
+    }
+    return Double.NaN;
+  }
+
   /** Returns {@code irate} of a counter. */
   double lastRate(long at, int span) {
     return lastChange(at, span, true);

@@ -22,7 +22,11 @@ final class Clients {
     FAILED,
     /** A 502 or 503: no replica took it, or its replica stopped. */
     REFUSED,
-    /** A 499, which the proxy counts as no error. */
+    /** A 429 of a full replica. */
+    SHED,
+    /** A 499 of a client that no longer needs the answer. */
+    LEFT,
+    /** A 499 of a client that has waited too long. */
     TIMED_OUT
   }
 
@@ -31,18 +35,23 @@ final class Clients {
   private final double[] within = new double[BOUNDS.length];
   private double requests;
   private double failed;
+  private double abandoned;
+  private double refused;
+  private double notFound;
   private double seconds;
   private double sent;
   private double lost;
 
   void ended(Request request, End end, double at) {
-    count(1, at - request.sentAt());
+    count(end == End.SHED ? 0 : 1, at - request.sentAt());
+    refused += end == End.SHED ? 1 : 0;
+    abandoned += end == End.LEFT || end == End.TIMED_OUT ? 1 : 0;
     failed += end == End.FAILED || end == End.REFUSED ? 1 : 0;
-    if (end != End.ANSWERED && request.retriesLeft() > 0) {
+    if (end != End.ANSWERED && end != End.LEFT && request.retriesLeft() > 0) {
       retries.add(new Request(at + BACKOFF_SECONDS, request.retriesLeft() - 1));
     } else {
       sent++;
-      lost += end == End.REFUSED || end == End.TIMED_OUT ? 1 : 0;
+      lost += end == End.REFUSED || end == End.SHED || end == End.TIMED_OUT ? 1 : 0;
     }
   }
 
@@ -53,6 +62,12 @@ final class Clients {
     for (int i = 0; i < BOUNDS.length; i++) {
       within[i] += responseSeconds <= BOUNDS[i] ? number : 0;
     }
+  }
+
+  /** Counts the requests of a rate limiter and of a scanner. */
+  void countUnwanted(double limited, double scanned) {
+    refused += limited;
+    notFound += scanned;
   }
 
   /** Returns the time of the next retry; infinite if none waits. */
@@ -72,12 +87,16 @@ final class Clients {
                 requests / length,
                 failed / length,
                 seconds / length,
-                Arrays.stream(within).map(count -> count / length).toArray()),
+                Arrays.stream(within).map(count -> count / length).toArray(),
+                new Traffic.ClientErrors(abandoned / length, refused / length, notFound / length)),
             sent / length,
             lost / length);
     Arrays.fill(within, 0);
     requests = 0;
     failed = 0;
+    abandoned = 0;
+    refused = 0;
+    notFound = 0;
     seconds = 0;
     sent = 0;
     lost = 0;

@@ -38,7 +38,7 @@ final class Replica {
     } else if (queue.size() < profile.queue) {
       queue.add(request);
     } else {
-      clients.ended(request, End.REFUSED, request.sentAt());
+      clients.ended(request, profile.sheds ? End.SHED : End.REFUSED, request.sentAt());
     }
   }
 
@@ -57,7 +57,7 @@ final class Replica {
       if (done.doneAt() > deadline(done.request())) {
         clients.ended(done.request(), End.TIMED_OUT, deadline(done.request()));
       } else {
-        clients.ended(done.request(), work.fails() ? End.FAILED : End.ANSWERED, done.doneAt());
+        clients.ended(done.request(), work.end(), done.doneAt());
       }
       expire(done.doneAt());
       if (!queue.isEmpty()) {

@@ -17,7 +17,6 @@ import java.util.function.LongToDoubleFunction;
 public final class RequestService implements SimulatedService {
 
   private static final Quantiles GAPS = new Quantiles(share -> -StrictMath.log(1 - share));
-  private static final double FREE_REQUEST_SECONDS = 0.001;
 
   /** A proxy's health check notices a crash after this time. */
   private static final double HEALTH_CHECK_SECONDS = 10;
@@ -26,6 +25,7 @@ public final class RequestService implements SimulatedService {
   private final LongToDoubleFunction load;
   private final Events events;
   private final SplittableRandom arrivals;
+  private final SplittableRandom unwanted;
   private final Work work;
   private final Clients clients = new Clients();
   private final List<Replica> serving = new ArrayList<>();
@@ -47,6 +47,7 @@ public final class RequestService implements SimulatedService {
     this.load = load;
     this.events = events;
     this.arrivals = new SplittableRandom(seed);
+    this.unwanted = new SplittableRandom(~seed);
     this.work = new Work(profile, arrivals.split());
   }
 
@@ -69,13 +70,26 @@ public final class RequestService implements SimulatedService {
             * events.amount(Fault.SURGE, epochSecond).orElse(1));
     clients.count(
         Math.rint(seconds * events.mean(Fault.FREE_REQUESTS, epochSecond, seconds)),
-        FREE_REQUEST_SECONDS);
+        Traffic.NO_WORK_SECONDS);
+    clients.countUnwanted(
+        arrivalsOf(Fault.RATE_LIMITED, epochSecond, seconds),
+        arrivalsOf(Fault.SCAN, epochSecond, seconds));
     serving.forEach(replica -> replica.advanceTo(end));
     draining.forEach(replica -> replica.advanceTo(end));
     draining.removeIf(Replica::isIdle);
     busyReplicas = Math.min(ready, work.spentSeconds() / seconds / profile.workers);
     steps++;
     return clients.endStep(seconds);
+  }
+
+  /** Draws the number of requests that a fault adds to a step. */
+  private int arrivalsOf(Fault fault, long epochSecond, int seconds) {
+    double left = seconds * events.mean(fault, epochSecond, seconds);
+    int count = -1;
+    for (; left > 0; count++) {
+      left -= GAPS.draw(unwanted);
+    }
+    return Math.max(0, count);
   }
 
   /** Stops the newest replicas. Unless they drop requests, they finish those that they have. */

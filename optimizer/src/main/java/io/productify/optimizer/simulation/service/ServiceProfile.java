@@ -19,6 +19,8 @@ public final class ServiceProfile {
   double dropSeconds;
   double timeoutSeconds = 5;
   int retries;
+  boolean sheds;
+  double leavingShare;
 
   /** Sets the workers of a replica, and the mean time for which a request holds one. */
   public ServiceProfile workers(int count, double seconds) {
@@ -36,6 +38,20 @@ public final class ServiceProfile {
   /** Sets the places in a replica's queue. Further requests get a 503. */
   public ServiceProfile queue(int places) {
     queue = places;
+    return this;
+  }
+
+  /** Lets a full replica answer 429 instead. */
+  public ServiceProfile sheds(boolean with429) {
+    sheds = with429;
+    return this;
+  }
+
+  /**
+   * Sets the share of the requests whose client leaves at any load. The proxy counts that as a 499.
+   */
+  public ServiceProfile clientsLeave(double share) {
+    leavingShare = share;
     return this;
   }
 
@@ -80,7 +96,7 @@ public final class ServiceProfile {
         .formatted(
             workers,
             workSeconds,
-            queue == UNBOUNDED ? "unbounded" : queue,
+            queue == UNBOUNDED ? "unbounded" : queue + (sheds ? " then 429" : ""),
             errorShare,
             warmUpSeconds,
             dropSeconds,

@@ -14,9 +14,23 @@ public record Traffic(Counted counted, double sent, double lost) {
   /**
    * The rates of a proxy's counters.
    *
+   * @param requests without those that got a 429 or 404
    * @param failed requests with a 5xx status
    * @param seconds the sum of the response times
    * @param within requests up to each bound of the histogram
    */
-  public record Counted(double requests, double failed, double seconds, double[] within) {}
+  public record Counted(
+      double requests, double failed, double seconds, double[] within, ClientErrors clientErrors) {
+
+    /** Creates rates without a 4xx status. */
+    public Counted(double requests, double failed, double seconds, double[] within) {
+      this(requests, failed, seconds, within, new ClientErrors(0, 0, 0));
+    }
+  }
+
+  /** The rates of the statuses 499, 429 and 404. */
+  public record ClientErrors(double abandoned, double refused, double notFound) {}
+
+  /** The time of an answer without work. */
+  public static final double NO_WORK_SECONDS = 0.001;
 }

@@ -52,8 +52,11 @@ final class Work {
     return sharedFreeAt + stallSeconds + seconds;
   }
 
-  boolean fails() {
-    return random.nextDouble() < failing;
+  Clients.End end() {
+    double drawn = random.nextDouble();
+    return drawn < failing
+        ? Clients.End.FAILED
+        : drawn < failing + profile.leavingShare ? Clients.End.LEFT : Clients.End.ANSWERED;
   }
 
   double spentSeconds() {

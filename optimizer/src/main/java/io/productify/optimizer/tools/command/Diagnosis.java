@@ -8,6 +8,7 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LabelMatcher;
@@ -73,7 +74,15 @@ record Diagnosis(
     namesakes(own).ifPresent(findings::add);
     if (rate.isPresent()) {
       findings.add(responseTime(reading.window()));
-      findings.add(histogram());
+      int step = LatencyCapacity.STEP_SECONDS;
+      UsageHistory newest =
+          PrometheusReader.latencies(
+              settings, signals, target, new TimeGrid(now.getEpochSecond() - step, step, 2));
+      findings.add(histogram(newest));
+      findings.add(pastCounts(newest));
+      reading
+          .blindSpots()
+          .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
     }
     findings.add(allocations(reading));
     return findings;
@@ -148,11 +157,20 @@ record Diagnosis(
                 "not measured, so requests that wait are not noticed: set requests_per_second_per_replica, or name a load that has a histogram"));
   }
 
-  private Finding histogram() {
-    int step = LatencyCapacity.STEP_SECONDS;
-    TimeGrid newest = new TimeGrid(now.getEpochSecond() - step, step, 2);
-    return PrometheusReader.latencies(settings, signals, target, newest).has(Usage.LATENCY_SECONDS)
-        ? new Finding(State.OK, "histogram", "has buckets")
+  private static Finding pastCounts(UsageHistory newest) {
+    String subject = "past counts";
+    return newest.has(Usage.REPLICA_RATE)
+        ? new Finding(State.OK, subject, "found, so the history can tell a capacity")
+        : new Finding(
+            State.NOTE,
+            subject,
+            "none, so the history tells no capacity: turn on the proxy's health checks, or scrape Nomad or kube-state-metrics and set namespace and job or app");
+  }
+
+  private static Finding histogram(UsageHistory newest) {
+    return newest.has(Usage.LATENCY_SECONDS)
+        ? new Finding(
+            State.OK, "histogram", "has buckets; latency_ms should be one of their bounds")
         : new Finding(
             State.NOTE, "histogram", "no buckets with requests: export them if you set latency_ms");
   }
@@ -177,6 +195,6 @@ record Diagnosis(
             new Finding(
                 State.NOTE,
                 subject,
-                "none; a plan with requests_per_second_per_replica needs none. For latency_ms and the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
+                "none; a plan with requests_per_second_per_replica needs none. For the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
   }
 }

@@ -20,7 +20,7 @@ class DoubleScrapesTest {
   private static final Map<String, String> WEB_1 =
       Map.of("app", "shop", "instance", "web-1:80", "job", "web");
   private static final Map<String, String> SAME_BY_ANOTHER_JOB =
-      Map.of("app", "shop", "instance", "web-1:80", "job", "web-copy");
+      Map.of("app", "shop", "instance", "10.0.0.1:80", "job", "web-copy");
   private static final Map<String, String> WEB_2 =
       Map.of("app", "shop", "instance", "web-2:80", "job", "web");
 
@@ -56,7 +56,7 @@ class DoubleScrapesTest {
     "3000, 3000, job!=web-copy",
     "2999, 2999, ''"
   })
-  void aTargetOfTwoJobsHasTwoSeriesThatCountTheSame(double one, double other, String remedy) {
+  void aTargetAtTwoAddressesHasTwoSeriesThatCountTheSame(double one, double other, String remedy) {
     assertThat(counter(WEB_1, one).counter(SAME_BY_ANOTHER_JOB, other).replicas(1).remedy())
         .isEqualTo(remedy);
   }

@@ -29,11 +29,11 @@ class LoadSourceFileTest {
 
   @Test
   void theExampleOfTheManualIsASourceAlsoAsWindowsSavesIt() throws IOException {
-    String page = Files.readString(Path.of("../docs/how-to/name-the-load.md"));
+    String page = Files.readString(Path.of("../docs/reference/load-sources.md"));
     String example = page.split("```yaml\n", -1)[1].split("```", -1)[0];
     LoadSources sources = new LoadSources(read("\uFEFF" + example.replace("\n", "\r\n")), true);
     Identity shop =
-        new Identity("shop", "", "", Optional.of(new NamedLoad("linkerd", "shop")), List.of());
+        new Identity("shop", "", "", Optional.of(new NamedLoad("apisix", "shop")), List.of());
 
     LoadQueries queries =
         LoadQueries.of(
@@ -41,12 +41,11 @@ class LoadSourceFileTest {
             ScalingTarget.of("", shop, ""),
             Dialect.NEWEST);
 
-    assertThat(queries.requestRate(30))
-        .isEqualTo("(sum(rate(response_total{direction=\"inbound\",deployment=~\"shop\"}[30s])))");
-    assertThat(queries.errorRate(30).orElseThrow())
-        .contains("direction=\"inbound\",classification=\"failure\"");
+    assertThat(queries.requestRate(30)).contains("rate(apisix_http_status{route=~\"shop\"}[30s])");
+    assertThat(queries.errorRate(30).orElseThrow()).contains("code=~\"5..\"");
     assertThat(queries.responseTime(30).orElseThrow())
-        .contains("response_latency_ms_sum", "/ 1000");
+        .contains("apisix_http_latency_sum", "/ 1000");
+    assertThat(queries.blindSpots()).singleElement().asString().contains("404s");
     assertThat(sources.all()).containsAll(LoadSourceFile.SHIPPED);
   }
 
@@ -71,6 +70,10 @@ class LoadSourceFileTest {
         "a: {conventions: [{name_labels: s, requests: x, histogram: h_bucket}]};without _bucket",
         "a: {conventions: [{name_labels: s, requests: x, histogram: h, gauge: g}]};either",
         "a: {conventions: [{name_labels: s, requests: x, errors: [{code=500}]}]};single quotes",
+        "a: {conventions: [{name_labels: s, requests: x, refused: other_total}]};refused: each entry must be one matcher",
+        "a: {conventions: [{name_labels: s, requests: x, name_pattern: route/.+}]};must hold NAME once",
+        "a: {conventions: [{name_labels: s, requests: x, name_pattern: (NAME}]};name_pattern: Unclosed group",
+        "a: {conventions: [{name_labels: s, requests: x, retries: r}]};need arrivals",
         "query: {conventions: [{name_labels: s, requests: x}]};its name",
         "{a: 1, a: 2};duplicate key",
         "[a;not valid YAML"

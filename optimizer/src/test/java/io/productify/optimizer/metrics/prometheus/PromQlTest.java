@@ -22,7 +22,8 @@ class PromQlTest {
   @Test
   void takesTheRateOfACounterOverTwoScrapes() {
     assertThat(of(SeriesSettings.defaults(), "shop").requestRate(30))
-        .isEqualTo("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[30s]))");
+        .isEqualTo(
+            "sum by (app) (max without (job,prometheus,prometheus_replica,replica) (rate(pfy_total_requests{app=~\"shop\"}[30s])))");
   }
 
   @Test
@@ -37,7 +38,8 @@ class PromQlTest {
   @Test
   void takesAGaugeAsItIs() {
     assertThat(of(SeriesSettings.defaults(), "shop").of(Series.QUEUE_WAITING.metrics().get(0), 30))
-        .isEqualTo("sum by (app) (pfy_executor_queue_waiting{app=~\"shop\"})");
+        .isEqualTo(
+            "sum by (app) (max without (job,prometheus,prometheus_replica,replica) (pfy_executor_queue_waiting{app=~\"shop\"}))");
   }
 
   @Test
@@ -50,8 +52,8 @@ class PromQlTest {
             Map.of("shop", List.of("shop-v2", "shop", "web.shop")));
     assertThat(of(own, "shop").requestRate(120))
         .isEqualTo(
-            "sum by (service) (rate(http_requests_total{service=~\"shop|shop-v2|web\\\\.shop\","
-                + "env=\"prod\",code!~\"5..\"}[120s]))");
+            "sum by (service) (max without (job,prometheus,prometheus_replica,replica) (rate(http_requests_total{service=~\"shop|shop-v2|web\\\\.shop\","
+                + "env=\"prod\",code!~\"5..\"}[120s])))");
     assertThat(of(own, "other").requestRate(120)).contains("service=~\"other\"");
   }
 

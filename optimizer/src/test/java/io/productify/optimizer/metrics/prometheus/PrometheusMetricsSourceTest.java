@@ -487,7 +487,8 @@ class PrometheusMetricsSourceTest {
           .containsExactly(2, Double.NaN, 4);
     }
     assertThat(historyRequest().queryParameter("query").firstValue())
-        .startsWith("sum by (app) (rate(pfy_total_requests{app=~\"shop\"}[300s]))");
+        .startsWith(
+            "sum by (app) (max without (job,prometheus,prometheus_replica,replica) (rate(pfy_total_requests{app=~\"shop\"}[300s])))");
   }
 
   /** Returns the only range query; a query for the counters may follow it. */
@@ -513,7 +514,7 @@ class PrometheusMetricsSourceTest {
     assertThat(historyRequest().queryParameter("query").firstValue())
         .startsWith(
             "sum by (app)"
-                + " (rate(pfy_total_requests{app=~\"shop|shop\\\\.old\",env=\"prod\"}[300s]))");
+                + " (max without (job,prometheus,prometheus_replica,replica) (rate(pfy_total_requests{app=~\"shop|shop\\\\.old\",env=\"prod\"}[300s])))");
   }
 
   /** A rate over less than two scrapes has no samples. */
@@ -525,7 +526,7 @@ class PrometheusMetricsSourceTest {
           .isNotNull();
     }
     assertThat(historyRequest().queryParameter("query").firstValue())
-        .contains("[" + rateSeconds + "s])) or ");
+        .contains("[" + rateSeconds + "s]))) or ");
     assertThat(historyRequest().queryParameter("step").firstValue()).isEqualTo("" + step);
   }
 

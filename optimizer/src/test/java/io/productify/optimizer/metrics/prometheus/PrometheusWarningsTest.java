@@ -168,17 +168,18 @@ class PrometheusWarningsTest {
   }
 
   private static String counter(String series, String job, double value) {
-    return "{\"metric\":{\"series\":\"%s\",\"job\":\"%s\"},\"value\":[1700000000,\"%s\"]}"
+    return "{\"metric\":{\"series\":\"%s\",\"job\":\"%s\",\"instance\":\"%2$s:80\"},\"value\":[1700000000,\"%s\"]}"
         .formatted(series, job, value);
   }
 
   @Test
-  void aTargetThatIsScrapedTwiceIsLoggedWithItsRemedy() throws InterruptedException {
+  void aTargetThatIsScrapedAtTwoAddressesIsLoggedWithItsRemedy() throws InterruptedException {
     String result =
         String.join(
             ",",
             counter(DoubleScrapes.COUNT, "web", 90_000),
             counter(DoubleScrapes.COUNT, "web-copy", 90_010),
+            counter(DoubleScrapes.REPLICAS, "", 1),
             counter(DoubleScrapes.RATE, "web", 10),
             counter(DoubleScrapes.RATE, "web-copy", 10));
     prometheus.server.stubFor(

@@ -51,9 +51,11 @@ class RealSimulatedAnswersTest {
   private static final int LATE_SECOND = 2100;
   private static final ScalingTarget SHOP =
       ScalingTarget.of(
-          "web",
-          new Identity("shop", "", "", Optional.of(new NamedLoad("traefik", "shop")), List.of()),
-          "");
+              "web",
+              new Identity(
+                  "shop", "", "", Optional.of(new NamedLoad("traefik", "shop")), List.of()),
+              "")
+          .withRefusalsApart();
 
   private final Events events =
       new Events(
@@ -63,6 +65,8 @@ class RealSimulatedAnswersTest {
               Fault.LOST_SCRAPES.of(1).at("14m").lasting("2m"),
               Fault.LOST_SCRAPES.of(2).at("20m").lasting("6m"),
               Fault.SURGE.of(1.6).at("28m").lasting("3m"),
+              Fault.RATE_LIMITED.of(50).at("9m").lasting("8m"),
+              Fault.SCAN.of(70).at("12m").lasting("20m"),
               Fault.LATE_SCRAPES.of(3600).at(LATE_SECOND + "s")));
   private final RemoteWrite written = new RemoteWrite(Instant.EPOCH);
   private final Map<String, Double> totals = new HashMap<>();
@@ -103,11 +107,16 @@ class RealSimulatedAnswersTest {
             "ceiling",
             "reporters",
             "scrape_interval",
-            "outcome_errors",
+            "outcome_requests",
+            "outcome_mean",
+            "without_work",
+            "without_work_seconds",
+            "unanswered share",
+            "latency floor",
             "outcome_buckets",
             "outcome_complete",
             "outcome_replaced",
-            "backfill_errors",
+            "backfill_requests",
             "traefik_router_requests_total",
             "replica rate",
             "latency seconds",
@@ -116,7 +125,8 @@ class RealSimulatedAnswersTest {
 
   private Scrapes play(int interval, long first) {
     RequestService service =
-        new RequestService(new ServiceProfile().alwaysFails(0.05), now -> 100, events, 1);
+        new RequestService(
+            new ServiceProfile().alwaysFails(0.05).clientsLeave(0.02), now -> 100, events, 1);
     Scrapes scrapes =
         new Scrapes(
             new Scrapes.Setup(first, interval, false, PROXIES, true, 100),
@@ -144,7 +154,17 @@ class RealSimulatedAnswersTest {
         new HashMap<>(
             Map.of(
                 "traefik_router_requests_total{code=200,",
-                counted.requests() - counted.failed(),
+                counted.requests() - counted.failed() - counted.clientErrors().abandoned(),
+                "traefik_router_requests_total{code=499,",
+                counted.clientErrors().abandoned(),
+                "traefik_router_requests_total{code=429,",
+                counted.clientErrors().refused(),
+                "traefik_router_requests_total{code=404,",
+                counted.clientErrors().notFound(),
+                duration + "count{code=404,",
+                counted.clientErrors().notFound(),
+                duration + "sum{code=404,",
+                counted.clientErrors().notFound() * Traffic.NO_WORK_SECONDS,
                 "traefik_router_requests_total{code=500,",
                 counted.failed(),
                 duration + "sum{",
@@ -231,7 +251,9 @@ class RealSimulatedAnswersTest {
     };
   }
 
-  /** Returns the values by query, bucket and second. */
+  /**
+   * Returns the values by query, bucket or status, and second. The buckets of all proxies add up.
+   */
   private static Map<String, Double> samples(QueryApi store, Asked query) {
     Map<String, Double> samples = new TreeMap<>();
     for (SampleSeries series :
@@ -240,9 +262,15 @@ class RealSimulatedAnswersTest {
           series.labels().getOrDefault(PromQl.SERIES, query.names().get(0))
               + "/"
               + series.label("le")
+              + series.label("code")
               + "/";
       for (int i = 0; i < series.values().length; i++) {
-        samples.put(name + ((long) series.epochSeconds()[i] - BEGIN), series.values()[i]);
+        if (!Double.isNaN(series.values()[i])) {
+          samples.merge(
+              name + ((long) series.epochSeconds()[i] - BEGIN),
+              series.values()[i],
+              name.contains("buckets") ? Double::sum : Math::max);
+        }
       }
     }
     return samples;

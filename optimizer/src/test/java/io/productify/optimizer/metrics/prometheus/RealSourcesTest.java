@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -64,20 +65,34 @@ class RealSourcesTest {
           "traefik:routed@nomad",
           "traefik:plain@docker",
           "traefik:rpc@nomad",
+          "traefik:monitored@kubernetescrd",
           "envoy:sidecar",
           "envoy:called",
           "envoy:cluster",
+          "envoy-gateway:prod/shop",
           "haproxy:backend",
           "caddy:shop.example",
           "nginx:ingressed",
+          "kong:gated",
           "istio:meshed",
+          "istio:ambient",
+          "linkerd:linked",
+          "micrometer:collected",
           "micrometer:spring",
           "micrometer:quarkus",
           "micrometer:native",
           "micrometer:converting",
           "otel:team/translated",
           "otel:old",
+          "spanmetrics:connector",
+          "spanmetrics:tempo",
           "http:promhttp",
+          "http:express",
+          "http:dotnet",
+          "django:site",
+          "grpc:older",
+          "grpc:beyla",
+          "grpc:timer",
           "grpc:interceptor",
           "grpc:own",
           "grpc:conventional");
@@ -96,6 +111,7 @@ class RealSourcesTest {
     RemoteWrite series = new RemoteWrite(NOW).forStore(store);
     proxies(series);
     libraries(series);
+    byStatus(series);
     namesakes(series);
     series.to(prometheus);
     vertx = Vertx.vertx();
@@ -129,8 +145,8 @@ class RealSourcesTest {
         .counter("traefik_service_requests_total{service=plain@docker,code=200}", 90)
         .counter("traefik_service_requests_total{service=plain@docker,code=500}", 10)
         .histogram("traefik_service_request_duration_seconds{service=plain@docker}", 100, 0.4)
-        // gRPC's NotFound is the caller's mistake, Unavailable is not.
-        .counter("traefik_router_requests_total{service=rpc@nomad,code=0,protocol=grpc}", 70)
+        // A successful call is 2. NotFound is the caller's mistake, Unavailable is not.
+        .counter("traefik_router_requests_total{service=rpc@nomad,code=2,protocol=grpc}", 70)
         .counter("traefik_router_requests_total{service=rpc@nomad,code=5,protocol=grpc}", 20)
         .counter("traefik_router_requests_total{service=rpc@nomad,code=14,protocol=grpc}", 10)
         .histogram(
@@ -161,7 +177,8 @@ class RealSourcesTest {
         .counter("haproxy_backend_http_requests_total{proxy=backend}", 100)
         .counter("haproxy_backend_http_responses_total{proxy=backend,code=2xx}", 90)
         .counter("haproxy_backend_http_responses_total{proxy=backend,code=5xx}", 10)
-        .gauge("haproxy_backend_response_time_average_seconds{proxy=backend}", 0.4)
+        .gauge("haproxy_backend_response_time_average_seconds{proxy=backend}", 0.1)
+        .gauge("haproxy_backend_queue_time_average_seconds{proxy=backend}", 0.3)
         .histogram(
             "caddy_http_request_duration_seconds{host=shop.example,server=srv0,code=200}", 90, 0.4)
         .histogram(
@@ -226,6 +243,44 @@ class RealSourcesTest {
             "rpc_server_call_duration_seconds{job=conventional,error_type=INTERNAL}", 10, 0.4)
         .counter("pfy_total_requests{app=legacy}", 100)
         .nativeHistogram("pfy_response_time_seconds{app=legacy}", 100);
+  }
+
+  /**
+   * Each row has a counter, a histogram, its unit, the labels of all series, and those of good and
+   * of failed requests.
+   */
+  private static void byStatus(RemoteWrite series) {
+"""
+traefik_service_requests_total traefik_service_request_duration_seconds 1 service=traefik,exported_service=monitored@kubernetescrd code=200 code=500
+envoy_cluster_upstream_rq envoy_cluster_upstream_rq_time 1000 job=gateway envoy_cluster_name=httproute/prod/shop/rule/0,envoy_response_code=200 envoy_cluster_name=httproute/prod/shop/rule/1,envoy_response_code=503
+envoy_cluster_upstream_rq envoy_cluster_upstream_rq_time 1000 envoy_cluster_name=httproute/prod/shop2/rule/0 envoy_response_code=200 envoy_response_code=503
+kong_http_requests_total kong_upstream_latency_ms 1000 service=kong-proxy,exported_service=gated code=200 code=502
+istio_requests_total istio_request_duration_milliseconds 1000 destination_workload=ambient,reporter=waypoint response_code=200 response_code=503
+response_total response_latency_ms 1000 deployment=linked,direction=inbound classification=success classification=failure
+response_total response_latency_ms 1000 deployment=linked,direction=inbound target_port=4191 route_name=probe
+- http_server_requests_seconds 1 job=collector,service=collector,exported_job=collected status=200 status=500
+traces_span_metrics_calls_total traces_span_metrics_duration_milliseconds 1000 service_name=connector,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_UNSET status_code=STATUS_CODE_ERROR
+traces_spanmetrics_calls_total traces_spanmetrics_latency 1 service=tempo,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_OK status_code=STATUS_CODE_ERROR
+- http_request_duration_seconds 1 job=express status_code=200 status_code=500
+- http_request_duration_seconds 1 job=dotnet code=200 code=500
+django_http_responses_total_by_status_total django_http_requests_latency_including_middlewares_seconds 1 job=site status=200 status=500
+- rpc_server_duration_milliseconds 1000 job=older rpc_grpc_status_code=0 rpc_grpc_status_code=14
+- rpc_server_duration_seconds 1 job=agent,service_name=beyla rpc_grpc_status_code=0 rpc_grpc_status_code=4
+- grpc_server_processing_duration_seconds 1 application=timer,methodType=UNARY service=A,statusCode=OK service=B,statusCode=INTERNAL
+"""
+        .lines()
+        .map(line -> line.split(" ", -1))
+        .forEach(
+            row ->
+                Map.of(row[4], 90, row[5], 10)
+                    .forEach(
+                        (status, rate) -> {
+                          String labels = "{%s,%s}".formatted(row[3], status);
+                          series.histogram(row[1] + labels, rate, 0.4 * Integer.parseInt(row[2]));
+                          if (!row[0].equals("-")) {
+                            series.counter(row[0] + labels, rate);
+                          }
+                        }));
   }
 
   private static void namesakes(RemoteWrite series) {
@@ -349,14 +404,13 @@ class RealSourcesTest {
     assertThat(source.countsErrors(target(load))).isTrue();
 
     Outcomes fast = outcomes(target(load), 2);
-    assertThat(fast.requestsPerSecond()).isCloseTo(100, within(1e-6));
-    assertThat(fast.failedShare()).isCloseTo(0.1, within(1e-6));
-    assertThat(fast.responseSeconds()).hasValueCloseTo(0.4, within(1e-6));
+    assertThat(fast.rates().answered()).isCloseTo(90, within(1e-6));
+    assertThat(fast.rates().failed()).isCloseTo(10, within(1e-6));
     if (load.startsWith("haproxy")) {
-      assertThat(fast.slowShare()).isEmpty();
+      assertThat(fast.slow()).isEmpty();
     } else {
-      assertThat(fast.slowShare()).hasValueCloseTo(0.0, within(1e-6));
-      assertThat(outcomes(target(load), 0.1).slowShare()).hasValueCloseTo(1.0, within(1e-6));
+      assertThat(fast.slow().orElseThrow().most()).isCloseTo(0.0, within(1e-6));
+      assertThat(outcomes(target(load), 0.1).slowShare()).isCloseTo(1.0, within(1e-6));
     }
   }
 
@@ -450,6 +504,7 @@ class RealSourcesTest {
             tuple("namespace=prod", OptionalInt.of(15)),
             tuple("namespace=staging", OptionalInt.of(15)));
     assertThat(found).noneMatch(each -> each.load().name().endsWith("@internal"));
+    assertThat(found).noneMatch(each -> each.load().text().equals("traefik:traefik"));
   }
 
   @ParameterizedTest

@@ -1,0 +1,166 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.BoundedMap;
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource;
+import io.productify.optimizer.metrics.load.LoadSource.Convention;
+import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the conventions and labels in which the load of an application has series, so that the
+ * other queries ask only for these. Bounded and thread-safe.
+ */
+final class ConventionFinder {
+
+  /** The names of the joined queries begin with this. */
+  private static final String QUERY = "convention ";
+
+  private static final int LIFETIME_SECONDS = 600;
+
+  /** A window is looked at every quarter of an hour. */
+  private static final int STEP_SECONDS = 900;
+
+  /**
+   * @param epochSecond time of the search; 0 if it is in doubt
+   */
+  private record Found(LoadSource source, long epochSecond) {}
+
+  private final PrometheusSettings settings;
+  private final Map<String, Found> found;
+
+  ConventionFinder(PrometheusSettings settings) {
+    this.settings = settings;
+    this.found =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+  }
+
+  /**
+   * Returns the settings with the conventions of the present window. While it has no series, the
+   * last ones stay.
+   */
+  Uni<SeriesSettings> current(QueryApi client, ScalingTarget target, Instant now) {
+    SeriesSettings all = settings.series();
+    Optional<Found> known = Optional.ofNullable(found.get(target.app()));
+    if (known
+        .filter(last -> Math.abs(now.getEpochSecond() - last.epochSecond()) < LIFETIME_SECONDS)
+        .isPresent()) {
+      return Uni.createFrom().item(all.with(known.get().source()));
+    }
+    if (!(LoadQueries.of(all, target, client.dialect()) instanceof SourceQueries load)) {
+      return Uni.createFrom().item(all);
+    }
+    long end = now.getEpochSecond() - settings.limits().offsetSeconds();
+    int steps =
+        (int)
+            ((now.getEpochSecond() - settings.window().gridEndingAt(now).startEpochSecond())
+                / STEP_SECONDS);
+    return search(
+            client, load, new TimeGrid(end - (long) steps * STEP_SECONDS, STEP_SECONDS, steps + 1))
+        .invoke(fresh -> fresh.ifPresent(one -> found.put(target.app(), one)))
+        .map(fresh -> narrowed(load, fresh.or(() -> known)));
+  }
+
+  /** Returns the settings with the conventions of a history. */
+  static Uni<SeriesSettings> within(
+      QueryApi client, SeriesSettings all, ScalingTarget target, TimeGrid grid) {
+    return LoadQueries.of(all, target, client.dialect()) instanceof SourceQueries load
+        ? search(client, load, grid).map(fresh -> narrowed(load, fresh))
+        : Uni.createFrom().item(all);
+  }
+
+  /** Tells whether the reading of a time has searched, as each does while the load is missing. */
+  boolean hasJustSearched(String app, Instant now) {
+    Found known = found.get(app);
+    return known != null
+        && known.epochSecond() == now.getEpochSecond() - settings.limits().offsetSeconds();
+  }
+
+  /** Returns the settings with the conventions that were found last, or else with all. */
+  SeriesSettings known(String app) {
+    Found known = found.get(app);
+    return known == null ? settings.series() : settings.series().with(known.source());
+  }
+
+  /** Has the next reading search again, because an application has no rate. */
+  void doubt(String app) {
+    found.computeIfPresent(app, (key, old) -> new Found(old.source(), 0));
+  }
+
+  /** Without a finding, one convention shows as well as all that the load is missing. */
+  private static SeriesSettings narrowed(SourceQueries load, Optional<Found> finding) {
+    return load.settings()
+        .with(
+            finding
+                .map(Found::source)
+                .orElseGet(
+                    () -> with(load.source(), List.of(load.candidates().get(0).convention()))));
+  }
+
+  private static LoadSource with(LoadSource source, List<Convention> conventions) {
+    return new LoadSource(source.name(), source.perReplica(), conventions);
+  }
+
+  /** Keeps each candidate that is the first with series at some point. */
+  private static Uni<Optional<Found>> search(QueryApi client, SourceQueries load, TimeGrid grid) {
+    List<SourceSeries> candidates = candidates(load);
+    String query =
+        IntStream.range(0, candidates.size())
+            .mapToObj(
+                i ->
+                    PromQl.labelled(
+                        PromQl.count(
+                            SeriesSettings.withoutNegative(
+                                load.target().identity(), candidates.get(i).requests())),
+                        PromQl.SERIES,
+                        QUERY + i))
+            .collect(Collectors.joining(" or on () "));
+    return client
+        .range(load.counterNames(), query, grid)
+        .map(
+            answer -> {
+              List<Convention> used =
+                  IntStream.range(0, candidates.size())
+                      .filter(i -> !answer.series(QUERY + i).isEmpty())
+                      .mapToObj(i -> candidates.get(i).convention())
+                      .toList();
+              return used.isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(
+                      new Found(
+                          with(load.source(), used), answer.whole() ? grid.endEpochSecond() : 0));
+            });
+  }
+
+  /**
+   * If the policy selects by a status, the conventions with that label come first: the others would
+   * ignore it.
+   */
+  private static List<SourceSeries> candidates(SourceQueries load) {
+    Identity identity = load.target().identity();
+    Stream<SourceSeries> renamed =
+        load.source().conventions().stream()
+            .filter(any -> !identity.namespace().isEmpty())
+            .flatMap(each -> each.naming().withExportedNamespace().map(each::with).stream())
+            .flatMap(load::series);
+    return Stream.concat(load.candidates().stream(), renamed)
+        .sorted(
+            Comparator.comparing(
+                (SourceSeries each) ->
+                    identity.matchers().stream()
+                        .map(LabelMatcher::label)
+                        .noneMatch(each.statusLabels()::contains)))
+        .toList();
+  }
+}

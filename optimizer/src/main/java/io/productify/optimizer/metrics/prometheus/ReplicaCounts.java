@@ -1,0 +1,121 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.MetricNames;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.metrics.load.Naming;
+import io.productify.optimizer.metrics.load.Selector;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the query for the replicas that ran in the past. The first of these with series counts:
+ * the gauge of a proxy; the replicas' own series and Nomad's; kube-state-metrics. Series of several
+ * jobs or namespaces are left out.
+ *
+ * @param span the length of a point of the history, seconds
+ */
+record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
+
+  /** A gauge is read so often within a point. */
+  private static final int SAMPLES = 5;
+
+  /** The gauges of kube-state-metrics, by the label that names the workload. */
+  private static final List<Map.Entry<String, String>> WORKLOADS =
+      List.of(
+          Map.entry("deployment", "kube_deployment_status_replicas_available"),
+          Map.entry("statefulset", "kube_statefulset_status_replicas_ready"));
+
+  /**
+   * Returns the mean count of each point.
+   *
+   * @param instances the number of replicas that count requests; empty behind a proxy
+   */
+  String mean(Optional<String> instances) {
+    // The higher of two counts, because a Nomad client that is not scraped hides its allocations.
+    Map<String, String> counts = new LinkedHashMap<>();
+    counts.put(
+        "allocations", nomadTargets().map(this::allocations).collect(Collectors.joining(" or ")));
+    instances.ifPresent(query -> counts.put("instances", query));
+    return Stream.of(
+            load.ready("max").map(this::meanOf).stream(),
+            Stream.of("max(%s)".formatted(PromQl.together(counts))),
+            names().flatMap(name -> WORKLOADS.stream().map(kind -> workload(kind, name))))
+        .flatMap(Function.identity())
+        .collect(Collectors.joining(" or ", "(", ")"));
+  }
+
+  private String meanOf(String gauge) {
+    return "avg_over_time((%s)[%ds:%ds]) > 0".formatted(gauge, span, Math.max(1, span / SAMPLES));
+  }
+
+  /** Returns the names of the application and of its load, without Traefik's provider. */
+  private Stream<String> names() {
+    return Stream.concat(
+            Stream.of(target.name()),
+            target
+                .identity()
+                .load()
+                .filter(named -> !named.isQuery())
+                .map(NamedLoad::name)
+                .stream())
+        .map(name -> name.replaceFirst("(?<=.)@.*", ""))
+        .distinct();
+  }
+
+  /** A policy that names its load and no job most likely belongs to the job of that name. */
+  private Stream<ScalingTarget> nomadTargets() {
+    Identity identity = target.identity();
+    Stream<ScalingTarget> guessed =
+        names()
+            .filter(any -> identity.job().isEmpty() && identity.load().isPresent())
+            .map(
+                job ->
+                    ScalingTarget.of(
+                        target.group(),
+                        new Identity(job, identity.namespace(), job, Optional.empty(), List.of()),
+                        ""));
+    return Stream.concat(guessed, Stream.of(target));
+  }
+
+  private String allocations(ScalingTarget selected) {
+    String scrapes =
+        new NomadSeries(selected)
+            .ofTask(
+                MetricNames.ALLOCS_CPU_ALLOCATED,
+                tasks -> "count_over_time(%s[%ds])".formatted(tasks, span));
+    String each = selected.task().isEmpty() ? "max by (alloc_id) (%s)".formatted(scrapes) : scrapes;
+    return "sum(%1$s) / max(%1$s) unless %2$s > 1".formatted(each, NomadSeries.countJobs(scrapes));
+  }
+
+  private String workload(Map.Entry<String, String> kind, String name) {
+    Selector gauge =
+        new Selector(kind.getValue(), List.of(new LabelMatcher(kind.getKey(), "=", name)));
+    String namespace = target.identity().namespace();
+    String exported = Naming.EXPORTED + NomadSeries.NAMESPACE;
+    Stream<Selector> series =
+        namespace.isEmpty()
+            ? Stream.of(gauge)
+            : Stream.of(
+                gauge.where(List.of(new LabelMatcher(exported, "=", namespace))),
+                gauge.where(
+                    List.of(
+                        new LabelMatcher(exported, "=", ""),
+                        new LabelMatcher(NomadSeries.NAMESPACE, "=", namespace))));
+    String each =
+        "max %s (%s)"
+            .formatted(
+                PromQl.by(List.of("cluster", NomadSeries.NAMESPACE, exported)),
+                series
+                    .map(one -> "avg_over_time(%s[%ds])".formatted(PromQl.selector(one), span))
+                    .collect(Collectors.joining(" or ")));
+    return "sum(%1$s) > 0 unless count(%1$s) > 1".formatted(each);
+  }
+}

@@ -1,0 +1,327 @@
+package io.productify.optimizer.outcomes;
+
+import io.productify.optimizer.capacity.Trial;
+import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.outcomes.RefusalEpisode.Mean;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/**
+ * Tells the refusals of full replicas, which are bad and are load, from those of a rate limiter,
+ * which are neither. Until their cause is known, they wait here.
+ *
+ * <pre>
+ * refusals                                     cause
+ * replace answers, while replicas are full     overload
+ * are answered by the replicas of a trial      overload
+ * go on while replicas have room               rate limiter
+ * end, or no trial can give room               overload if replicas were full
+ * </pre>
+ *
+ * <p>Replicas are full if they have more requests in progress than they had without refusals. A
+ * verdict holds for a day, for refusals like those that it was about. Not thread-safe; each request
+ * works on a copy.
+ */
+public final class Refusals {
+
+  private static final int VERDICT_SECONDS = 86_400;
+
+  /** The load and a rate limiter's refusals are followed within this time. */
+  private static final double RECENT_SECONDS = 300;
+
+  /**
+   * The requests in progress that replicas had room for are forgotten within this time, because a
+   * release may change them.
+   */
+  private static final double ROOM_SECONDS = 3600;
+
+  /**
+   * Two loads, or two numbers of requests in progress, differ by this share through noise alone.
+   */
+  private static final double NOISE = 0.1;
+
+  /**
+   * The circumstances of an interval.
+   *
+   * @param areOverload the cause by the policy; empty if it names none
+   * @param patienceSeconds time in which more replicas must end an overload
+   */
+  public record Conditions(Optional<Boolean> areOverload, int patienceSeconds, int maxReplicas) {}
+
+  /**
+   * The result of an interval.
+   *
+   * @param intervals those whose cause is now known, each with the refusals of full replicas
+   * @param mistakenSince the time since which refusals were wrongly taken for an overload
+   */
+  public record Judged(List<Interval> intervals, OptionalLong mistakenSince) {}
+
+  private RefusalEpisode episode = RefusalEpisode.NONE;
+  private List<Interval> waiting = List.of();
+  private boolean trying;
+
+  /** The time of the last verdict of each kind; 0 if it no longer holds. */
+  private long overloadEpochSecond;
+
+  private long limiterEpochSecond;
+
+  /** The refusals per second of a rate limiter, and the load beside them. */
+  private UsualLevel limited = UsualLevel.NONE;
+
+  private UsualLevel limitedLoad = UsualLevel.NONE;
+  private UsualLevel load = UsualLevel.NONE;
+
+  /** The most requests in progress at which a replica has lately refused none. */
+  private double room;
+
+  private double limitedNow;
+
+  public Refusals copy() {
+    Refusals copy = new Refusals();
+    copy.episode = episode;
+    copy.waiting = waiting;
+    copy.trying = trying;
+    copy.overloadEpochSecond = overloadEpochSecond;
+    copy.limiterEpochSecond = limiterEpochSecond;
+    copy.limited = limited;
+    copy.limitedLoad = limitedLoad;
+    copy.load = load;
+    copy.room = room;
+    copy.limitedNow = limitedNow;
+    return copy;
+  }
+
+  /** Saves the state, or takes over the saved one. */
+  public void exchange(Checkpoint state) {
+    episode = episode.exchange(state.part("episode"));
+    waiting = Interval.exchange(state, "waiting", waiting);
+    trying = state.flag("trying", trying);
+    overloadEpochSecond = state.whole("overload_at", overloadEpochSecond);
+    limiterEpochSecond = state.whole("limiter_at", limiterEpochSecond);
+    limited = limited.exchange(state.part("limited"));
+    limitedLoad = limitedLoad.exchange(state.part("limited_load"));
+    load = load.exchange(state.part("load"));
+    room = state.number("room", room);
+  }
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return Objects.hash(trying ? waiting.size() : 0, overloadEpochSecond > 0, limiterEpochSecond);
+  }
+
+  /** Judges the refusals of an interval, and those that wait. */
+  public Judged judge(Interval counted, Conditions conditions) {
+    Interval now =
+        counted.withRefused(
+            conditions
+                .areOverload()
+                .map(overload -> overload ? counted.refused() : 0)
+                .orElseGet(() -> beyondLimiter(counted)));
+    limitedNow = counted.refused() - now.refused();
+    if (conditions.areOverload().isPresent()) {
+      return with(now, end(conditions.areOverload().get()));
+    }
+    if (now.refused() == 0) {
+      learn(counted);
+    }
+    if (now.refused() == 0 && !episode.isOpen()) {
+      return with(now, List.of());
+    }
+    episode = episode.after(now, conditions.maxReplicas());
+    if (now.refused() > 0) {
+      waiting = Stream.concat(waiting.stream(), Stream.of(now)).toList();
+    }
+    long since = episode.sinceEpochSecond();
+    boolean booked = overloadEpochSecond > 0;
+    List<Interval> known = decide(now, conditions);
+    return new Judged(
+        now.refused() > 0 ? known : with(now, known).intervals(),
+        booked && limiterEpochSecond == now.endEpochSecond()
+            ? OptionalLong.of(since)
+            : OptionalLong.empty());
+  }
+
+  private static Judged with(Interval now, List<Interval> earlier) {
+    return new Judged(
+        Stream.concat(earlier.stream(), Stream.of(now)).toList(), OptionalLong.empty());
+  }
+
+  /** Returns the refusals per second that no known rate limiter explains. */
+  private double beyondLimiter(Interval now) {
+    if (limiterEpochSecond == 0) {
+      return now.refused();
+    }
+    double excess = now.refused() - limited.mean();
+    // A few refusals may be a share of the load rather than a rate.
+    double growth =
+        now.load() > limitedLoad.mean()
+                && limited.mean() < RefusalEpisode.NOTABLE * limitedLoad.mean()
+            ? now.load() / limitedLoad.mean()
+            : 1;
+    boolean usual = now.refused() <= growth * (limited.mean() + limited.tolerance(now.seconds()));
+    Mean beyond = Mean.of(now.withRefused(excess));
+    return usual || !(episode.isOpen() || isFull(beyond) || replaceAnswers(beyond)) ? 0 : excess;
+  }
+
+  /**
+   * Learns from an interval without unexplained refusals. Those of full replicas must not creep
+   * into a rate limiter's.
+   */
+  private void learn(Interval now) {
+    load = load.after(now.load(), now.seconds(), RECENT_SECONDS);
+    boolean fallen = now.refused() < limited.mean() - limited.tolerance(now.seconds());
+    if (limiterEpochSecond > 0 && !episode.isOpen() && (fallen || !isFull(Mean.of(now)))) {
+      limited = limited.after(now.refused(), now.seconds(), RECENT_SECONDS);
+      limitedLoad = limitedLoad.after(now.load(), now.seconds(), RECENT_SECONDS);
+    }
+    if (now.refused() == 0 && now.most() > 0 && !episode.isOpen()) {
+      double inProgress = now.inProgress(now.most());
+      room =
+          Math.max(
+              inProgress,
+              room + (inProgress - room) * now.seconds() / (now.seconds() + ROOM_SECONDS));
+    }
+  }
+
+  /** Many refusals need more than noise to explain them. */
+  private boolean isFull(Mean seen) {
+    return seen.inProgress() > room * (seen.isNotable() ? 1 + NOISE : 1);
+  }
+
+  private boolean replaceAnswers(Mean seen) {
+    double fall = load.mean() - seen.load();
+    return seen.isNotable()
+        && seen.isSignificant()
+        && fall > Math.max(NOISE * load.mean(), seen.refused() / 2);
+  }
+
+  private List<Interval> decide(Interval now, Conditions conditions) {
+    long end = now.endEpochSecond();
+    Mean newest = Mean.of(now);
+    Mean tight = episode.tight();
+    boolean more = now.most() > episode.replicas() && tight.isSignificant();
+    if (episode.hasEnded()) {
+      if (more && episode.wasReduced(newest)) {
+        overloadEpochSecond = end;
+        return end(true);
+      }
+      return waiting.isEmpty() || isFull(tight) || !tight.isNotable() || !tight.isSignificant()
+          ? end(isFull(tight))
+          : limiter(newest, end);
+    }
+    if (episode.roomy().seconds() >= conditions.patienceSeconds() && tight.isSignificant()) {
+      if (!episode.wasReduced(episode.roomy())) {
+        return limiter(episode.roomy(), end);
+      }
+      overloadEpochSecond = end;
+      return end(true);
+    }
+    boolean untriable =
+        !waiting.isEmpty()
+            && episode.triedSeconds() >= conditions.patienceSeconds()
+            && tight.isSignificant();
+    if (episode.areTakenOver(now)
+        || (isFull(newest) && replaceAnswers(newest))
+        || (untriable && isFull(tight))) {
+      overloadEpochSecond = end;
+    }
+    if (overloadEpochSecond >= episode.sinceEpochSecond()
+        || (overloadEpochSecond > 0 && (!tight.isNotable() || isFull(newest)))) {
+      return release(true);
+    }
+    trying |=
+        !waiting.isEmpty()
+            && tight.isSignificant()
+            && (isFull(tight)
+                || tight.isNotable()
+                || tight.seconds() >= conditions.patienceSeconds());
+    return untriable ? limiter(tight, end) : List.of();
+  }
+
+  /**
+   * Ends the episode as that of a rate limiter, whose refusals and load are now those of some
+   * intervals.
+   */
+  private List<Interval> limiter(Mean lasting, long epochSecond) {
+    Mean tight = episode.tight();
+    boolean alsoFull =
+        lasting.refused() < tight.refused() && lasting.load() > (1 + NOISE) * tight.load();
+    room = Math.max(room, alsoFull ? lasting.inProgress() : tight.inProgress());
+    limited =
+        new UsualLevel(limited.mean() + lasting.refused(), limited.deviation(), lasting.seconds());
+    limitedLoad = new UsualLevel(lasting.load(), 0, lasting.seconds());
+    limitedNow = limited.mean();
+    limiterEpochSecond = epochSecond;
+    overloadEpochSecond = 0;
+    return end(false);
+  }
+
+  private List<Interval> end(boolean overload) {
+    episode = RefusalEpisode.NONE;
+    return release(overload);
+  }
+
+  private List<Interval> release(boolean overload) {
+    List<Interval> known =
+        waiting.stream().map(each -> overload ? each : each.withRefused(0)).toList();
+    waiting = List.of();
+    trying = false;
+    return known;
+  }
+
+  /**
+   * Ends verdicts and a trial whose time is over, whether requests come or not; returns the
+   * intervals that waited for it.
+   */
+  public List<Interval> expire(long epochSecond, Conditions conditions) {
+    if (Math.abs(epochSecond - overloadEpochSecond) > VERDICT_SECONDS) {
+      overloadEpochSecond = 0;
+    }
+    if (Math.abs(epochSecond - limiterEpochSecond) > VERDICT_SECONDS) {
+      limiterEpochSecond = 0;
+      limited = UsualLevel.NONE;
+    }
+    if (waiting.isEmpty()
+        || Math.abs(epochSecond - waiting.get(0).endEpochSecond())
+            <= Trial.WAITING_SECONDS + conditions.patienceSeconds()) {
+      return List.of();
+    }
+    Mean tight = episode.tight();
+    if (!tight.isSignificant()) {
+      return end(isFull(tight));
+    }
+    overloadEpochSecond = epochSecond;
+    return isFull(tight) ? release(true) : limiter(tight, epochSecond);
+  }
+
+  /** Returns the replicas that a trial wants; 0 without one. */
+  public int trialReplicas() {
+    return trying ? episode.trialReplicas() : 0;
+  }
+
+  /** Returns the requests per second that a rate limiter refused in the newest interval. */
+  public double limited() {
+    return limitedNow;
+  }
+
+  /**
+   * Tells whether a rate limiter refuses so many that the refusals of full replicas would be lost
+   * among them.
+   */
+  public boolean hideAnOverload() {
+    return limited.mean() > RefusalEpisode.NOTABLE * load.mean();
+  }
+
+  /**
+   * Returns the part of some earlier refusals per second that is bad, by the verdicts that hold
+   * now.
+   */
+  public double bad(double refused, Conditions conditions) {
+    return conditions.areOverload().orElse(overloadEpochSecond > 0 && limiterEpochSecond == 0)
+        ? refused
+        : 0;
+  }
+}
