@@ -28,9 +28,12 @@ public final class Client implements AutoCloseable {
   }
 
   /** Starts to send a request at each of these times, which ascend. */
-  static Client start(String address, Iterator<Instant> arrivals) { return start(address, arrivals, TIMEOUT); }
+  static Client start(String address, Iterator<Instant> arrivals) {
+    return start(address, arrivals, TIMEOUT);
+  }
 
-static Client start(String address, Iterator<Instant> arrivals, Duration timeout) { Client client = new Client(address, timeout);
+  static Client start(String address, Iterator<Instant> arrivals, Duration timeout) {
+    Client client = new Client(address, timeout);
     Thread thread = new Thread(() -> client.send(arrivals), "client of " + address);
     thread.setDaemon(true);
     thread.start();

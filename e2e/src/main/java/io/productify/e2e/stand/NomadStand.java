@@ -109,9 +109,11 @@ public final class NomadStand {
   }
 
   /** Starts such a client that gives a request up after a time. */
-public Client client(Job job, Iterator<Instant> arrivals, Duration timeout) { return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, timeout)); }
+  public Client client(Job job, Iterator<Instant> arrivals, Duration timeout) {
+    return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, timeout));
+  }
 
-/** Returns the rows of {@code GET /applications}. */
+  /** Returns the rows of {@code GET /applications}. */
   public List<JsonNode> applications() {
     List<JsonNode> rows = new ArrayList<>();
     askOptimizer("/applications").path("applications").forEach(rows::add);

@@ -83,7 +83,8 @@ record Proxy(String load, int port, int metricsPort) {
             "--global.sendAnonymousUsage=false",
             "--entryPoints.web.address=127.0.0.1:" + proxy.port,
             "--entryPoints.traefik.address=127.0.0.1:" + proxy.metricsPort,
-            "--serversTransport.forwardingTimeouts.responseHeaderTimeout=15s", "--metrics.prometheus.addRoutersLabels=true",
+            "--serversTransport.forwardingTimeouts.responseHeaderTimeout=15s",
+            "--metrics.prometheus.addRoutersLabels=true",
             "--providers.file.filename=" + scene.write(program + "-routes.yml", routes)));
   }
 

@@ -1,30 +1,28 @@
 package io.productify.e2e.sources;
 
-import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.sun.net.httpserver.HttpServer;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +39,8 @@ class RealProgramsTest {
   @Test
   void eachSourceIsFoundAndCountsTheRequestsThatTheClientSent() throws IOException {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "sources")) {
-      Backend backend = new Backend(scene); int server = backend.port();
+      Backend backend = new Backend(scene);
+      int server = backend.port();
       List<Proxy> proxies =
           List.of(
               Proxy.traefik(scene, "traefik", server),
@@ -94,7 +93,8 @@ class RealProgramsTest {
         // Prometheus extrapolates a rate to the ends of its span. Counted retries would add 50 % or
         // more.
         assertThat(load.requests()).as(load.name()).isBetween(0.75 * REQUESTS, 1.35 * REQUESTS);
-      } assertEachEndIsCountedOrNamedAsABlindSpot(backend, proxies, optimizer);
+      }
+      assertEachEndIsCountedOrNamedAsABlindSpot(backend, proxies, optimizer);
     }
   }
 
@@ -112,37 +112,68 @@ class RealProgramsTest {
     }
   }
 
-  /** Sends 11 good requests, 1 that times out, 2 errors, 4 aborts and 8 refusals, so that the sum tells which were counted as bad. */
-private static void assertEachEndIsCountedOrNamedAsABlindSpot(Backend backend, List<Proxy> proxies, OptimizerService optimizer) throws IOException {
-List<Load> loads = proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
-for (Load load : loads) { Await.until("a promise for " + load.name(), LIMIT, () -> load.promise().path("measured").asBoolean()); }
-List<CompletableFuture<Integer>> timeouts = proxies.stream().map(proxy -> Backend.get(proxy, "timeout")).toList();
-for (Proxy proxy : proxies) {
-assertThat(Stream.generate(() -> Backend.get(proxy, "").join()).limit(11)).containsOnly(200);
-assertThat(Stream.generate(() -> Backend.get(proxy, "error").join()).limit(2)).containsOnly(500);
-assertThat(Stream.generate(() -> Backend.get(proxy, "refusal").join()).limit(8)).containsOnly(429);
-for (int i = 0; i < 4; i++) { backend.abort(proxy); } }
-assertThat(timeouts).map(CompletableFuture::join).containsOnly(504);
-// One plan then reads all of them, with no request near the ends of its span.
-Instant settled = Instant.now().plusSeconds(3 * STEP_SECONDS);
-Await.until("three more steps", LIMIT, () -> Instant.now().isAfter(settled));
-for (Load load : loads) {
-Await.until("the bad requests of " + load.name(), LIMIT, () -> load.promise().path("served").asDouble(100) < 100);
-JsonNode page = JSON.readTree(Http.get(optimizer.address() + "/applications/-/" + load.name().split(":", 2)[1], TOKEN));
-String blind = page.path("blind_spots").toString();
-int seen = 1 + 2 + (blind.contains("up to Caddy") ? 0 : 4) + (blind.contains("429") ? 0 : 8);
-assertThat(26 * (1 - page.at("/summary/service_level/served").asDouble() / 100)).as(load.name()).isCloseTo(seen, within(0.1)); } }
+  /**
+   * Sends 11 good requests, 1 that times out, 2 errors, 4 aborts and 8 refusals, so that the sum
+   * tells which were counted as bad.
+   */
+  private static void assertEachEndIsCountedOrNamedAsABlindSpot(
+      Backend backend, List<Proxy> proxies, OptimizerService optimizer) throws IOException {
+    List<Load> loads =
+        proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
+    for (Load load : loads) {
+      Await.until(
+          "a promise for " + load.name(), LIMIT, () -> load.promise().path("measured").asBoolean());
+    }
+    List<CompletableFuture<Integer>> timeouts =
+        proxies.stream().map(proxy -> Backend.get(proxy, "timeout")).toList();
+    for (Proxy proxy : proxies) {
+      assertThat(Stream.generate(() -> Backend.get(proxy, "").join()).limit(11)).containsOnly(200);
+      assertThat(Stream.generate(() -> Backend.get(proxy, "error").join()).limit(2))
+          .containsOnly(500);
+      assertThat(Stream.generate(() -> Backend.get(proxy, "refusal").join()).limit(8))
+          .containsOnly(429);
+      for (int i = 0; i < 4; i++) {
+        backend.abort(proxy);
+      }
+    }
+    assertThat(timeouts).map(CompletableFuture::join).containsOnly(504);
+    // One plan then reads all of them, with no request near the ends of its span.
+    Instant settled = Instant.now().plusSeconds(3 * STEP_SECONDS);
+    Await.until("three more steps", LIMIT, () -> Instant.now().isAfter(settled));
+    for (Load load : loads) {
+      Await.until(
+          "the bad requests of " + load.name(),
+          LIMIT,
+          () -> load.promise().path("served").asDouble(100) < 100);
+      JsonNode page =
+          JSON.readTree(
+              Http.get(
+                  optimizer.address() + "/applications/-/" + load.name().split(":", 2)[1], TOKEN));
+      String blind = page.path("blind_spots").toString();
+      int seen = 1 + 2 + (blind.contains("up to Caddy") ? 0 : 4) + (blind.contains("429") ? 0 : 8);
+      assertThat(26 * (1 - page.at("/summary/service_level/served").asDouble() / 100))
+          .as(load.name())
+          .isCloseTo(seen, within(0.1));
+    }
+  }
 
   /** A load as the optimizer reads it for a plan. */
   private record Load(OptimizerService optimizer, String name, String matchers) {
 
     /** Returns the newest rates; none while there is no plan. */
-    JsonNode rates() { return plan(JSON.createObjectNode()).at("/explanation/observed_tail"); }
+    JsonNode rates() {
+      return plan(JSON.createObjectNode()).at("/explanation/observed_tail");
+    }
 
-/** Returns the service level of a plan that counts the requests. */
-JsonNode promise() { return plan(JSON.createObjectNode().put("service_level", 99.9).put("refusals_are_overload", true)).path("service_level"); }
+    /** Returns the service level of a plan that counts the requests. */
+    JsonNode promise() {
+      return plan(JSON.createObjectNode()
+              .put("service_level", 99.9)
+              .put("refusals_are_overload", true))
+          .path("service_level");
+    }
 
-private JsonNode plan(ObjectNode overrides) {
+    private JsonNode plan(ObjectNode overrides) {
       ObjectNode request = JSON.createObjectNode();
       request
           .putObject("check")

@@ -1,7 +1,5 @@
 package io.productify.e2e.stand;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
 import static io.productify.e2e.stand.Visitors.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,6 +17,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -119,34 +119,59 @@ class NomadStandTest {
     return order.to() == POLICIES.max() && order.reason().startsWith("capped count");
   }
 
-  /** Which rule ends the overload depends on the moment of the first plan, so the simulation tests the learning. */
-@Test void twoLinesScaleAnOverloadedJobUntilItsVisitorsAreServed() {
-Job job = stand.run(JobFile.of("learner", 2, REPLICA, POLICIES.of(POLICIES.twoLines("traefik:learner@nomad"))));
-try (Visitors visitors = new Visitors(stand, job, 30)) { awaitReplicas(job, 4); visitors.awaitAllServed(); }
+  /**
+   * Which rule ends the overload depends on the moment of the first plan, so the simulation tests
+   * the learning.
+   */
+  @Test
+  void twoLinesScaleAnOverloadedJobUntilItsVisitorsAreServed() {
+    Job job =
+        stand.run(
+            JobFile.of(
+                "learner", 2, REPLICA, POLICIES.of(POLICIES.twoLines("traefik:learner@nomad"))));
+    try (Visitors visitors = new Visitors(stand, job, 30)) {
+      awaitReplicas(job, 4);
+      visitors.awaitAllServed();
+    }
 
-JsonNode page = stand.askOptimizer("/applications/-/learner@nomad");
-assertThat(page.at("/capacity/basis").asText()).isIn("limit", "lower_bound");
-assertThat(page.at("/summary/service_level/measured").asBoolean()).isTrue(); }
+    JsonNode page = stand.askOptimizer("/applications/-/learner@nomad");
+    assertThat(page.at("/capacity/basis").asText()).isIn("limit", "lower_bound");
+    assertThat(page.at("/summary/service_level/measured").asBoolean()).isTrue();
+  }
 
-/** One replica gets half of its capacity for 20 s, and then twice its capacity for 25 s. */
-@Test void clientsThatTimeOutInAnUnboundedQueueAreReportedAsTheyCountThemselves() {
-String load = "traefik:queue@nomad";
-Policies one = new Policies(1, 1, STEP, STEP);
-Replica unbounded = new Replica(100_000, STEP, Duration.ofSeconds(1), 100);
-Job job = stand.run(JobFile.of("queue", 1, unbounded, one.of(one.twoLines(load))));
-stand.awaitAnswer(job);
-Await.until("a measured promise", LIMIT, () -> applications(load).stream().anyMatch(row -> row.at("/service_level/measured").asBoolean()));
-Instant begin = Instant.now().plus(STEP.multipliedBy(5));
-Stream<Instant> arrivals = IntStream.range(0, 600).mapToObj(i -> begin.plusMillis(50L * i + 150L * Math.min(i, 100)));
+  /** One replica gets half of its capacity for 20 s, and then twice its capacity for 25 s. */
+  @Test
+  void clientsThatTimeOutInAnUnboundedQueueAreReportedAsTheyCountThemselves() {
+    String load = "traefik:queue@nomad";
+    Policies one = new Policies(1, 1, STEP, STEP);
+    Replica unbounded = new Replica(100_000, STEP, Duration.ofSeconds(1), 100);
+    Job job = stand.run(JobFile.of("queue", 1, unbounded, one.of(one.twoLines(load))));
+    stand.awaitAnswer(job);
+    Await.until(
+        "a measured promise",
+        LIMIT,
+        () ->
+            applications(load).stream()
+                .anyMatch(row -> row.at("/service_level/measured").asBoolean()));
+    Instant begin = Instant.now().plus(STEP.multipliedBy(5));
+    Stream<Instant> arrivals =
+        IntStream.range(0, 600).mapToObj(i -> begin.plusMillis(50L * i + 150L * Math.min(i, 100)));
 
-List<Answer> answers = stand.client(job, arrivals.iterator(), Duration.ofSeconds(3)).allAnswers();
+    List<Answer> answers =
+        stand.client(job, arrivals.iterator(), Duration.ofSeconds(3)).allAnswers();
 
-Await.until("a plan after the last request", LIMIT, () -> reasonOf("queue@nomad").matches("(no forecast.*planned for )?0\\.000 requests/s.*"));
-double bad = 100.0 * answers.stream().filter(answer -> !answer.isServed()).count() / answers.size();
-double reported = 100 - applications(load).get(0).at("/service_level/served").asDouble();
-SCENE.write("timeouts.txt", "bad: %.2f %% at the client, %.2f %% reported%n".formatted(bad, reported));
-assertThat(bad).isGreaterThan(50);
-assertThat(reported / bad).isBetween(0.9, 1.1); }
+    Await.until(
+        "a plan after the last request",
+        LIMIT,
+        () -> reasonOf("queue@nomad").matches("(no forecast.*planned for )?0\\.000 requests/s.*"));
+    double bad =
+        100.0 * answers.stream().filter(answer -> !answer.isServed()).count() / answers.size();
+    double reported = 100 - applications(load).get(0).at("/service_level/served").asDouble();
+    SCENE.write(
+        "timeouts.txt", "bad: %.2f %% at the client, %.2f %% reported%n".formatted(bad, reported));
+    assertThat(bad).isGreaterThan(50);
+    assertThat(reported / bad).isBetween(0.9, 1.1);
+  }
 
   /** This Nomad has no driver for their containers, so no replica starts. */
   @ParameterizedTest

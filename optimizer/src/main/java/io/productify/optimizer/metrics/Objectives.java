@@ -48,7 +48,7 @@ public record Objectives(
      *
      * @param serviceLevel share of the requests that must not fail, percent
      */
-    default CompletionStage<Optional<LatencyCapacity>> earlier(
+    default CompletionStage<Optional<PastCapacity>> earlier(
         ScalingTarget target,
         double serviceLevel,
         Optional<LatencyObjective> latency,

@@ -65,7 +65,7 @@ public final class UsageHistory {
     PROCESSOR,
     /** Allocations whose processor use was measured. */
     MEASURED,
-    /** Allocations that Nomad reports as running. */
+    /** Running replicas. */
     RUNNING,
     /** Allocations that run, start or wait for a node: the requested count. */
     ASKED,

@@ -9,7 +9,7 @@ import io.productify.optimizer.metrics.Outcomes;
  */
 public final class Abandonment {
 
-  public static final Abandonment UNKNOWN = new Abandonment(UsualLevel.NONE);
+  public static final Abandonment UNKNOWN = new Abandonment(UsualLevel.NONE, 0, 0);
 
   private static final double MEMORY_SECONDS = 3600;
 
@@ -28,49 +28,68 @@ public final class Abandonment {
    */
   private static final double MAX_RISE = 0.01;
 
+  /** The first minutes count up to this factor, because the usual time may be that of the night. */
+  private static final double FIRST_HEALTHY = 2;
+
+  private static final double FIRST_SECONDS = 600;
+
   private final UsualLevel usual;
 
-  private Abandonment(UsualLevel usual) {
+  /**
+   * A CUSUM of the standard deviations above the usual share, so that a small excess counts once it
+   * lasts.
+   */
+  private final double evidence;
+
+  /** The requests of that excess since it began, or since it was last called bad. */
+  private final double excess;
+
+  private Abandonment(UsualLevel usual, double evidence, double excess) {
     this.usual = usual;
+    this.evidence = evidence;
+    this.excess = excess;
   }
 
-  /** Returns the abandoned requests per second beyond the usual ones; 0 if chance explains them. */
-  public double excess(Outcomes.Rates rates, int seconds) {
-    double excess = rates.abandoned() / rates.accepted() - usual.mean();
-    return excess > usual.tolerance(rates.accepted() * seconds) ? excess * rates.accepted() : 0;
+  /** Returns the abandoned requests that the newest ones have shown to be bad. */
+  public double bad() {
+    return evidence >= UsualLevel.SIGNIFICANT ? excess : 0;
   }
 
   /**
-   * Learns from the requests of some seconds.
+   * Judges the requests of some seconds, and learns from them.
    *
    * @param slowdown their mean response time, as a multiple of the usual one
    */
   public Abandonment after(Outcomes.Rates rates, int seconds, double slowdown) {
     double requests = rates.accepted() * seconds;
     if (requests == 0) {
-      return this;
+      return new Abandonment(usual, 0, 0);
     }
     double share = rates.abandoned() / rates.accepted();
-    if (usual.seconds() == 0) {
-      return new Abandonment(
-          usual.after(share <= MAX_FIRST_SHARE ? share : 0, seconds, MEMORY_SECONDS));
+    boolean healthy = slowdown <= (usual.seconds() < FIRST_SECONDS ? FIRST_HEALTHY : HEALTHY);
+    if (usual.seconds() == 0 && healthy && share <= MAX_FIRST_SHARE) {
+      return new Abandonment(usual.after(share, seconds, MEMORY_SECONDS), 0, 0);
     }
+    double above = share - usual.mean();
+    double sum = above > 0 ? Math.max(0, evidence + above / usual.noise(requests) - 1) : 0;
     // One request of a small load is a large share.
-    double highest = usual.mean() + Math.max(MAX_RISE, 1 / requests);
-    return slowdown > HEALTHY
-        ? this
-        : new Abandonment(
-            usual.after(
-                excess(rates, seconds) > 0 ? Math.min(share, highest) : share,
-                seconds,
-                MEMORY_SECONDS));
+    double learned =
+        sum < UsualLevel.SIGNIFICANT
+            ? share
+            : Math.min(share, usual.mean() + Math.max(MAX_RISE, 1 / requests));
+    return new Abandonment(
+        healthy ? usual.after(learned, seconds, MEMORY_SECONDS) : usual,
+        Math.min(UsualLevel.SIGNIFICANT, sum),
+        sum > 0 ? excess - bad() + above * requests : 0);
   }
 
-  public boolean isKnown() {
-    return usual.seconds() > 0;
+  /** Returns the bad requests of a span that is judged alone. */
+  public double badOf(Outcomes.Rates rates, int seconds) {
+    return new Abandonment(usual, 0, 0).after(rates, seconds, 1).bad();
   }
 
+  /** Saves the usual share, or returns the saved one. */
   public Abandonment exchange(Checkpoint state) {
-    return new Abandonment(usual.exchange(state));
+    return new Abandonment(usual.exchange(state), 0, 0);
   }
 }

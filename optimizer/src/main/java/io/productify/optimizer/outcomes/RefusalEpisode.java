@@ -10,6 +10,7 @@ import java.util.function.DoubleBinaryOperator;
  * have room. Immutable.
  *
  * @param replicas those that served at its beginning
+ * @param firstLoad the load that they accepted
  * @param tight the intervals in which they had no more room than at first
  * @param roomy the newest intervals in a row in which they had
  * @param peak the highest refused requests per second
@@ -19,13 +20,14 @@ import java.util.function.DoubleBinaryOperator;
 record RefusalEpisode(
     long sinceEpochSecond,
     int replicas,
+    double firstLoad,
     Mean tight,
     Mean roomy,
     double peak,
     double missing,
     int triedSeconds) {
 
-  static final RefusalEpisode NONE = new RefusalEpisode(0, 0, Mean.NONE, Mean.NONE, 0, 0, 0);
+  static final RefusalEpisode NONE = new RefusalEpisode(0, 0, 0, Mean.NONE, Mean.NONE, 0, 0, 0);
 
   /**
    * A smaller share of the load is lost in its noise, so nobody sees whether it is answered later.
@@ -91,7 +93,7 @@ record RefusalEpisode(
     Mean next = Mean.of(now);
     if (!isOpen()) {
       return new RefusalEpisode(
-          now.endEpochSecond(), now.fewest(), next, Mean.NONE, now.refused(), 0, 0);
+          now.endEpochSecond(), now.fewest(), now.load(), next, Mean.NONE, now.refused(), 0, 0);
     }
     boolean absent = now.refused() <= Trial.REMNANT * tight.refused;
     boolean room =
@@ -102,6 +104,7 @@ record RefusalEpisode(
     return new RefusalEpisode(
         sinceEpochSecond,
         replicas,
+        firstLoad,
         room || expected >= Trial.MISSING_EVENTS ? tight : tight.plus(next),
         room ? roomy.plus(next) : Mean.NONE,
         Math.max(peak, now.refused()),
@@ -128,10 +131,17 @@ record RefusalEpisode(
         && peak - now.refused() > Math.max(noise, gain / 2);
   }
 
+  /** Tells whether replicas have come, and answer none of many refused requests. */
+  boolean areLeftRefused(Interval now) {
+    double possible = Math.min(now.refused(), firstLoad * (now.fewest() - replicas) / replicas);
+    return possible > NOTABLE * firstLoad && now.load() - firstLoad < possible / 2;
+  }
+
   RefusalEpisode exchange(Checkpoint state) {
     return new RefusalEpisode(
         state.whole("since", sinceEpochSecond),
         (int) state.whole("replicas", replicas),
+        state.number("first_load", firstLoad),
         tight.exchange(state, "tight"),
         roomy.exchange(state, "roomy"),
         state.number("peak", peak),

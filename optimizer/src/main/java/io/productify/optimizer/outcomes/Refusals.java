@@ -48,8 +48,10 @@ public final class Refusals {
    *
    * @param areOverload the cause by the policy; empty if it names none
    * @param patienceSeconds time in which more replicas must end an overload
+   * @param slowSeconds a longer response time is not that of healthy replicas
    */
-  public record Conditions(Optional<Boolean> areOverload, int patienceSeconds, int maxReplicas) {}
+  public record Conditions(
+      Optional<Boolean> areOverload, int patienceSeconds, int maxReplicas, double slowSeconds) {}
 
   /**
    * The result of an interval.
@@ -125,7 +127,7 @@ public final class Refusals {
       return with(now, end(conditions.areOverload().get()));
     }
     if (now.refused() == 0) {
-      learn(counted);
+      learn(counted, conditions);
     }
     if (now.refused() == 0 && !episode.isOpen()) {
       return with(now, List.of());
@@ -170,14 +172,17 @@ public final class Refusals {
    * Learns from an interval without unexplained refusals. Those of full replicas must not creep
    * into a rate limiter's.
    */
-  private void learn(Interval now) {
+  private void learn(Interval now, Conditions conditions) {
     load = load.after(now.load(), now.seconds(), RECENT_SECONDS);
     boolean fallen = now.refused() < limited.mean() - limited.tolerance(now.seconds());
     if (limiterEpochSecond > 0 && !episode.isOpen() && (fallen || !isFull(Mean.of(now)))) {
       limited = limited.after(now.refused(), now.seconds(), RECENT_SECONDS);
       limitedLoad = limitedLoad.after(now.load(), now.seconds(), RECENT_SECONDS);
     }
-    if (now.refused() == 0 && now.most() > 0 && !episode.isOpen()) {
+    if (now.refused() == 0
+        && now.most() > 0
+        && now.responseSeconds() <= conditions.slowSeconds()
+        && !episode.isOpen()) {
       double inProgress = now.inProgress(now.most());
       room =
           Math.max(
@@ -186,9 +191,21 @@ public final class Refusals {
     }
   }
 
-  /** Many refusals need more than noise to explain them. */
   private boolean isFull(Mean seen) {
-    return seen.inProgress() > room * (seen.isNotable() ? 1 + NOISE : 1);
+    return seen.inProgress() > room;
+  }
+
+  /** A single interval must show it beyond its noise. */
+  private boolean isSurelyFull(Mean seen) {
+    return seen.inProgress() > (1 + NOISE) * room;
+  }
+
+  /** Judges an episode without a trial. Within the noise, the last verdict stays. */
+  private boolean wasFull(Mean tight) {
+    if (limiterEpochSecond > 0) {
+      return isSurelyFull(tight);
+    }
+    return tight.inProgress() > (overloadEpochSecond > 0 ? 1 - NOISE : 1) * room;
   }
 
   private boolean replaceAnswers(Mean seen) {
@@ -208,8 +225,8 @@ public final class Refusals {
         overloadEpochSecond = end;
         return end(true);
       }
-      return waiting.isEmpty() || isFull(tight) || !tight.isNotable() || !tight.isSignificant()
-          ? end(isFull(tight))
+      return waiting.isEmpty() || wasFull(tight) || !tight.isNotable() || !tight.isSignificant()
+          ? end(wasFull(tight))
           : limiter(newest, end);
     }
     if (episode.roomy().seconds() >= conditions.patienceSeconds() && tight.isSignificant()) {
@@ -225,11 +242,11 @@ public final class Refusals {
             && tight.isSignificant();
     if (episode.areTakenOver(now)
         || (isFull(newest) && replaceAnswers(newest))
-        || (untriable && isFull(tight))) {
+        || (untriable && (room > 0 ? wasFull(tight) : !episode.areLeftRefused(now)))) {
       overloadEpochSecond = end;
     }
     if (overloadEpochSecond >= episode.sinceEpochSecond()
-        || (overloadEpochSecond > 0 && (!tight.isNotable() || isFull(newest)))) {
+        || (overloadEpochSecond > 0 && (!tight.isNotable() || isSurelyFull(newest)))) {
       return release(true);
     }
     trying |=
@@ -290,11 +307,12 @@ public final class Refusals {
       return List.of();
     }
     Mean tight = episode.tight();
+    boolean full = wasFull(tight);
     if (!tight.isSignificant()) {
-      return end(isFull(tight));
+      return end(full);
     }
     overloadEpochSecond = epochSecond;
-    return isFull(tight) ? release(true) : limiter(tight, epochSecond);
+    return full ? release(true) : limiter(tight, epochSecond);
   }
 
   /** Returns the replicas that a trial wants; 0 without one. */

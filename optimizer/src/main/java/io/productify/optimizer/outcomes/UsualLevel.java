@@ -15,12 +15,17 @@ record UsualLevel(double mean, double deviation, double seconds) {
   static final double SIGNIFICANT = 4;
 
   /**
-   * Returns the distance from the mean that chance explains.
+   * Returns the deviation: at least that of events which come independently.
    *
    * @param exposure the seconds of a rate, or the requests of a share
    */
+  double noise(double exposure) {
+    return Math.max(deviation, Math.sqrt(mean / exposure));
+  }
+
+  /** Returns the distance from the mean that chance explains. */
   double tolerance(double exposure) {
-    return SIGNIFICANT * Math.max(deviation, Math.sqrt(mean / exposure));
+    return SIGNIFICANT * noise(exposure);
   }
 
   /** Adds a value that has held for some seconds. */

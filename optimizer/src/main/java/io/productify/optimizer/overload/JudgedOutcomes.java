@@ -21,8 +21,8 @@ import java.util.function.ToDoubleFunction;
 final class JudgedOutcomes {
 
   /**
-   * More requests than this multiple of the load are no burst, but a false sample or a whole
-   * counter under new labels.
+   * More requests than this multiple of the highest load are no burst, but a false sample or a
+   * whole counter under new labels.
    */
   private static final double IMPOSSIBLE = 20;
 
@@ -57,11 +57,16 @@ final class JudgedOutcomes {
     Outcomes.Rates rates = read.rates();
     double load = mean(Series.REQUEST_RATE, span.seconds());
     double responseSeconds = mean(Series.RESPONSE_TIME, span.seconds());
-    if (rates.accepted() > IMPOSSIBLE * (1 + load)) {
+    double highest =
+        counted.window().column(Series.REQUEST_RATE).stream()
+            .flatMapToDouble(Arrays::stream)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
+    if (rates.accepted() > IMPOSSIBLE * (1 + highest)) {
       return;
     }
-    Abandonment before = abandonment;
-    abandonment = before.after(rates, span.seconds(), responseSeconds / usualSeconds);
+    abandonment = abandonment.after(rates, span.seconds(), responseSeconds / usualSeconds);
     double work = Math.max(0, Math.min(rates.withoutWork(), load - rates.accepted()));
     Interval now =
         new Interval(
@@ -72,7 +77,7 @@ final class JudgedOutcomes {
             span.most(),
             responseSeconds,
             rates.accepted() + work + rates.failedAtCallers(),
-            bad(rates, before.isKnown() ? before : abandonment, span.seconds()),
+            rates.failed() + rates.failedAtCallers() + abandonment.bad() / span.seconds(),
             read.slowShare(),
             rates.refused());
     Refusals.Judged result = refusals.judge(now, conditions);
@@ -101,7 +106,7 @@ final class JudgedOutcomes {
   }
 
   private static double bad(Outcomes.Rates rates, Abandonment usual, int seconds) {
-    return rates.failed() + rates.failedAtCallers() + usual.excess(rates, seconds);
+    return rates.failed() + rates.failedAtCallers() + usual.badOf(rates, seconds) / seconds;
   }
 
   /** Returns the mean of the newest points; while they are late, the last known value; else 0. */

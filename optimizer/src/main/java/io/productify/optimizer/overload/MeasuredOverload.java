@@ -66,7 +66,8 @@ final class MeasuredOverload {
             new Refusals.Conditions(
                 parameters.refusalsAreOverload(),
                 patience,
-                context.request().counts().limits().ceiling()));
+                context.request().counts().limits().ceiling(),
+                LatencyBaseline.FAR * signals.baselineSeconds()));
     this.symptoms = new Symptoms(objective, signals);
     this.latencyDoubt = counted.outcomes().flatMap(Outcomes::slow).flatMap(symptoms::doubt);
     this.conditions =
@@ -199,25 +200,24 @@ final class MeasuredOverload {
     return counted.outcomes().isPresent() ? gaps : gaps.unread(context);
   }
 
-  /** An interval whose refusals wait for their cause is neither a failure nor a proof. */
+  /**
+   * Intervals whose refusals have waited for their cause come late, with the count of their time.
+   */
   private Rollback rollback(Optional<Outcomes> outcomes, ServingReplicas serving) {
-    Rollback before = counted.state().rollback();
-    return requests.judged().stream()
-        .filter(each -> each.endEpochSecond() == end)
-        .findAny()
-        .flatMap(
-            now ->
-                outcomes.map(
-                    read ->
-                        new Observation(
-                            now,
-                            read.spanSeconds(),
-                            signals.seconds(),
-                            now.most() > 0 ? serving.most() : 0,
-                            running + context.request().counts().pending(),
-                            conditions.objective().serviceLevel())))
-        .map(before::after)
-        .orElse(before);
+    Rollback rollback = counted.state().rollback();
+    for (Interval each : requests.judged()) {
+      boolean newest = each.endEpochSecond() == end;
+      rollback =
+          rollback.after(
+              new Observation(
+                  each,
+                  outcomes.map(Outcomes::spanSeconds).orElse(each.seconds()),
+                  signals.seconds(),
+                  newest && each.most() > 0 ? serving.most() : each.most(),
+                  newest ? running + context.request().counts().pending() : each.fewest(),
+                  conditions.objective().serviceLevel()));
+    }
+    return rollback;
   }
 
   private ReplicaKnowledge next(Optional<Outcomes> outcomes) {

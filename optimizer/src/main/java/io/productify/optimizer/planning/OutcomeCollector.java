@@ -1,9 +1,9 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.capacity.ReplicaKnowledge;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.Objectives;
+import io.productify.optimizer.metrics.PastCapacity;
 import io.productify.optimizer.overload.CountedRequests;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
@@ -33,7 +33,7 @@ record OutcomeCollector(
           context.target().identity().loadOrDefault().missingBuckets());
     }
 
-    CompletionStage<Optional<LatencyCapacity>> earlier =
+    CompletionStage<Optional<PastCapacity>> earlier =
         CountedRequests.recalls(context, known)
             ? histories.earlier(
                 context.target(), parameters.serviceLevel(), parameters.latency(), context.now())
@@ -44,7 +44,7 @@ record OutcomeCollector(
                 state.counted(),
                 reading.outcomes().filter(read -> !untimed),
                 reading.window(),
-                capacity,
+                capacity.flatMap(past -> past.forRunning(context.request().counts().current())),
                 state
                     .learners()
                     .headroom()

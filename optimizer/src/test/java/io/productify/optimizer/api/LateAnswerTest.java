@@ -56,7 +56,10 @@ class LateAnswerTest {
     assertThat(told.desired()).containsExactly(held, held, held, held);
     assertThat(told.fallback()).isTrue();
     assertThat(told.reason())
-        .isEqualTo("the metrics stage was late (limit 2000 ms), holding " + held); assertThat(told.body().path("no_change").asBoolean()).as("a count that somebody raises meanwhile stays").isEqualTo(held == current);
+        .isEqualTo("the metrics stage was late (limit 2000 ms), holding " + held);
+    assertThat(told.body().path("no_change").asBoolean())
+        .as("a count that somebody raises meanwhile stays")
+        .isEqualTo(held == current);
     assertThat(told.body().get("engine").asText()).isEqualTo("milp");
     assertThat(told.body().has("cost_breakdown")).isFalse();
     assertThat(told.limits()).containsExactly("none");

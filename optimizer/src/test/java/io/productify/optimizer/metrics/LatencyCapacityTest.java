@@ -101,4 +101,12 @@ class LatencyCapacityTest {
     assertThat(LatencyCapacity.of(history, 99.9, Optional.empty()))
         .hasValue(new LatencyCapacity(94.5, true));
   }
+
+  @Test
+  void aHistoryThatHasCountedTwoCollectorsTellsNothingAboutTenReplicas() {
+    PastCapacity past = new PastCapacity(new LatencyCapacity(500, false), 2);
+
+    assertThat(past.forRunning(10)).isEmpty();
+    assertThat(past.forRunning(2)).contains(past.capacity());
+  }
 }

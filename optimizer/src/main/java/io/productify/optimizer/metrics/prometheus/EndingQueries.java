@@ -116,7 +116,13 @@ record EndingQueries(SourceQueries load, String prefix) {
 
   /** Returns the rates of an answer; empty if it lacks some requests, or cannot be true. */
   Optional<Outcomes.Rates> read(PrometheusAnswer answer, int seconds) {
+    // Without any replica, only callers have series.
     return answering(answer)
+        .or(
+            () ->
+                load.candidates().stream()
+                    .filter(any -> answer.value(prefix + CALLERS) > 0)
+                    .findFirst())
         .filter(series -> answer.whole() && series.countsErrors())
         .flatMap(series -> read(answer, series, seconds));
   }

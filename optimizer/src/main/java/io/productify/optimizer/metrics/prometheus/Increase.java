@@ -18,18 +18,19 @@ record Increase(int seconds, int ageSeconds, RateSpans spans, Dialect dialect) {
   private static final int MAX_LATE_SCRAPES = 2;
 
   /**
-   * Returns the increase of a counter. One that is new or went back has begun at 0, unless its
-   * whole target is new.
+   * Returns the increase of a counter. One that is new or fell by half has begun at 0; one of a new
+   * target counts from its first sample.
    *
    * @param ofTarget series that a known target has
    */
   String ofCounter(Selector counter, Selector ofTarget) {
-    return "%1$s - (%2$s <= %1$s or 0 * %3$s and on (instance, job) %4$s)"
+    return "%1$s - (%2$s <= 2 * %1$s or 0 * %3$s and on (instance, job) %4$s or %5$s)"
         .formatted(
             atEnd(counter),
             atBegin(counter),
             recent(counter, MAX_LATE_SCRAPES),
-            before(ofTarget, 0));
+            before(ofTarget, 0),
+            "min_over_time(%s[%ds]%s)".formatted(PromQl.selector(counter), seconds, offset(0)));
   }
 
   String ofGauge(Selector gauge) {

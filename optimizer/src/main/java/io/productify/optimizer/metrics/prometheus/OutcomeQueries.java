@@ -86,7 +86,7 @@ record OutcomeQueries(
 
   private Map<String, String> replicas() {
     Map<String, String> queries = new LinkedHashMap<>();
-    load.serving(spans.seconds())
+    load.serving(spans)
         .filter(any -> asked.ordered() > 0)
         .ifPresent(
             serving -> {

@@ -159,8 +159,11 @@ final class PromQl {
         .formatted(REPORTER, survivingRate(counter, spans, dialect), unsteady(counter, spans));
   }
 
-  /** Prometheus 2 has no {@code irate} of a native histogram. */
-  private static String survivingRate(Selector counter, RateSpans spans, Dialect dialect) {
+  /**
+   * Returns a rate that survives a lost or late scrape. Prometheus 2 has no {@code irate} of a
+   * native histogram.
+   */
+  static String survivingRate(Selector counter, RateSpans spans, Dialect dialect) {
 
     String classic = "irate(%s[%ds])".formatted(selector(counter), spans.memorySeconds());
     return nativeHistogram(counter)
@@ -190,8 +193,9 @@ final class PromQl {
    */
   static String longestScrapeInterval(Selector counter) {
     String range = selector(counter) + "[10m]";
+    // A range of Prometheus 2 includes its beginning, which would add a sample.
     Function<Selector, String> byCount =
-        series -> "600 / max(count_over_time(%s[10m]) > 1)".formatted(selector(series));
+        series -> "600 / max(count_over_time(%s[599999ms]) > 1)".formatted(selector(series));
     // A new series fills only a short range, which then bounds the interval from above.
     Map<String, String> ranges = new TreeMap<>(Map.of("600", byCount.apply(counter)));
     Stream.of("60", "10")

@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.Objectives;
+import io.productify.optimizer.metrics.PastCapacity;
 import io.productify.optimizer.metrics.RefreshingCache;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -34,7 +35,7 @@ public final class PrometheusObjectives implements Objectives.Source {
   private final RefreshingCache<List<Object>, Learned> latencies;
 
   private final RefreshingCache<String, OptionalDouble> budgets;
-  private final RefreshingCache<List<Object>, Optional<LatencyCapacity>> earlier;
+  private final RefreshingCache<List<Object>, Optional<PastCapacity>> earlier;
 
   /** The capacity so far, and whether the application has requests but no histogram. */
   private record Learned(Optional<LatencyCapacity> capacity, boolean lacksHistogram) {
@@ -89,7 +90,7 @@ public final class PrometheusObjectives implements Objectives.Source {
   }
 
   @Override
-  public CompletionStage<Optional<LatencyCapacity>> earlier(
+  public CompletionStage<Optional<PastCapacity>> earlier(
       ScalingTarget target, double serviceLevel, Optional<LatencyObjective> latency, Instant now) {
     return earlier
         .get(
@@ -101,7 +102,7 @@ public final class PrometheusObjectives implements Objectives.Source {
                         target,
                         queries -> queries.outcomes(target, LatencyCapacity.STEP_SECONDS, latency),
                         lastDays(now))
-                    .thenApply(history -> LatencyCapacity.of(history, serviceLevel, latency)))
+                    .thenApply(history -> PastCapacity.of(history, serviceLevel, latency)))
         .thenApply(found -> found.flatMap(Function.identity()));
   }
 

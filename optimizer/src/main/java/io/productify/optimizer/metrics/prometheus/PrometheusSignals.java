@@ -168,11 +168,16 @@ public final class PrometheusSignals
     return history(target, queries -> queries.usage(target), grid).subscribeAsCompletionStage();
   }
 
-  /** Reads the rate of one replica and its latency; fails like {@link #usage}. */
+  /** Reads the count, the rate of one replica and its latency; fails like {@link #usage}. */
   public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
     return answers(
         target,
-        queries -> queries.latencies(target, grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT),
+        queries -> {
+          Map<Usage, String> asked =
+              queries.latencies(target, grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT);
+          asked.put(Usage.RUNNING, queries.meanReplicas(target, grid.stepSeconds()));
+          return asked;
+        },
         grid);
   }
 

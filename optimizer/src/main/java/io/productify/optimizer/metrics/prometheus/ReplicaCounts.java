@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /**
  * Writes the query for the replicas that ran in the past. The first of these with series counts:
  * the gauge of a proxy; the replicas' own series and Nomad's; kube-state-metrics. Series of several
- * jobs or namespaces are left out.
+ * jobs or namespaces are left out. So is a single server or reporter, which may be a load balancer
+ * or a collector.
  *
  * @param span the length of a point of the history, seconds
  */
@@ -39,21 +40,39 @@ record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
    * @param instances the number of replicas that count requests; empty behind a proxy
    */
   String mean(Optional<String> instances) {
-    // The higher of two counts, because a Nomad client that is not scraped hides its allocations.
-    Map<String, String> counts = new LinkedHashMap<>();
-    counts.put(
-        "allocations", nomadTargets().map(this::allocations).collect(Collectors.joining(" or ")));
-    instances.ifPresent(query -> counts.put("instances", query));
     return Stream.of(
             load.ready("max").map(this::meanOf).stream(),
-            Stream.of("max(%s)".formatted(PromQl.together(counts))),
+            Stream.of(ofReplicas(instances.map(count -> count + " > 1"))),
             names().flatMap(name -> WORKLOADS.stream().map(kind -> workload(kind, name))))
         .flatMap(Function.identity())
         .collect(Collectors.joining(" or ", "(", ")"));
   }
 
+  /**
+   * Returns it only where Nomad has series, for a caller that cannot compare it with the running
+   * replicas.
+   */
+  String onNomad(Optional<String> instances) {
+    return "(%s and (%s))".formatted(ofReplicas(instances), allocations());
+  }
+
+  /**
+   * Returns the higher of two counts, because a Nomad client that is not scraped hides its
+   * allocations.
+   */
+  private String ofReplicas(Optional<String> instances) {
+    Map<String, String> counts = new LinkedHashMap<>();
+    counts.put("allocations", allocations());
+    instances.ifPresent(query -> counts.put("instances", query));
+    return "max(%s)".formatted(PromQl.together(counts));
+  }
+
+  private String allocations() {
+    return nomadTargets().map(this::allocations).collect(Collectors.joining(" or "));
+  }
+
   private String meanOf(String gauge) {
-    return "avg_over_time((%s)[%ds:%ds]) > 0".formatted(gauge, span, Math.max(1, span / SAMPLES));
+    return "avg_over_time((%s)[%ds:%ds]) > 1".formatted(gauge, span, Math.max(1, span / SAMPLES));
   }
 
   /** Returns the names of the application and of its load, without Traefik's provider. */

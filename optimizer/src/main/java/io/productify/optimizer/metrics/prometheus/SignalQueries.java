@@ -114,7 +114,7 @@ final class SignalQueries {
   Map<Usage, String> latencies(ScalingTarget target, int stepSeconds, double percent) {
     int span = Math.max(stepSeconds, rateWindowSeconds);
     LoadQueries load = load(target);
-    String meanReplicas = new ReplicaCounts(target, load, span).mean(instances(target, ""));
+    String meanReplicas = new ReplicaCounts(target, load, span).onNomad(instances(target, ""));
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
     queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), meanReplicas));
     if (load instanceof DefaultSeriesQueries) {
@@ -128,6 +128,12 @@ final class SignalQueries {
     return queries;
   }
 
+  /** Returns the query of the mean count of each step, by whichever series tell it. */
+  String meanReplicas(ScalingTarget target, int stepSeconds) {
+    return new ReplicaCounts(target, load(target), Math.max(stepSeconds, rateWindowSeconds))
+        .mean(instances(target, ""));
+  }
+
   /** Returns those queries, and the ones of the failed share and the mean response time. */
   Map<Usage, String> outcomes(
       ScalingTarget target, int stepSeconds, Optional<LatencyObjective> latency) {
@@ -138,6 +144,9 @@ final class SignalQueries {
             target,
             stepSeconds,
             latency.map(LatencyObjective::percent).orElse(LatencyObjective.DEFAULT_PERCENT));
+    String replicas = meanReplicas(target, stepSeconds);
+    queries.put(Usage.RUNNING, replicas);
+    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), replicas));
     load.errorRate(span)
         .ifPresent(
             errors ->

@@ -192,9 +192,9 @@ record SourceQueries(
   }
 
   /** Returns the number of replicas that take their share: half the rate of the busiest one. */
-  Optional<String> serving(int span) {
+  Optional<String> serving(RateSpans spans) {
     return source.perReplica()
-        ? ofCounters(requests -> PromQl.sharing(PromQl.rate(requests, span, dialect)))
+        ? ofCounters(requests -> PromQl.sharing(PromQl.survivingRate(requests, spans, dialect)))
         : ready("min");
   }
 

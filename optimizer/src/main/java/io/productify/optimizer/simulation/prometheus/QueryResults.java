@@ -93,6 +93,7 @@ record QueryResults(Scrapes scrapes) {
       case "outcome_complete" -> one(complete(query));
       case "outcome_replaced" -> one(replaced((int) query.number("offset (\\d+)s")));
       case "replica rate" -> one(at -> scrapes.rate(REQUESTS, at, span) / meanReplicas(at, span));
+      case "running" -> one(at -> meanReplicas(at, span));
       case "failed share" -> one(at -> perRequest(FAILED, at, span));
       case "response seconds" -> one(at -> 1000 * perRequest(SECONDS, at, span));
       case "latency seconds" ->
@@ -196,7 +197,7 @@ record QueryResults(Scrapes scrapes) {
                 .orElse(Double.NaN);
     double byCount =
         DoubleStream.of(
-                600 / samples.applyAsDouble(600),
+                600 / samples.applyAsDouble(599),
                 60 / (samples.applyAsDouble(60) - 1),
                 10 / (samples.applyAsDouble(10) - 1))
             .filter(Double::isFinite)
@@ -249,6 +250,9 @@ record QueryResults(Scrapes scrapes) {
         .mapToDouble(this::serving)
         .filter(Double::isFinite)
         .average()
+        .stream()
+        .filter(mean -> mean > 1)
+        .findAny()
         .orElseGet(
             () -> scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN));
   }

@@ -41,7 +41,13 @@ record StatusResults(Scrapes scrapes) {
                                               at - age - seconds - (long) late * scrape, memory))
                               .filter(Double::isFinite)
                               .findFirst()
-                              .orElse(Double.NaN);
+                              .orElseGet(
+                                  () ->
+                                      series.at(at - age)
+                                          - series
+                                              .range(at - age, seconds)
+                                              .min()
+                                              .orElse(Double.NaN));
                         }));
   }
 

@@ -159,7 +159,7 @@ record Diagnosis(
 
   private static Finding pastCounts(UsageHistory newest) {
     String subject = "past counts";
-    return newest.has(Usage.REPLICA_RATE)
+    return newest.has(Usage.RUNNING)
         ? new Finding(State.OK, subject, "found, so the history can tell a capacity")
         : new Finding(
             State.NOTE,
@@ -195,6 +195,6 @@ record Diagnosis(
             new Finding(
                 State.NOTE,
                 subject,
-                "none; a plan with requests_per_second_per_replica needs none. For the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
+                "none; a plan with requests_per_second_per_replica needs none. For latency_ms and the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
   }
 }

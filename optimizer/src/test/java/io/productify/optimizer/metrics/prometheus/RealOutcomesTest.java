@@ -185,6 +185,12 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
         .counter(SERVER + "_count{app=first,instance=a,status=200}", 100)
         .sample(SERVER + "_count{app=first,instance=a,status=500}", -16, 600)
         .sample(SERVER + "_count{app=first,instance=a,status=500}", -1, 750);
+    series
+        .sample(SERVER + "_count{app=moved,instance=new}", -14, 9000)
+        .sample(SERVER + "_count{app=moved,instance=new}", -1, 9150)
+        .counter(SERVER + "_count{app=dip,status=200}", 100)
+        .sample(SERVER + "_count{app=dip,status=500}", -16, 5000)
+        .sample(SERVER + "_count{app=dip,status=500}", -1, 4999);
     SplittableRandom worker = new SplittableRandom(1);
     for (int second = -1785; second <= 0; second += 15) {
       series.sample(
@@ -307,6 +313,12 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
   }
 
   @Test
+  void neitherANewTargetNorADipAddsAWholeCounter() {
+    assertThat(rates("micrometer:moved", NOW).answered()).isBetween(5.0, 12.0);
+    assertThat(rates("micrometer:dip", NOW).failed()).isZero();
+  }
+
+  @Test
   void eachReplicaHasItsOwnBounds() {
     SlowShare slow =
         read(target("micrometer:layouts"), NOW).outcomes().orElseThrow().slow().orElseThrow();
@@ -324,13 +336,14 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
 
   @ParameterizedTest
   @CsvSource({
-    "traefik:gauged, 25",
-    "micrometer:own, 25",
-    "traefik:cart@nomad, 25",
-    "traefik:deployed, 25",
-    "traefik:uncounted,"
+    "traefik:gauged, 4",
+    "micrometer:own, 4",
+    "traefik:cart@nomad, 4",
+    "traefik:deployed, 4",
+    "traefik:uncounted,",
+    "micrometer:lookup,"
   })
-  void thePastCountsAreFoundWithoutAJob(String load, Long replicaRate) {
+  void thePastCountsAreFoundWithoutAJob(String load, Long replicas) {
     try (PrometheusSignals signals =
         new PrometheusSignals(vertx, settings, SignalSettings.defaults(), () -> {})) {
       assertThat(
@@ -338,9 +351,9 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
                   .latencies(target(load), HISTORY)
                   .toCompletableFuture()
                   .join()
-                  .column(Usage.REPLICA_RATE)
-                  .map(rates -> Math.round(rates[2])))
-          .isEqualTo(Optional.ofNullable(replicaRate));
+                  .column(Usage.RUNNING)
+                  .map(counts -> Math.round(counts[2])))
+          .isEqualTo(Optional.ofNullable(replicas));
     }
   }
 }
