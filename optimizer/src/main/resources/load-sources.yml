@@ -266,6 +266,7 @@ http:
       blind_spots:
         - *inside
         - with statuses in classes such as 4xx, refused requests count as answered
+        - if the histogram has no status, a scanner's 404s count as load
       histogram: http_request_duration_seconds
     # Express and prometheus-net.
     - <<: *http

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param promised share of the requests that must be served, percent
  * @param windowDays days over which the share is measured
- * @param served share of the requests of these days that had no error, percent; unless it is
+ * @param served share of the requests of these days that were not bad, percent; unless it is
  *     measured, the share that replicas had the capacity for
  * @param errorBudgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less
  *     if it was overspent

@@ -25,7 +25,7 @@ public record Measurement(
    * The requests of a span.
    *
    * @param ageSeconds time since its end
-   * @param failed those with an error
+   * @param failed the bad ones
    * @param slow those that took longer than the latency
    * @param lost those that were bad for lack of replicas, in the units of the error budget. It may
    *     include earlier requests whose cause is known only now

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The service level that was promised for an application, and how much of it was kept. Where it is
- * measured, a request is served if it has no error; else if a replica had the capacity for it.
+ * measured, a request is served if it was not bad; else if a replica had the capacity for it.
  *
  * @param serviceLevel share of the load that must be served, percent, above 0 and below 100
  * @param windowDays days over which the share is measured

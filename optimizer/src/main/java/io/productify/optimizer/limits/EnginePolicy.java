@@ -7,6 +7,7 @@ import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.engine.reactive.ReactivePolicy;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
@@ -76,6 +77,14 @@ record EnginePolicy(PolicyResolver policies) {
               "%s: the engine %s does not use %s"
                   .formatted(
                       context.target().name(), context.engine().name(), String.join(", ", unused)));
+    }
+    if (context.request().options().overrides().containsKey(Parameter.REFUSALS_ARE_OVERLOAD)
+        && NamedLoad.BUILT_IN.contains(context.target().identity().loadOrDefault().source())) {
+      policies
+          .warnings()
+          .accept(
+              "%s: refusals_are_overload has no effect, because this load has no statuses: name a source"
+                  .formatted(context.target().name()));
     }
     if (context.request().options().overrides().containsKey(Parameter.LATENCY_PERCENT)
         && context.parameters().latency().isEmpty()) {

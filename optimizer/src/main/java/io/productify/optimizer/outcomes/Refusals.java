@@ -65,15 +65,10 @@ public final class Refusals {
   private List<Interval> waiting = List.of();
   private boolean trying;
 
-  /** The time of the last verdict of each kind; 0 if it no longer holds. */
+  /** The time of the last verdict of an overload; 0 if it no longer holds. */
   private long overloadEpochSecond;
 
-  private long limiterEpochSecond;
-
-  /** The refusals per second of a rate limiter, and the load beside them. */
-  private UsualLevel limited = UsualLevel.NONE;
-
-  private UsualLevel limitedLoad = UsualLevel.NONE;
+  private RateLimiter limiter = RateLimiter.NONE;
   private UsualLevel load = UsualLevel.NONE;
 
   /** The most requests in progress at which a replica has lately refused none. */
@@ -87,9 +82,7 @@ public final class Refusals {
     copy.waiting = waiting;
     copy.trying = trying;
     copy.overloadEpochSecond = overloadEpochSecond;
-    copy.limiterEpochSecond = limiterEpochSecond;
-    copy.limited = limited;
-    copy.limitedLoad = limitedLoad;
+    copy.limiter = limiter;
     copy.load = load;
     copy.room = room;
     copy.limitedNow = limitedNow;
@@ -102,16 +95,15 @@ public final class Refusals {
     waiting = Interval.exchange(state, "waiting", waiting);
     trying = state.flag("trying", trying);
     overloadEpochSecond = state.whole("overload_at", overloadEpochSecond);
-    limiterEpochSecond = state.whole("limiter_at", limiterEpochSecond);
-    limited = limited.exchange(state.part("limited"));
-    limitedLoad = limitedLoad.exchange(state.part("limited_load"));
+    limiter = limiter.exchange(state.part("limiter"));
     load = load.exchange(state.part("load"));
     room = state.number("room", room);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
-    return Objects.hash(trying ? waiting.size() : 0, overloadEpochSecond > 0, limiterEpochSecond);
+    return Objects.hash(
+        trying ? waiting.size() : 0, overloadEpochSecond > 0, limiter.epochSecond());
   }
 
   /** Judges the refusals of an interval, and those that wait. */
@@ -124,6 +116,7 @@ public final class Refusals {
                 .orElseGet(() -> beyondLimiter(counted)));
     limitedNow = counted.refused() - now.refused();
     if (conditions.areOverload().isPresent()) {
+      limiter = RateLimiter.NONE;
       return with(now, end(conditions.areOverload().get()));
     }
     if (now.refused() == 0) {
@@ -141,7 +134,7 @@ public final class Refusals {
     List<Interval> known = decide(now, conditions);
     return new Judged(
         now.refused() > 0 ? known : with(now, known).intervals(),
-        booked && limiterEpochSecond == now.endEpochSecond()
+        booked && limiter.epochSecond() == now.endEpochSecond()
             ? OptionalLong.of(since)
             : OptionalLong.empty());
   }
@@ -153,36 +146,24 @@ public final class Refusals {
 
   /** Returns the refusals per second that no known rate limiter explains. */
   private double beyondLimiter(Interval now) {
-    if (limiterEpochSecond == 0) {
+    if (!limiter.isKnown()) {
       return now.refused();
     }
-    double excess = now.refused() - limited.mean();
-    // A few refusals may be a share of the load rather than a rate.
-    double growth =
-        now.load() > limitedLoad.mean()
-                && limited.mean() < RefusalEpisode.NOTABLE * limitedLoad.mean()
-            ? now.load() / limitedLoad.mean()
-            : 1;
-    boolean usual = now.refused() <= growth * (limited.mean() + limited.tolerance(now.seconds()));
+    double excess = now.refused() - limiter.refused().mean();
     Mean beyond = Mean.of(now.withRefused(excess));
-    return usual || !(episode.isOpen() || isFull(beyond) || replaceAnswers(beyond)) ? 0 : excess;
+    return limiter.explains(now) || !(episode.isOpen() || isFull(beyond) || replaceAnswers(beyond))
+        ? 0
+        : excess;
   }
 
-  /**
-   * Learns from an interval without unexplained refusals. Those of full replicas must not creep
-   * into a rate limiter's.
-   */
+  /** Learns from an interval without unexplained refusals. */
   private void learn(Interval now, Conditions conditions) {
     load = load.after(now.load(), now.seconds(), RECENT_SECONDS);
-    boolean fallen = now.refused() < limited.mean() - limited.tolerance(now.seconds());
-    if (limiterEpochSecond > 0 && !episode.isOpen() && (fallen || !isFull(Mean.of(now)))) {
-      limited = limited.after(now.refused(), now.seconds(), RECENT_SECONDS);
-      limitedLoad = limitedLoad.after(now.load(), now.seconds(), RECENT_SECONDS);
+    if (episode.isOpen()) {
+      return;
     }
-    if (now.refused() == 0
-        && now.most() > 0
-        && now.responseSeconds() <= conditions.slowSeconds()
-        && !episode.isOpen()) {
+    limiter = limiter.after(now, isFull(Mean.of(now)), RECENT_SECONDS);
+    if (now.refused() == 0 && now.most() > 0 && now.responseSeconds() <= conditions.slowSeconds()) {
       double inProgress = now.inProgress(now.most());
       room =
           Math.max(
@@ -202,7 +183,7 @@ public final class Refusals {
 
   /** Judges an episode without a trial. Within the noise, the last verdict stays. */
   private boolean wasFull(Mean tight) {
-    if (limiterEpochSecond > 0) {
+    if (limiter.isKnown()) {
       return isSurelyFull(tight);
     }
     return tight.inProgress() > (overloadEpochSecond > 0 ? 1 - NOISE : 1) * room;
@@ -221,20 +202,12 @@ public final class Refusals {
     Mean tight = episode.tight();
     boolean more = now.most() > episode.replicas() && tight.isSignificant();
     if (episode.hasEnded()) {
-      if (more && episode.wasReduced(newest)) {
-        overloadEpochSecond = end;
-        return end(true);
-      }
-      return waiting.isEmpty() || wasFull(tight) || !tight.isNotable() || !tight.isSignificant()
-          ? end(wasFull(tight))
-          : limiter(newest, end);
+      return more && episode.wasReduced(newest) ? endAsOverload(end) : endWithoutTrial(newest, end);
     }
     if (episode.roomy().seconds() >= conditions.patienceSeconds() && tight.isSignificant()) {
-      if (!episode.wasReduced(episode.roomy())) {
-        return limiter(episode.roomy(), end);
-      }
-      overloadEpochSecond = end;
-      return end(true);
+      return episode.wasReduced(episode.roomy())
+          ? endAsOverload(end)
+          : endAsLimiter(episode.roomy(), end);
     }
     boolean untriable =
         !waiting.isEmpty()
@@ -255,23 +228,36 @@ public final class Refusals {
             && (isFull(tight)
                 || tight.isNotable()
                 || tight.seconds() >= conditions.patienceSeconds());
-    return untriable ? limiter(tight, end) : List.of();
+    return untriable ? endAsLimiter(tight, end) : List.of();
+  }
+
+  private List<Interval> endAsOverload(long epochSecond) {
+    overloadEpochSecond = epochSecond;
+    return end(true);
+  }
+
+  /**
+   * Only many refusals at replicas that were not full show a rate limiter well enough for a
+   * verdict.
+   */
+  private List<Interval> endWithoutTrial(Mean newest, long epochSecond) {
+    Mean tight = episode.tight();
+    boolean many = !waiting.isEmpty() && tight.isNotable() && tight.isSignificant();
+    return many && !wasFull(tight) ? endAsLimiter(newest, epochSecond) : end(wasFull(tight));
   }
 
   /**
    * Ends the episode as that of a rate limiter, whose refusals and load are now those of some
    * intervals.
    */
-  private List<Interval> limiter(Mean lasting, long epochSecond) {
+  private List<Interval> endAsLimiter(Mean lasting, long epochSecond) {
     Mean tight = episode.tight();
     boolean alsoFull =
         lasting.refused() < tight.refused() && lasting.load() > (1 + NOISE) * tight.load();
     room = Math.max(room, alsoFull ? lasting.inProgress() : tight.inProgress());
-    limited =
-        new UsualLevel(limited.mean() + lasting.refused(), limited.deviation(), lasting.seconds());
-    limitedLoad = new UsualLevel(lasting.load(), 0, lasting.seconds());
-    limitedNow = limited.mean();
-    limiterEpochSecond = epochSecond;
+    limiter = limiter.with(lasting, epochSecond);
+    limitedNow = limiter.refused().mean();
+
     overloadEpochSecond = 0;
     return end(false);
   }
@@ -297,9 +283,8 @@ public final class Refusals {
     if (Math.abs(epochSecond - overloadEpochSecond) > VERDICT_SECONDS) {
       overloadEpochSecond = 0;
     }
-    if (Math.abs(epochSecond - limiterEpochSecond) > VERDICT_SECONDS) {
-      limiterEpochSecond = 0;
-      limited = UsualLevel.NONE;
+    if (Math.abs(epochSecond - limiter.epochSecond()) > VERDICT_SECONDS) {
+      limiter = RateLimiter.NONE;
     }
     if (waiting.isEmpty()
         || Math.abs(epochSecond - waiting.get(0).endEpochSecond())
@@ -312,7 +297,7 @@ public final class Refusals {
       return end(full);
     }
     overloadEpochSecond = epochSecond;
-    return full ? release(true) : limiter(tight, epochSecond);
+    return full ? release(true) : endAsLimiter(tight, epochSecond);
   }
 
   /** Returns the replicas that a trial wants; 0 without one. */
@@ -330,7 +315,7 @@ public final class Refusals {
    * among them.
    */
   public boolean hideAnOverload() {
-    return limited.mean() > RefusalEpisode.NOTABLE * load.mean();
+    return limiter.refused().mean() > RefusalEpisode.NOTABLE * load.mean();
   }
 
   /**
@@ -338,7 +323,7 @@ public final class Refusals {
    * now.
    */
   public double bad(double refused, Conditions conditions) {
-    return conditions.areOverload().orElse(overloadEpochSecond > 0 && limiterEpochSecond == 0)
+    return conditions.areOverload().orElse(overloadEpochSecond > 0 && !limiter.isKnown())
         ? refused
         : 0;
   }

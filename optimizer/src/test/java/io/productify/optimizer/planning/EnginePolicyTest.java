@@ -122,4 +122,18 @@ class EnginePolicyTest {
         plan(new ExactEngine(), Map.of(), new PlanRequest.Options(15, Optional.empty(), delay));
     assertThat(decision.parameters().startupDelaySteps()).isEqualTo(7);
   }
+
+  @Test
+  void aKeyForRefusalsOnALoadWithoutStatusesIsNamed() {
+    plan(
+        new ExactEngine(),
+        Map.of(),
+        new PlanRequest.Options(
+            15, Optional.empty(), Map.of(Parameter.REFUSALS_ARE_OVERLOAD, false)));
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .startsWith("shop: refusals_are_overload has no effect");
+  }
 }

@@ -6,12 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes PromQL queries. */
 final class PromQl {
@@ -186,30 +184,6 @@ final class PromQl {
         : Optional.empty();
   }
 
-  /**
-   * Returns the longest time between two samples of a counter, at little cost. It is that of the
-   * last increase of a series, unless a scrape was lost there. If all series rest or are native
-   * histograms it follows from the number of samples.
-   */
-  static String longestScrapeInterval(Selector counter) {
-    String range = selector(counter) + "[10m]";
-    // A range of Prometheus 2 includes its beginning, which would add a sample.
-    Function<Selector, String> byCount =
-        series -> "600 / max(count_over_time(%s[599999ms]) > 1)".formatted(selector(series));
-    // A new series fills only a short range, which then bounds the interval from above.
-    Map<String, String> ranges = new TreeMap<>(Map.of("600", byCount.apply(counter)));
-    Stream.of("60", "10")
-        .forEach(
-            seconds ->
-                ranges.put(
-                    seconds,
-                    "%2$s / (max(count_over_time(%1$s[%2$ss]) > 1) - 1)"
-                        .formatted(selector(counter), seconds)));
-    return "max(idelta(%1$s) / irate(%1$s) > 0 <= 750 / count_over_time(%1$s)) or min(%2$s)"
-            .formatted(range, together(ranges))
-        + nativeHistogram(counter).map(series -> " or " + byCount.apply(series)).orElse("");
-  }
-
   /** Returns a quantile of a histogram, classic or else native. */
   static String latency(Selector buckets, double quantile, int spanSeconds, Dialect dialect) {
     String classic =
@@ -249,25 +223,6 @@ final class PromQl {
   static String sharing(String rates) {
     return "count(%1$s >= scalar(max(%1$s)) / 2)"
         .formatted("sum by %s (%s)".formatted(REPORTER, rates));
-  }
-
-  /**
-   * Returns the seconds between two samples of a counter: those of its last increase or, if it
-   * rests or is a native histogram, the mean of the last minutes.
-   *
-   * @param grouping such as {@code by (service)}; empty for one number
-   */
-  static String scrapeInterval(Selector counter, String grouping) {
-    String exact =
-        "min %1$s (idelta(%2$s[10m]) / irate(%2$s[10m]) > 0)"
-            .formatted(grouping, selector(counter));
-    return Stream.concat(Stream.of(counter), nativeHistogram(counter).stream())
-        .map(series -> "timestamp(%s)[10m:5s]".formatted(selector(series)))
-        .map(
-            times ->
-                " or min %1$s ((max_over_time(%2$s) - min_over_time(%2$s)) / changes(%2$s) > 0)"
-                    .formatted(grouping, times))
-        .collect(Collectors.joining("", exact, ""));
   }
 
   /** Refuses a configured name that no metric can have. */

@@ -106,7 +106,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   /** The interval is only a remark, so a load is also listed if this query fails. */
   private Uni<Map<Key, Double>> intervals(Convention convention, Selector counter, Instant now) {
     String query =
-        PromQl.scrapeInterval(counter, PromQl.by(grouping(convention, client.dialect())));
+        ScrapeIntervalQueries.shortest(counter, PromQl.by(grouping(convention, client.dialect())));
     return client
         .instant(List.of(counter.metric()), query, now)
         .onFailure()

@@ -44,7 +44,7 @@ final class ScrapeIntervals {
   }
 
   static Optional<String> query(LoadQueries load) {
-    return load.ofReporters(PromQl::longestScrapeInterval);
+    return load.ofReporters(ScrapeIntervalQueries::longest);
   }
 
   /** Takes the interval from an answer to the joined query; without one the known one stays. */

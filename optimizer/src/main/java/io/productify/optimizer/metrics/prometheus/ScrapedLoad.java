@@ -76,6 +76,27 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
     return new ScrapedLoad(window.with(Series.REQUEST_RATE, rates), reporters);
   }
 
+  /**
+   * Returns this load with the response time of the accepted requests. A histogram without a status
+   * also holds the refused ones, which take no time.
+   */
+  ScrapedLoad ofAccepted(PrometheusAnswer answer, SeriesSettings names) {
+    double[] timed = SampleSeries.sum(answer.series(names.nameOf(LoadQueries.RESPONSES)), grid());
+    double[] rates = SampleSeries.sum(answer.series(names.requestCounter()), grid());
+    double[] others = SampleSeries.sum(answer.series(OfferedLoad.WITHOUT_WORK), grid());
+    return window
+        .column(Series.RESPONSE_TIME)
+        .map(
+            seconds -> {
+              for (int i = 0; i < seconds.length; i++) {
+                double accepted = rates[i] + (others[i] > 0 ? others[i] : 0);
+                seconds[i] *= timed[i] > accepted ? timed[i] / accepted : 1;
+              }
+              return new ScrapedLoad(window.with(Series.RESPONSE_TIME, seconds), reporters);
+            })
+        .orElse(this);
+  }
+
   TimeGrid grid() {
     return window.grid();
   }

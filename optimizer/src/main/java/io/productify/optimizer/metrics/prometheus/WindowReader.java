@@ -154,6 +154,13 @@ final class WindowReader {
     // Mutiny would log the failure of a read that another has overtaken; an emitter ignores it.
     return Uni.createFrom()
         .<PrometheusAnswer>emitter(read -> sent.subscribe().with(read::complete, read::fail))
-        .map(answer -> ScrapedLoad.of(answer, series, grid, windows.rateBefore(load.app(), grid)));
+        .map(
+            answer -> {
+              ScrapedLoad read =
+                  ScrapedLoad.of(answer, series, grid, windows.rateBefore(load.app(), grid));
+              return ofLoad instanceof SourceQueries && load.target().refusalsApart()
+                  ? read.ofAccepted(answer, series)
+                  : read;
+            });
   }
 }

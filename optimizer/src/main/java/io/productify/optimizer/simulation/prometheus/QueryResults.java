@@ -185,7 +185,7 @@ record QueryResults(Scrapes scrapes) {
             Double.isNaN(lastRate(proxy[REQUESTS], at, span)) ? Double.NaN : each > 0 ? each : 1);
   }
 
-  /** Follows {@code PromQl.longestScrapeInterval}, which overestimates it after lost scrapes. */
+  /** Follows {@code ScrapeIntervalQueries.longest}, which overestimates it after lost scrapes. */
   private double scrapeInterval(long at) {
     IntToDoubleFunction samples =
         span ->

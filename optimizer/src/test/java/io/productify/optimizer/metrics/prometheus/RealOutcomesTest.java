@@ -120,6 +120,9 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
         .histogram(SERVER + "{app=scanned,status=404}", 900, 0.002)
         .histogram(SERVER + "{app=lookup,status=200}", 60, 0.2)
         .histogram(SERVER + "{app=lookup,status=404}", 40, 0.18)
+        .counter("http_requests_total{app=limited,code=200}", 100)
+        .counter("http_requests_total{app=limited,code=429}", 900)
+        .histogram("http_request_duration_seconds{app=limited}", 1000, 0.02)
         .histogram(SERVER + "{app=idle,uri=/health}", 3, 0.01);
   }
 
@@ -283,6 +286,12 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
   void aTargetCountsOnceWithAllItsSeries(String app) {
     assertLoad(target("micrometer:" + app), 100);
     assertThat(rates("micrometer:" + app, NOW).answered()).isEqualTo(100);
+  }
+
+  @Test
+  void refusalsDoNotShortenTheTimeOfAHistogramWithoutAStatus() {
+    assertThat(read(target("http:limited"), NOW).window().level(Series.RESPONSE_TIME).orElseThrow())
+        .isCloseTo(0.2, within(1e-6));
   }
 
   @Test
