@@ -17,7 +17,6 @@ import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,13 +93,27 @@ class RealProgramsTest {
         // more.
         assertThat(load.requests()).as(load.name()).isBetween(0.75 * REQUESTS, 1.35 * REQUESTS);
       }
-      assertEachEndIsCountedOrNamedAsABlindSpot(backend, proxies, optimizer);
+      assertEachEndIsCountedOrNamedAsABlindSpot(backend, proxies, optimizer, prometheus);
     }
   }
 
   private static boolean hasScrapes(PrometheusServer prometheus, int scrapes) {
-    String query =
-        "count_over_time(http_server_requests_seconds_count{uri='/models'}[1m]) >= " + scrapes;
+    return hasResult(
+        prometheus,
+        "count_over_time(http_server_requests_seconds_count{uri='/models'}[1m]) >= " + scrapes);
+  }
+
+  /** Tells whether each proxy had counted its timeout and both errors three steps ago. */
+  private static boolean haveRested(PrometheusServer prometheus, int proxies) {
+    String counters =
+        "traefik_router_requests_total|haproxy_backend_http_responses_total|caddy_http_request_duration_seconds_count";
+    return hasResult(
+        prometheus,
+        "count(sum by (instance) ({__name__=~'%s',code=~'500|504|5xx'} offset %ds) >= 3) == %d"
+            .formatted(counters, 3 * STEP_SECONDS, proxies));
+  }
+
+  private static boolean hasResult(PrometheusServer prometheus, String query) {
     try {
       String address =
           prometheus.address()
@@ -117,7 +130,8 @@ class RealProgramsTest {
    * tells which were counted as bad.
    */
   private static void assertEachEndIsCountedOrNamedAsABlindSpot(
-      Backend backend, List<Proxy> proxies, OptimizerService optimizer) throws IOException {
+      Backend backend, List<Proxy> proxies, OptimizerService optimizer, PrometheusServer prometheus)
+      throws IOException {
     List<Load> loads =
         proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
     for (Load load : loads) {
@@ -138,8 +152,8 @@ class RealProgramsTest {
     }
     assertThat(timeouts).map(CompletableFuture::join).containsOnly(504);
     // One plan then reads all of them, with no request near the ends of its span.
-    Instant settled = Instant.now().plusSeconds(3 * STEP_SECONDS);
-    Await.until("three more steps", LIMIT, () -> Instant.now().isAfter(settled));
+    Await.until(
+        "three steps after the last answers", LIMIT, () -> haveRested(prometheus, proxies.size()));
     for (Load load : loads) {
       Await.until(
           "the bad requests of " + load.name(),

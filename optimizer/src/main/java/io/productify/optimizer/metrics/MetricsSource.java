@@ -135,11 +135,5 @@ public interface MetricsSource {
           outcomes,
           blindSpots);
     }
-
-    /** Returns this reading with the outcomes of its requests. */
-    public MetricsReading with(Optional<Outcomes> counted) {
-      return new MetricsReading(
-          window, allocation, sizeDoubt, search, reporters, signals, counted, blindSpots);
-    }
   }
 }

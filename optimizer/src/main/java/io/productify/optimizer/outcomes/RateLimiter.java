@@ -26,7 +26,9 @@ record RateLimiter(long epochSecond, UsualLevel refused, UsualLevel load) {
         now.load() > load.mean() && refused.mean() < RefusalEpisode.NOTABLE * load.mean()
             ? now.load() / load.mean()
             : 1;
-    return now.refused() <= growth * (refused.mean() + refused.tolerance(now.seconds()));
+    // Series that end without a stale marker repeat all their requests, which the load does not.
+    double repeated = now.load() > 0 ? Math.max(1, now.requests() / now.load()) : 1;
+    return now.refused() <= repeated * growth * (refused.mean() + refused.tolerance(now.seconds()));
   }
 
   /**
@@ -43,11 +45,16 @@ record RateLimiter(long epochSecond, UsualLevel refused, UsualLevel load) {
         : this;
   }
 
-  /** Adds the refusals that a new verdict has found to be its own. */
-  RateLimiter with(RefusalEpisode.Mean more, long verdictEpochSecond) {
+  /**
+   * Adds the refusals that a new verdict has found to be its own, and by how much they have varied.
+   */
+  RateLimiter with(RefusalEpisode.Mean more, double deviation, long verdictEpochSecond) {
     return new RateLimiter(
         verdictEpochSecond,
-        new UsualLevel(refused.mean() + more.refused(), refused.deviation(), more.seconds()),
+        new UsualLevel(
+            refused.mean() + more.refused(),
+            Math.max(deviation, refused.deviation()),
+            more.seconds()),
         new UsualLevel(more.load(), 0, more.seconds()));
   }
 

@@ -255,7 +255,8 @@ public final class Refusals {
     boolean alsoFull =
         lasting.refused() < tight.refused() && lasting.load() > (1 + NOISE) * tight.load();
     room = Math.max(room, alsoFull ? lasting.inProgress() : tight.inProgress());
-    limiter = limiter.with(lasting, epochSecond);
+    double deviation = alsoFull || episode.hasEnded() ? 0 : episode.peak() - lasting.refused();
+    limiter = limiter.with(lasting, deviation, epochSecond);
     limitedNow = limiter.refused().mean();
 
     overloadEpochSecond = 0;

@@ -136,18 +136,14 @@ final class JudgedOutcomes {
     return refusals;
   }
 
-  /**
-   * Returns the requests to book. The first outcomes are from before the promise; a trial may end,
-   * and book its requests, without any.
-   */
+  /** Returns the requests to book. A trial may end, and book its requests, without any. */
   Optional<Measurement.Requests> requests(double lost) {
-    Optional<Interval> booked =
-        newest.filter(now -> now.seconds() > 0 && counted.known().untilEpochSecond() > 0);
+    Optional<Interval> booked = newest.filter(this::isPromised);
     ToDoubleFunction<ToDoubleFunction<Interval>> total =
         rate -> booked.stream().mapToDouble(now -> now.seconds() * rate.applyAsDouble(now)).sum();
     double shed =
         judged.stream()
-            .filter(any -> counted.known().untilEpochSecond() > 0)
+            .filter(this::isPromised)
             .mapToDouble(each -> each.seconds() * each.refused())
             .sum();
     return Optional.of(
@@ -158,6 +154,12 @@ final class JudgedOutcomes {
                 total.applyAsDouble(now -> now.requests() * now.slowShare()),
                 lost))
         .filter(any -> booked.isPresent() || lost + shed > 0);
+  }
+
+  /** The first outcomes are from before the promise, also if their verdict comes later. */
+  private boolean isPromised(Interval interval) {
+    long first = counted.known().firstEpochSecond();
+    return interval.seconds() > 0 && first > 0 && interval.endEpochSecond() != first;
   }
 
   /** Returns the requests of an earlier span, by what is usual now. */

@@ -89,4 +89,25 @@ class RefusalsTest {
     assertThat(restored.expire(now + secondsLater, UP_TO_TWELVE)).hasSize(replicas > 0 ? 0 : 1);
     assertThat(restored.trialReplicas()).isEqualTo(replicas);
   }
+
+  @Test
+  void aRateLimiterThatVariedInItsTrialGetsNoSecondOne() {
+    play(2, 8, 750, 2200);
+    play(1, 12, 750, 2250);
+    play(6, 12, 750, 2190);
+
+    play(1, 8, 770, 2310);
+
+    assertThat(refusals.trialReplicas()).isZero();
+  }
+
+  @Test
+  void theRepeatedCountsOfRemovedReplicasAreNoNewRefusals() {
+    play(2, 8, 750, 75);
+    play(7, 12, 750, 75);
+
+    refusals.judge(new Interval(now + 15, 15, 760, 8, 12, 0.1, 950, 0, 0, 95), UP_TO_TWELVE);
+
+    assertThat(refusals.limited()).isEqualTo(95);
+  }
 }

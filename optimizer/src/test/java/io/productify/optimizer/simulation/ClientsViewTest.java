@@ -208,4 +208,11 @@ class ClientsViewTest {
                 .contains("the history has not told"))
         .isEqualTo(said);
   }
+
+  @Test
+  void refusalsFromBeforeTheFirstPlanAreNotBooked() {
+    service.queue(4).sheds(true);
+
+    assertReportedAsSeen(scenario.earlierCount(5).start().play("10m"));
+  }
 }

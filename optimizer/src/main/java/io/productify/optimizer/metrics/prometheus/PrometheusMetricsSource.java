@@ -137,7 +137,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .transform(PrometheusClient::joined);
   }
 
-  /** What depends on the scrape interval is read again if that turns out to be another. */
+  /** Window and outcomes are read again if the scrape interval is not the assumed one. */
   private Uni<MetricsReading> reading(MetricsQuery query, Load assumed) {
     return Uni.combine()
         .all()
