@@ -43,7 +43,7 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
   public static Optional<LatencyCapacity> of(UsageHistory history, double latencySeconds) {
     double[] none = new double[history.grid().length()];
     double[] rates = history.column(Usage.REPLICA_RATE).orElse(none);
-    double[] seconds = knownLatencies(history, latencySeconds);
+    double[] seconds = history.column(Usage.LATENCY_SECONDS).orElse(none);
     double usual = new Median().evaluate(seconds);
     return separating(
         rates,

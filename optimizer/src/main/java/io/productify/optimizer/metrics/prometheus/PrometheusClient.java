@@ -47,8 +47,10 @@ final class PrometheusClient implements QueryApi {
   /** To compress a shorter answer costs Prometheus a third more time, and saves few bytes. */
   private static final int FEWEST_COMPRESSED_POINTS = 100;
 
-  /** Proxies refuse an address above 8 kB, and escaping may double a query. */
-  private static final int LONGEST_QUERY_IN_ADDRESS = 3000;
+  /**
+   * Proxies refuse an address above 8 kB, and the rest of it needs room beside the escaped query.
+   */
+  private static final int LONGEST_QUERY_IN_ADDRESS = 7000;
 
   /** Time after which the newest dialect is tried again, because a store may be upgraded. */
   private static final Duration DIALECT_LIFETIME = Duration.ofHours(1);
@@ -144,7 +146,9 @@ final class PrometheusClient implements QueryApi {
       return Uni.createFrom().failure(unusable(asked, "it has asked us to wait (Retry-After)"));
     }
     String path = range ? "/api/v1/query_range" : "/api/v1/query";
-    boolean inAddress = parameters.getOrDefault("query", "").length() <= LONGEST_QUERY_IN_ADDRESS;
+    boolean inAddress =
+        URLEncoder.encode(parameters.getOrDefault("query", ""), StandardCharsets.UTF_8).length()
+            <= LONGEST_QUERY_IN_ADDRESS;
     HttpRequest<Buffer> request =
         web.requestAbs(inAddress ? HttpMethod.GET : HttpMethod.POST, endpoint.url() + path)
             .timeout(endpoint.timeoutMs());

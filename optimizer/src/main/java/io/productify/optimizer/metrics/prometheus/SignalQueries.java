@@ -121,9 +121,8 @@ final class SignalQueries {
       Selector buckets =
           own(settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target);
       queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, percent / 100, span, dialect));
-      queries.put(Usage.LATENCY_FLOOR, PromQl.latencyFloor(buckets, percent / 100, span));
     }
-    load.latencyFloor(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_FLOOR, query));
+
     load.latency(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
     return queries;
   }
@@ -157,8 +156,11 @@ final class SignalQueries {
             rate ->
                 queries.put(
                     Usage.UNANSWERED_SHARE, "%s / %s".formatted(rate, load.rateOfAll(span))));
+    latency
+        .flatMap(objective -> load.latencyFloor(span, objective.percent()))
+        .ifPresent(query -> queries.put(Usage.LATENCY_FLOOR, query));
     if (latency.isEmpty()) {
-      queries.remove(Usage.LATENCY_FLOOR);
+
       queries.remove(Usage.LATENCY_SECONDS);
       load.responseTime(span)
           .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
