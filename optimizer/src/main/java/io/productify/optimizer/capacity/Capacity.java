@@ -17,17 +17,28 @@ import java.util.function.Supplier;
  */
 public record Capacity(
     double requestsPerSecond,
-    Basis basis,
+    Basis basis, Evidence evidence,
     Optional<Drop> drop,
     DoubleUnaryOperator badShare,
     Supplier<List<Point>> points) {
 
-  /** Returns this capacity without its curve, which is large, to be kept for the console. */
-  public Capacity withoutCurve() {
-    return new Capacity(requestsPerSecond, basis, drop, load -> Double.NaN, points);
-  }
+  /**
+ * The figures behind a capacity.
+ *
+ * @param sinceEpochSecond when the proven rate was last set
+ * @param provenRate requests per second that one replica is known to serve well
+ * @param unloadedSeconds the response time without waiting
+ */
+public record Evidence(long sinceEpochSecond, double provenRate, double unloadedSeconds) {
 
-  /** The evidence for a capacity. */
+/** Returns the requests that one replica works on at that rate. */
+public double concurrencyLimit() { return provenRate * unloadedSeconds; }
+
+/** Returns the response time at the knee. */
+public double kneeSeconds() { return Unloaded.inProgress(concurrencyLimit(), Unloaded.KNEE) / provenRate; }
+}
+
+  /** The bound of a capacity. */
   public enum Basis {
     /** No harm was seen up to the typed capacity. */
     TYPED,

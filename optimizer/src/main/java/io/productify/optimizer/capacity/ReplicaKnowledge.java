@@ -24,15 +24,7 @@ public record ReplicaKnowledge(
       new ReplicaKnowledge(
           new CapacityLearner(), StartupTime.UNKNOWN, ServingReplicas.UNKNOWN, 0, 0, false);
 
-  /** A smaller change of the capacity waits for the next hour. */
-  private static final double WORTH_SAVING = 0.02;
-
-  /** Returns the knowledge of a replica that is guessed to serve some requests per second. */
-  public static ReplicaKnowledge guessing(double requestsPerSecond) {
-    CapacityLearner guess = new CapacityLearner();
-    guess.assume(requestsPerSecond);
-    return new ReplicaKnowledge(guess, StartupTime.UNKNOWN, ServingReplicas.UNKNOWN, 0, 0, true);
-  }
+  
 
   /** Saves the knowledge, or returns the saved one. Counts and the open order are not saved. */
   public ReplicaKnowledge exchange(Checkpoint state) {
@@ -47,7 +39,10 @@ public record ReplicaKnowledge(
         state.flag("recalled", recalled));
   }
 
-  public ReplicaKnowledge with(StartupTime next) {
+  public ReplicaKnowledge with(CapacityLearner next) {
+return new ReplicaKnowledge(next, startup, serving, firstEpochSecond, untilEpochSecond, recalled); }
+
+public ReplicaKnowledge with(StartupTime next) {
     return new ReplicaKnowledge(
         capacity, next, serving, firstEpochSecond, untilEpochSecond, recalled);
   }
@@ -55,8 +50,7 @@ public record ReplicaKnowledge(
   /** Returns a number that changes whenever the knowledge is worth saving again. */
   public int revision() {
     return Objects.hash(
-        Math.round(Math.log1p(capacity.saved()) / WORTH_SAVING),
-        capacity.trialReplicas(0),
+        capacity.revision(),
         startup.seconds(),
         firstEpochSecond);
   }

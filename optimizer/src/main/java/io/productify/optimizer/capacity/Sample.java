@@ -1,69 +1,54 @@
 package io.productify.optimizer.capacity;
 
+import io.productify.optimizer.headroom.Checkpoint;
+import java.util.function.DoubleBinaryOperator;
 /**
- * The requests of an interval, and the replicas that served them.
+ * The requests of some seconds, and the replicas that served them.
  *
- * @param endEpochSecond end of the interval
- * @param seconds its length, above 0
- * @param requestsPerSecond the load of all replicas, above 0
- * @param requests those that were counted, above 0
- * @param fewest fewest replicas that served in it, at least 1
- * @param most most replicas that may have served in it
- * @param failedShare share of the requests with an error
- * @param slowShare share of the requests that were slow
- * @param responseSeconds mean response time; 0 if it is not known
- * @param released whether the replicas were replaced shortly before
+ * @param rate requests per second of one replica
+ * @param failedShare share of the requests that failed
+ * @param slowShare share that exceeded the latency
+ * @param responseSeconds their mean response time
  */
-public record Sample(
-    long endEpochSecond,
-    int seconds,
-    double requestsPerSecond,
-    double requests,
-    int fewest,
-    int most,
-    double failedShare,
-    double slowShare,
-    double responseSeconds,
-    boolean released) {
+public record Sample(long endEpochSecond, int seconds, double requests, int replicas, double rate, double failedShare, double slowShare, double responseSeconds) {
 
-  /** Counts that differ by less tell the rate of one replica well enough. */
-  private static final double EXACT = 1.05;
+  static final Sample NONE = new Sample(0, 0, 0, 0, 0, 0, 0, 0);
 
-  /** Returns the highest rate that one replica may have had, requests per second. */
-  double rate() {
-    return requestsPerSecond / fewest;
-  }
-
-  /** Returns the lowest such rate. */
-  double leastRate() {
-    return requestsPerSecond / most;
-  }
-
-  boolean isExact() {
-    return most <= EXACT * fewest;
-  }
+  /** Returns the requests in progress at one replica, by Little's law. */
+  double inProgress() { return rate * responseSeconds; }
 
   /** Returns the share of bad requests, in the unit of an objective. */
   double badShare(Objective objective) {
     return Math.min(1, failedShare + objective.slowWeight() * slowShare);
   }
 
-  /** Returns the variance of the number of bad requests, if each comes by chance. */
+  /** Returns the variance of that share, if each bad request comes by chance. */
   double variance(Objective objective) {
-    return requests() * (failedShare + objective.slowWeight() * objective.slowWeight() * slowShare);
+    return (failedShare + Math.pow(objective.slowWeight(), 2) * slowShare) / Math.max(1, requests);
   }
 
-  Sample withSlowShare(double share) {
-    return new Sample(
-        endEpochSecond,
-        seconds,
-        requestsPerSecond,
-        requests,
-        fewest,
-        most,
-        failedShare,
-        share,
-        responseSeconds,
-        released);
+  /** Pools this sample with a later one. */
+  Sample plus(Sample next) {
+    DoubleBinaryOperator mean = (old, added) -> old + (added - old) * next.requests / (requests + next.requests);
+    return new Sample(next.endEpochSecond, seconds + next.seconds, requests + next.requests, next.replicas,
+        mean.applyAsDouble(rate, next.rate), mean.applyAsDouble(failedShare, next.failedShare),
+        mean.applyAsDouble(slowShare, next.slowShare), mean.applyAsDouble(responseSeconds, next.responseSeconds));
+  }
+
+  /** Returns this sample with the weight of at most some requests. */
+  Sample atMost(double weight) {
+    double kept = requests > 0 ? Math.max(0, Math.min(1, weight / requests)) : 0;
+    return new Sample(endEpochSecond, (int) (kept * seconds), kept * requests, replicas, rate, failedShare, slowShare, responseSeconds);
+  }
+
+  /** Returns this sample with a share of bad requests less, and another response time. */
+  Sample with(double excusedShare, double otherSeconds) {
+    return new Sample(endEpochSecond, seconds, requests, replicas, rate, Math.max(0, failedShare - excusedShare), Math.max(0, slowShare - excusedShare), otherSeconds);
+  }
+
+  Sample exchange(Checkpoint state, String name) {
+    double[] all = {(double) endEpochSecond, seconds, requests, replicas, rate, failedShare, slowShare, responseSeconds};
+    state.all(name, all);
+    return new Sample((long) all[0], (int) all[1], all[2], (int) all[3], all[4], all[5], all[6], all[7]);
   }
 }

@@ -23,13 +23,38 @@ public record ServingReplicas(List<Count> counts) {
     if (all.isEmpty() || all.get(all.size() - 1).replicas() != replicas) {
       all.add(new Count(replicas, epochSecond));
     }
-    while (all.size() > 1 && all.get(1).sinceEpochSecond() <= epochSecond - spanSeconds) {
-      all.remove(0);
-    }
-    return new ServingReplicas(List.copyOf(all));
+    return new ServingReplicas(all).since(epochSecond - spanSeconds);
   }
 
-  public int fewest() {
+  /**
+ * The shares of the replicas that have just started, and just stopped.
+ */
+public record Turnover(double started, double stopped) {
+
+  /** A proxy sends requests to a stopped replica for at most this long. */
+  private static final double STOP_SECONDS = 10;
+
+  /** The queue of a cold replica makes its responses up to this many times as slow, and fails up to half of them. */
+private static final double COLD = 10;
+
+  /** Returns a sample without the harm that these replicas may have done. */
+  Sample excusing(Sample sample) {
+    return sample.with(started / 2 + stopped * Math.min(1, STOP_SECONDS / sample.seconds()), sample.responseSeconds() / (1 + COLD * started));
+  }
+}
+
+/** Returns the turnover of the time since two moments: of starts, and of stops. */
+public Turnover turnover(long startedSince, long stoppedSince) { int replicas = Math.max(1, since(Long.MAX_VALUE).most());
+  return new Turnover(Math.max(0, 1 - (double) since(startedSince).fewest() / replicas), Math.max(0, 1 - (double) replicas / since(stoppedSince).most()));
+}
+
+/** Drops the counts that had ended at a time. */
+public ServingReplicas since(long epochSecond) {
+  int begun = (int) counts.stream().filter(count -> count.sinceEpochSecond() <= epochSecond).count();
+  return new ServingReplicas(List.copyOf(counts.subList(Math.max(0, begun - 1), counts.size())));
+}
+
+public int fewest() {
     return counts.stream().mapToInt(Count::replicas).min().orElse(0);
   }
 

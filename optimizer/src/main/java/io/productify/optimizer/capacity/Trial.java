@@ -1,239 +1,97 @@
 package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
-import java.util.Optional;
-import java.util.function.ToDoubleFunction;
-
 /**
- * An experiment after harm that the capacity does not explain: half as many replicas again. Only if
- * they end the harm was it a lack of replicas. If they lessen it, another round follows. A round
- * without a verdict ends by the clock. Not thread-safe.
+ * The experiment that answers "do more replicas help?". They help if the symptom falls, or the throughput rises, by half of what their number promises. Immutable.
+ *
+ * @param before the reading that started it
+ * @param to the count that is tried
+ * @param completeEpochSecond since when so many serve
+ * @param newestEpochSecond time of the newest reading
  */
-public final class Trial {
+public record Trial(Reading before, int to, long completeEpochSecond, long newestEpochSecond, Verdict verdict) {
 
-  /** Replicas get this share of the rate at which the harm was seen. */
+  /** At this share of the rate that filled it, a replica has next to no queue. */
   public static final double RELIEF = 0.65;
 
-  /** Below this share of that rate, the replicas have come. */
+  /** At this share it has room again. */
   public static final double RELIEVED = 0.8;
 
-  /** Harm is over when so many bad requests were to be expected, and a twentieth of them came. */
-  public static final double MISSING_EVENTS = 5;
+  /** The time for which anything is awaited. It is enough for a new node. */
+  public static final int DEADLINE_SECONDS = 600;
 
-  public static final double REMNANT = 0.05;
-
-  /** Time that a round waits for its replicas beyond their startup, as for a new node. */
-  public static final int WAITING_SECONDS = 600;
-
-  /** What a further sample shows. */
-  enum Verdict {
-    /** Nothing yet. */
-    OPEN,
-    /** The harm ended when the replicas came. */
-    HELPED,
-    /** The harm ended before they came. */
-    PASSED,
-    /** The harm lasts with them. */
-    IN_VAIN
-  }
+  /** The state of a trial. It has expired if its replicas did not come in time. */
+  public enum Verdict { OPEN, HELPED, IN_VAIN, EXPIRED }
 
   /**
-   * Harm at a rate.
+   * A look at the serving replicas.
    *
-   * @param rate requests per second of one replica
-   * @param share bad requests beyond the background
+   * @param throughput their work per second, such as good answers
+   * @param symptom what more of them should lower, such as a response time
    */
-  record Harm(
-      double rate,
-      int replicas,
-      double requests,
-      double share,
-      double failedShare,
-      double responseSeconds) {
+  public record Reading(long epochSecond, int replicas, double throughput, double symptom) {}
 
-    static final Harm NONE = new Harm(0, 0, 0, 0, 0, 0);
-
-    static Harm of(Sample sample, double share) {
-      return new Harm(
-          sample.rate(),
-          sample.fewest(),
-          sample.requests(),
-          share,
-          sample.failedShare(),
-          sample.responseSeconds());
-    }
-
-    /** Returns the requests that spend the budget: slow ones only with a latency objective. */
-    double lost(Objective objective) {
-      return requests
-          * Math.max(0, objective.latency().isPresent() ? share : Math.min(share, failedShare));
-    }
-
-    boolean isSlowness() {
-      return failedShare < share / 2;
-    }
-
-    private Harm exchange(Checkpoint state) {
-      return new Harm(
-          state.number("rate", rate),
-          (int) state.whole("replicas", replicas),
-          state.number("requests", requests),
-          state.number("share", share),
-          state.number("failed_share", failedShare),
-          state.number("response_seconds", responseSeconds));
-    }
+  public Trial(Reading before, int to) {
+    this(before, to, before.epochSecond, before.epochSecond, Verdict.OPEN);
   }
 
-  private long sinceEpochSecond;
-  private long roundEpochSecond;
+  public int from() { return before.replicas; }
 
-  /** The rate of one replica when the round began. */
-  private double roundRate;
+  public boolean isOpen() { return verdict == Verdict.OPEN && to > from(); }
 
-  private Harm harm;
+  public boolean hasHelped() { return verdict == Verdict.HELPED; }
 
-  /** The harm of the round before, which more replicas have lessened. */
-  private Harm lessened = Harm.NONE;
-
-  private double lost;
-  private double missingEvents;
-  private long relievedSeconds;
-
-  Trial(Harm harm, long sinceEpochSecond, double lost) {
-    this.harm = harm;
-    this.sinceEpochSecond = sinceEpochSecond;
-    this.lost = lost;
-    this.roundEpochSecond = sinceEpochSecond;
-    this.roundRate = harm.rate();
-  }
-
-  Trial copy() {
-    Trial copy = new Trial(harm, sinceEpochSecond, lost);
-    copy.lessened = lessened;
-    copy.roundEpochSecond = roundEpochSecond;
-    copy.roundRate = roundRate;
-    copy.missingEvents = missingEvents;
-    copy.relievedSeconds = relievedSeconds;
-    return copy;
-  }
-
-  void exchange(Checkpoint state) {
-    sinceEpochSecond = state.whole("since", sinceEpochSecond);
-    harm = harm.exchange(state.part("harm"));
-    lessened = lessened.exchange(state.part("lessened"));
-    roundEpochSecond = state.whole("round_since", Math.max(roundEpochSecond, sinceEpochSecond));
-    roundRate = state.number("round_rate", roundRate > 0 ? roundRate : harm.rate());
-    lost = state.number("lost", lost);
-    relievedSeconds = state.whole("relieved_seconds", relievedSeconds);
-  }
-
-  Harm harm() {
-    return harm;
-  }
-
-  Optional<Harm> lessened() {
-    return Optional.of(lessened).filter(earlier -> earlier.replicas() > 0);
-  }
-
-  long sinceEpochSecond() {
-    return sinceEpochSecond;
-  }
+  public boolean isIneffective() { return verdict == Verdict.IN_VAIN || verdict == Verdict.EXPIRED; }
 
   /**
-   * Tells whether the round is past its deadline, or as far in the future because the clock was set
-   * back.
-   */
-  boolean isOverdue(long epochSecond, long verdictSeconds) {
-    return Math.abs(epochSecond - roundEpochSecond) > WAITING_SECONDS + 2 * verdictSeconds;
-  }
-
-  /** Returns the rate of one replica at which the round would have shown whether replicas help. */
-  double relievedRate() {
-    return RELIEVED * roundRate;
-  }
-
-  /** Returns the requests that were bad beyond the background since the harm began. */
-  double lost() {
-    return lost;
-  }
-
-  /** Returns the replicas to try at a load: no more than if it had grown by half. */
-  int replicas(double requestsPerSecond) {
-    double atFirst = harm.rate() * harm.replicas();
-    double load = Math.max(atFirst, Math.min(requestsPerSecond, atFirst / RELIEF));
-    // A load that each new replica raises was hidden by the overload, and takes a new round.
-    return (int) Math.ceil((relievedSeconds > 0 ? atFirst : load) / (RELIEF * harm.rate()));
-  }
-
-  /**
-   * Judges a sample.
+   * Judges a reading.
    *
-   * @param now its harm
-   * @param patienceSeconds time for which the harm may outlast the lack of replicas
+   * @param settlingSeconds time until a reading shows the new replicas
+   * @param patienceSeconds time in which they must help
    */
-  Verdict judge(Sample sample, Harm now, Objective objective, int patienceSeconds) {
-    lost += now.lost(objective);
-    boolean relieved =
-        now.replicas() > harm.replicas()
-            && (now.rate() <= RELIEVED * harm.rate() || now.replicas() >= replicas(0));
-    if (now.share()
-        <= Math.max(Math.min(objective.allowed(), harm.share() / 2), REMNANT * harm.share())) {
-      double event = harm.isSlowness() ? objective.slowWeight() : 1;
-      missingEvents += now.requests() * harm.share() / event;
-      if (missingEvents < MISSING_EVENTS) {
-        return Verdict.OPEN;
-      }
-      return sample.most() > harm.replicas() ? Verdict.HELPED : Verdict.PASSED;
+  public Trial after(Reading now, int settlingSeconds, int patienceSeconds) {
+    boolean complete = now.replicas >= to;
+    long since = complete ? completeEpochSecond : now.epochSecond;
+    long served = now.epochSecond - since;
+    boolean late = complete ? served >= patienceSeconds : isOverdue(now.epochSecond, patienceSeconds);
+    Verdict next = verdict;
+    if (isOpen() && (late || (complete && served >= settlingSeconds)) && helps(now)) {
+      next = Verdict.HELPED;
+    } else if (isOpen() && late) {
+      next = complete ? Verdict.IN_VAIN : Verdict.EXPIRED;
     }
-    missingEvents = 0;
-    if (!relieved) {
-      // The first sample may have covered only the beginning of the harm.
-      harm =
-          now.replicas() <= harm.replicas()
-                  && now.share() > harm.share()
-                  && now.rate() <= harm.rate() / RELIEVED
-              ? now
-              : harm;
-      return Verdict.OPEN;
-    }
-    relievedSeconds += sample.seconds();
-    boolean less = isLess(now);
-    // A load that has grown as fast as the count leaves nothing tried.
-    if (relievedSeconds >= Math.min(patienceSeconds, 60) && (less || now.rate() >= harm.rate())) {
-      lessened = less ? harm : lessened;
-      harm = now;
-      roundEpochSecond = sample.endEpochSecond();
-      roundRate = now.rate();
-      relievedSeconds = 0;
-    }
-    return relievedSeconds >= patienceSeconds ? Verdict.IN_VAIN : Verdict.OPEN;
+    double throughput = Math.max(before.throughput, isOpen() && now.replicas <= from() ? now.throughput : 0);
+    return new Trial(new Reading(before.epochSecond, from(), throughput, before.symptom), to, since, now.epochSecond, next);
   }
 
-  /**
-   * Overloaded replicas answer more requests, or fail fewer, or answer sooner when they are more.
-   */
-  private boolean isLess(Harm now) {
-    double gain = 1 + ((double) now.replicas() / harm.replicas() - 1) / 2;
-    boolean hidden = now.rate() * now.replicas() > gain * harm.rate() * harm.replicas();
-    boolean sooner =
-        now.responseSeconds() > 0 && now.responseSeconds() * gain < harm.responseSeconds();
-    boolean fewer = now.share() < harm.share() / 2 && isSurelyLess(now, Harm::share);
-    boolean answered =
-        1 - now.failedShare() > gain * (1 - harm.failedShare())
-            && isSurelyLess(now, Harm::failedShare);
-    return fewer || answered || (harm.isSlowness() && (hidden || sooner));
+  private boolean helps(Reading now) {
+    double growth = (double) Math.min(now.replicas, to) / from();
+    return growth > 1 && (now.throughput > before.throughput * (1 + Math.min(2, growth)) / 2 || now.symptom <= before.symptom * (1 + 1 / growth) / 2);
   }
 
-  /**
-   * Compares two binomial shares. A harm that lasts is tried every hour, so chance would soon
-   * lessen it.
-   */
-  private boolean isSurelyLess(Harm now, ToDoubleFunction<Harm> share) {
-    double before = share.applyAsDouble(harm);
-    double after = share.applyAsDouble(now);
-    double mean = (before + after) / 2;
-    return before - after
-        > CapacityLearner.SIGNIFICANT
-            * Math.sqrt(mean * (1 - mean) * (1 / harm.requests() + 1 / now.requests()));
+  /** Tells whether the deadline has passed, or is as far off because the clock was set back. */
+  public boolean isOverdue(long epochSecond, long patienceSeconds) {
+    return Math.abs(epochSecond - before.epochSecond) > DEADLINE_SECONDS + 2 * patienceSeconds;
+  }
+
+  /** Tells whether the symptom has been gone for so long that the next one has another cause. */
+  public boolean isForgotten(long epochSecond, int patienceSeconds) {
+    return epochSecond - newestEpochSecond > DEADLINE_SECONDS + patienceSeconds;
+  }
+
+  /** Tells whether the work has grown by half, so that the verdict says nothing about it. */
+  public boolean isOutgrownBy(Reading now) {
+    return now.throughput - before.throughput >= before.throughput / 2;
+  }
+
+  /** Returns this trial with a verdict from outside, and the replicas that stay. */
+  public Trial ended(Verdict result, int replicas, long epochSecond) {
+    return new Trial(before, replicas, completeEpochSecond, epochSecond, result);
+  }
+
+  Trial exchange(Checkpoint state) {
+    return new Trial(
+        new Reading(state.whole("since", before.epochSecond), (int) state.whole("from", from()), state.number("throughput", before.throughput), 1),
+        (int) state.whole("to", to), state.whole("complete", completeEpochSecond), state.whole("newest", newestEpochSecond), state.choice("verdict", verdict));
   }
 }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.headroom;
 
+import java.util.Locale;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -64,6 +65,12 @@ public final class Checkpoint {
   /** Does the same for a whole number. */
   public long whole(String name, long current) {
     return (long) number(name, (double) current);
+  }
+
+  /** Does the same for a constant, by its name. */
+  public <E extends Enum<E>> E choice(String name, E current) {
+    Stream<E> candidates = reading ? Arrays.stream(current.getDeclaringClass().getEnumConstants()) : Stream.of(current);
+    return candidates.filter(each -> flag(name + "." + each.name().toLowerCase(Locale.ROOT), !reading)).findAny().orElse(current);
   }
 
   /** Does the same for a flag. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.headroom;
 
+import java.util.stream.IntStream;
 import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
 import java.util.List;
@@ -24,7 +25,13 @@ public record Headroom(
     double[] unservedByDay,
     Optional<ErrorBudget> booked) {
 
-  /** Returns this load as a forecast without any doubt. */
+  /** Returns this headroom with at most some requests per second in each step. */
+public Headroom atMost(double most, String why) {
+ return new Headroom(Arrays.stream(requestsPerSecond).map(rate -> Math.min(rate, most)).toArray(), slo,
+   IntStream.range(0, grounds.size()).mapToObj(step -> requestsPerSecond[step] > most ? why : grounds.get(step)).toList(), budgetRemark, unservedByDay, booked);
+}
+
+/** Returns this load as a forecast without any doubt. */
   public Forecast forecast() {
     double[][] scenarios =
         Arrays.stream(requestsPerSecond)

@@ -11,15 +11,18 @@ import java.util.function.DoubleUnaryOperator;
  * @param backfill the outcomes of an earlier span that nobody has booked
  * @param badShare share of a step's requests that is bad for lack of replicas, by the load divided
  *     by the capacity; empty if only the load above the capacity is
- * @param lowerBound whether a replica may well serve more than its capacity says
  * @param latency the second objective
  */
 public record Measurement(
     Optional<Requests> requests,
     Optional<Requests> backfill,
     Optional<DoubleUnaryOperator> badShare,
-    boolean lowerBound,
+    
     Optional<LatencyObjective> latency) {
+
+/** While the headroom is a guess, the load uses this share of a learned capacity, whose knee is a margin already. */
+public static final double LEARNING_UTILIZATION = 0.85;
+
 
   /**
    * The requests of a span.

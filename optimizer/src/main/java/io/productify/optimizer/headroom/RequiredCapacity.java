@@ -1,5 +1,7 @@
 package io.productify.optimizer.headroom;
 
+import io.productify.optimizer.metrics.MetricsWindow;
+import org.apache.commons.math3.stat.StatUtils;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -16,8 +18,7 @@ final class RequiredCapacity {
   /** While the rules still learn, the load is at most this share of the capacity. */
   private static final double LEARNING_UTILIZATION = 0.6;
 
-  /** The same for a capacity that is only a lower bound, and so has a margin of its own. */
-  private static final double LOWER_BOUND_UTILIZATION = 0.85;
+  
 
   /** The time over which a load must have no trend; fewer points tell no trend from noise. */
   private static final int STEADY_SECONDS = 1800;
@@ -43,19 +44,28 @@ final class RequiredCapacity {
 
   /** Adds a generous headroom, because too little load is known to trust a rule. */
   void whileLearning() {
-    boolean lowerBound = task.measured().filter(Measurement::lowerBound).isPresent();
+    boolean learned = task.measured().flatMap(Measurement::badShare).isPresent();
     double guess =
-        StabilizationWindow.ofLoad(task.window())
-            / (lowerBound ? LOWER_BOUND_UTILIZATION : LEARNING_UTILIZATION);
+        StabilizationWindow.ofLoad(learned ? byMinutes(task.window()) : task.window())
+            / (learned ? Measurement.LEARNING_UTILIZATION : LEARNING_UTILIZATION);
     for (int step = 0; step < needed.length; step++) {
       raise(
           step,
           guess,
-          lowerBound ? "the newest load and a sixth more" : "the newest load and two thirds more");
+          learned ? "the newest load and a sixth more" : "the newest load and two thirds more");
     }
   }
 
-  /**
+  /** Returns the moving mean of a minute. A margin on the highest step would come on top of its noise. */
+private static LoadWindow byMinutes(LoadWindow window) {
+  double[] rates = MetricsWindow.filled(window.requestsPerSecond());
+  int points = Math.max(1, 60 / window.grid().stepSeconds());
+  double[] means = new double[rates.length];
+  Arrays.setAll(means, i -> i < points ? rates[i] : StatUtils.sum(rates, i + 1 - points, points) / points);
+  return new LoadWindow(window.grid(), means);
+}
+
+/**
    * Keeps a replica that is spare only by noise: while the load has no trend, a need within two
    * usual changes of the load, and at most a tenth, of the next higher count stays at that count.
    */

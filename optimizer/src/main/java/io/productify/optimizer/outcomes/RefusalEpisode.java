@@ -95,7 +95,7 @@ record RefusalEpisode(
       return new RefusalEpisode(
           now.endEpochSecond(), now.fewest(), now.load(), next, Mean.NONE, now.refused(), 0, 0);
     }
-    boolean absent = now.refused() <= Trial.REMNANT * tight.refused;
+    boolean absent = now.refused() <= NOTABLE * tight.refused;
     boolean room =
         next.rate < Trial.RELIEVED * tight.rate
             && next.inProgress < Trial.RELIEVED * tight.inProgress;
@@ -105,7 +105,7 @@ record RefusalEpisode(
         sinceEpochSecond,
         replicas,
         firstLoad,
-        room || expected >= Trial.MISSING_EVENTS ? tight : tight.plus(next),
+        room || expected >= SIGNIFICANT_EVENTS / 2 ? tight : tight.plus(next),
         room ? roomy.plus(next) : Mean.NONE,
         Math.max(peak, now.refused()),
         expected,
@@ -113,7 +113,7 @@ record RefusalEpisode(
   }
 
   boolean hasEnded() {
-    return missing >= Trial.MISSING_EVENTS;
+    return missing >= SIGNIFICANT_EVENTS / 2;
   }
 
   /** Tells whether most refusals have gone, and have not just left with their client. */

@@ -289,7 +289,7 @@ public final class Refusals {
     }
     if (waiting.isEmpty()
         || Math.abs(epochSecond - waiting.get(0).endEpochSecond())
-            <= Trial.WAITING_SECONDS + conditions.patienceSeconds()) {
+            <= Trial.DEADLINE_SECONDS + conditions.patienceSeconds()) {
       return List.of();
     }
     Mean tight = episode.tight();

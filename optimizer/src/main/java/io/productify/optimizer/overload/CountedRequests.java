@@ -1,5 +1,9 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.metrics.Series;
+import java.util.stream.IntStream;
+import io.productify.optimizer.capacity.Conditions;
+import org.apache.commons.math3.stat.StatUtils;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.capacity.StartupTime;
 import io.productify.optimizer.metrics.DataQuality;
@@ -68,7 +72,15 @@ public record CountedRequests(
         state.gaps().piece(context));
   }
 
-  TimeGrid grid() {
+  /** Returns the highest load of two minutes in the last half hour; 0 if none is known. */
+public double peak() {
+  double[] rates = MetricsWindow.filled(window.column(Series.REQUEST_RATE).orElseThrow());
+  int points = Math.max(1, 2 * Conditions.SETTLING_SECONDS / grid().stepSeconds());
+  return IntStream.rangeClosed(Math.max(points, rates.length - LONGEST_SECONDS / 2 / grid().stepSeconds()), rates.length)
+     .mapToDouble(end -> StatUtils.mean(rates, end - points, points)).max().orElse(0);
+}
+
+TimeGrid grid() {
     return window.grid();
   }
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import java.util.Arrays;
@@ -26,7 +27,7 @@ final class CurrentResponseTime {
   /** Returns seconds per request; the usual ones if the window does not show others. */
   static double of(MetricsWindow window, double usualSeconds) {
     double seconds = window.median(Series.RESPONSE_TIME, NEWEST_POINTS).orElse(usualSeconds);
-    double slow = LatencyBaseline.FAR * usualSeconds;
+    double slow = Slowness.FACTOR * usualSeconds;
     if (!(seconds > slow)) {
       return seconds;
     }

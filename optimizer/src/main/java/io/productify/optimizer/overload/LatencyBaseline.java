@@ -1,5 +1,6 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -25,8 +26,7 @@ import java.util.stream.IntStream;
  */
 public record LatencyBaseline(Requests usual, Requests other, long epochSecond) {
 
-  /** Response times that differ from the usual one by more than this factor are not usual. */
-  public static final double FAR = 2;
+  
 
   /** With fewer samples, no response time is called usual. */
   private static final int FEWEST_SAMPLES = 5;
@@ -52,7 +52,7 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
     private static final Requests NONE = new Requests(0, 0, 0);
 
     private boolean resemble(double responseSeconds) {
-      return responseSeconds <= FAR * seconds && responseSeconds >= seconds / FAR;
+      return responseSeconds <= Slowness.FACTOR * seconds && responseSeconds >= seconds / Slowness.FACTOR;
     }
 
     private Requests plus(Requests more) {
@@ -70,7 +70,7 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
     /** Returns these requests without repetitions, if they are much faster than the usual ones. */
     private Requests withoutRepetitions(Requests usual) {
       double most = usual.count / usual.lastedSeconds * lastedSeconds;
-      boolean fast = seconds < usual.seconds / FAR;
+      boolean fast = seconds < usual.seconds / Slowness.FACTOR;
       return fast && count > most && count <= MOST_REPEATED * most
           ? new Requests(seconds, most, lastedSeconds)
           : this;

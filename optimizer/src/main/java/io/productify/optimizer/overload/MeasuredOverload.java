@@ -1,5 +1,8 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.metrics.Slowness;
+import io.productify.optimizer.capacity.Conditions;
+import io.productify.optimizer.capacity.Probe;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.capacity.CapacityLearner;
 import io.productify.optimizer.capacity.Objective;
@@ -29,16 +32,12 @@ import java.util.stream.Stream;
  */
 final class MeasuredOverload {
 
-  /** Time in which more replicas must end a harm, beyond their startup time. */
-  private static final int PATIENCE_SECONDS = 60;
-
-  /** Outcomes may be missing for so long until no count falls. */
-  private static final int STALE_SECONDS = 120;
+  
 
   private final PlanningContext context;
   private final OverloadSignals signals;
   private final CountedRequests counted;
-  private final CapacityLearner.Conditions conditions;
+  private final Conditions conditions;
   private final CapacityLearner learner;
   private final JudgedOutcomes requests;
   private final Symptoms symptoms;
@@ -59,7 +58,7 @@ final class MeasuredOverload {
             parameters.latency(),
             parameters.serviceLevelWindowDays(),
             signals.capacity());
-    int patience = PATIENCE_SECONDS + startupSeconds();
+    int patience = Conditions.SETTLING_SECONDS + startupSeconds();
     this.requests =
         new JudgedOutcomes(
             counted,
@@ -67,18 +66,16 @@ final class MeasuredOverload {
                 parameters.refusalsAreOverload(),
                 patience,
                 context.request().counts().limits().ceiling(),
-                LatencyBaseline.FAR * signals.baselineSeconds()));
+                Slowness.FACTOR * signals.baselineSeconds()));
     this.symptoms = new Symptoms(objective, signals);
     this.latencyDoubt = counted.outcomes().flatMap(Outcomes::slow).flatMap(symptoms::doubt);
     this.conditions =
-        new CapacityLearner.Conditions(
+        new Conditions(
             objective,
             signals.baselineSeconds(),
             signals.seconds(),
             patience,
-            counted.budgetLeft()
-                && latencyDoubt.isEmpty()
-                && !requests.refusals().hideAnOverload());
+            latencyDoubt.isEmpty() && !requests.refusals().hideAnOverload(), counted.budgetLeft(), counted.outcomes().filter(read -> read.replicas().replacedShare().orElse(0) >= 0.5).isPresent());
     this.learner = counted.known().capacity().copy();
     this.running = context.request().counts().current();
     this.learns = parameters.learnsCapacity();
@@ -102,27 +99,23 @@ final class MeasuredOverload {
             .filter(
                 read -> newSeconds > 0 && !counted.quality().has(DataQuality.Defect.UNCONFIRMED));
     ReplicaKnowledge next = next(outcomes);
-    outcomes.ifPresent(
-        read -> requests.add(read, span(read, next.serving()), signals.baselineSeconds()));
+    ServingReplicas serving = next.serving().since(end - Math.max(newSeconds, outcomes.map(Outcomes::spanSeconds).orElse(0))); outcomes.ifPresent( read -> requests.add(read, span(read, serving), signals.baselineSeconds()));
     if (newSeconds == 0) {
       counted.outcomes().ifPresent(requests::repeat);
     }
     double lost = learn(next.serving());
     CountedState after =
-        new CountedState(next, rollback(outcomes, next.serving()), gaps(outcomes), requests.next());
+        new CountedState(next, rollback(outcomes, serving), gaps(outcomes), requests.next());
     double load = signals.requestsPerSecond() + after.unanswered().shed().at(end);
-    Optional<Capacity> learned = learner.capacity(conditions, end);
-    Optional<Capacity> capacity =
-        Optional.of(learned.orElseGet(() -> learner.guess(load / Math.max(1, running), conditions)))
-            .filter(any -> learns);
+    Optional<Capacity> capacity = capacity(load);
     Overload.Measured measured =
         new Overload.Measured(
             capacity,
             measurement(outcomes, capacity, lost),
-            after.rollback().floor(load, end),
+            after.rollback().floor(load, end), learns ? probe(fleet, load) : 0,
             after,
             remarks(next));
-    Overload found = learns ? conclude(fleet, learned, load, state) : byResponseTime.get();
+    Overload found = learns ? conclude(fleet, load, state) : byResponseTime.get();
     int tried = requests.refusals().trialReplicas();
     return new Overload(
         tried > found.minReplicas() ? trying(tried) : found.note(),
@@ -132,7 +125,22 @@ final class MeasuredOverload {
         Optional.of(measured));
   }
 
-  private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
+  /** Until a sample has begun the learner, each plan makes its own guess. */
+private Optional<Capacity> capacity(double load) {
+  CapacityLearner begun = learner.copy();
+  begun.begin(load / Math.max(1, running), conditions, end);
+  return begun.capacity(conditions.objective(), end).filter(any -> learns);
+}
+
+/** No probe goes below the running replicas while their number or their load is in doubt. */
+private int probe(Fleet fleet, double load) {
+  boolean steady = fleet.pending() == 0 && !context.request().reported().orderRefused() && counted.quality().isComplete() && counted.outcomes().isPresent();
+  int lowest = steady ? Math.max(fleet.limits().min(), counted.state().rollback().floor(load, end)) : running;
+  int replicas = learner.probe(new Probe.Situation(end, running, lowest, context.parameters().spareReplicas().within(running), load, counted.peak()), conditions);
+  return steady ? replicas : 0;
+}
+
+private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
     // Within one step, replicas go at its beginning and come at its end.
     int most =
         read.spanSeconds() <= counted.grid().stepSeconds() ? serving.fewest() : serving.most();
@@ -150,19 +158,18 @@ final class MeasuredOverload {
           .filter(now -> now.load() > 0 && now.fewest() > 0 && counted.quality().measuresLoad())
           .ifPresent(
               now ->
-                  learner.begin(
-                      sample(now.withRefused(0), serving.most()), conditions.objective()));
-      counted.earlier().ifPresent(earlier -> learner.recall(earlier, conditions.objective()));
+                  learner.begin(now.load() / Math.max(running, now.fewest()), conditions, end));
+      counted.earlier().ifPresent(earlier -> learner.recall(earlier, conditions, end));
     }
     if (requests.wasMistaken()) {
       learner.cancelTrial();
     }
     double lost = 0;
     for (Interval each : requests.judged()) {
-      lost += lost(each);
+      lost += lost(each, serving);
     }
     return lost
-        + learner.expire(end, conditions.patienceSeconds() + counted.state().gaps().pauseSeconds());
+        + learner.expire(end, counted.state().gaps().pauseSeconds(), conditions);
   }
 
   private Measurement measurement(
@@ -174,7 +181,7 @@ final class MeasuredOverload {
             .flatMap(Outcomes::backfill)
             .flatMap(read -> piece.map(span -> requests.backfill(read, span))),
         capacity.map(Capacity::badShare),
-        capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent(),
+        
         conditions.objective().latency());
   }
 
@@ -215,7 +222,7 @@ final class MeasuredOverload {
                   signals.seconds(),
                   newest && each.most() > 0 ? serving.most() : each.most(),
                   newest ? running + context.request().counts().pending() : each.fewest(),
-                  conditions.objective().serviceLevel()));
+                  conditions.objective().serviceLevel(), learns));
     }
     return rollback;
   }
@@ -242,7 +249,7 @@ final class MeasuredOverload {
               startup.serving(running, replicas),
               end,
               outcomes
-                  .map(read -> Math.max(newSeconds, read.spanSeconds()))
+                  .map(read -> Math.max(newSeconds, read.spanSeconds()) + conditions.patienceSeconds())
                   .orElse(Integer.MAX_VALUE));
     }
     return new ReplicaKnowledge(
@@ -255,16 +262,14 @@ final class MeasuredOverload {
   }
 
   /** Returns the requests that were bad for lack of replicas, and learns from them. */
-  private double lost(Interval seen) {
+  private double lost(Interval seen, ServingReplicas serving) {
     double load = seen.offered();
     if (!(load > 0 && seen.counted() > 0)) {
       return 0;
     }
     if (seen.fewest() == 0 || !learns || !counted.quality().measuresLoad()) {
       double each =
-          learner
-              .capacity(conditions, 0)
-              .filter(any -> learns)
+          capacity(load)
               .map(Capacity::requestsPerSecond)
               .orElse(signals.capacity());
       return seen.counted()
@@ -272,25 +277,11 @@ final class MeasuredOverload {
               seen.badShare(),
               seen.fewest() == 0 ? 1 : Math.max(0, 1 - seen.fewest() * each / load));
     }
-    return seen.most() > 0 ? learner.observe(sample(seen, seen.most()), conditions) : 0;
-  }
-
-  private Sample sample(Interval seen, int most) {
-    return new Sample(
-        seen.endEpochSecond(),
-        seen.seconds(),
-        seen.offered(),
-        seen.counted(),
-        seen.fewest(),
-        most,
-        seen.badShare(),
-        seen.slowShare(),
-        seen.responseSeconds(),
-        counted
-            .outcomes()
-            .filter(read -> read.replicas().replacedShare().orElse(0) >= 0.5)
-            .isPresent());
-  }
+    if (seen.most() == 0) { return 0; }
+long until = seen.endEpochSecond();
+return learner.observe(
+  new Sample(until, seen.seconds(), seen.counted(), seen.fewest(), 2 * load / (seen.fewest() + seen.most()), seen.badShare(), seen.slowShare(), seen.responseSeconds() > 0 ? seen.responseSeconds() : signals.baselineSeconds()),
+  serving.turnover( until - conditions.patienceSeconds(), until - Math.max(seen.seconds(), Conditions.SETTLING_SECONDS)), conditions); }
 
   private Optional<Plan.Note> trying(int replicas) {
     return Optional.of(
@@ -303,18 +294,17 @@ final class MeasuredOverload {
     boolean stale =
         signals.requestsPerSecond() > 0
             && Math.abs(end - next.untilEpochSecond())
-                > Math.max(STALE_SECONDS, counted.grid().stepSeconds());
+                > Math.max(2 * Conditions.SETTLING_SECONDS, counted.grid().stepSeconds());
     return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
 
   private Overload conclude(
-      Fleet fleet, Optional<Capacity> capacity, double load, OverloadState state) {
+      Fleet fleet, double load, OverloadState state) {
     int tried = learner.trialReplicas(load);
     if (tried > 0) {
-      boolean waiting = signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
+      boolean waiting = signals.seconds() > Slowness.FACTOR * signals.baselineSeconds();
       return new Overload(
-          trying(tried),
-          Math.min(tried, fleet.highestNext()),
+          trying(tried), context.parameters().isScaleUpTyped() ? Math.min(tried, fleet.highestNext()) : fleet.limits().clamp(tried),
           waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
           state);
     }
@@ -322,19 +312,16 @@ final class MeasuredOverload {
         requests
             .newest()
             .filter(symptoms::isHarmed)
-            .filter(read -> learner.wasTriedInVain(read.badShare(), conditions.objective()))
+            .filter(read -> learner.wasTriedInVain(end))
             .isPresent();
-    int unproven =
-        capacity
-            .map(known -> learner.unprovenReplicas(load, known, end))
-            .orElse(load > 0 ? running : 0);
+    
     return new Overload(
         Optional.of(
                 Plan.Note.noRelief(
                     symptoms.of(requests.newest())
                         + ", and more replicas did not help: the promise is out of our hands"))
             .filter(note -> inVain),
-        Math.min(unproven, fleet.withPending()),
+        Math.min(learner.keptReplicas(load, conditions, end), fleet.withPending()),
         DataQuality.COMPLETE,
         state);
   }

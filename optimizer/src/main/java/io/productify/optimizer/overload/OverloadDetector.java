@@ -1,8 +1,10 @@
 package io.productify.optimizer.overload;
 
+import java.time.Duration;
+import io.productify.optimizer.metrics.Slowness;
+import io.productify.optimizer.capacity.Trial;
 import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.Plan;
-import io.productify.optimizer.engine.reactive.ScaleUpAttempt;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.request.Horizon;
@@ -28,23 +30,20 @@ import java.util.function.Supplier;
  */
 public final class OverloadDetector {
 
-  /** An overloaded replica always works on a request; half of that leaves room for errors. */
-  private static final double MIN_IN_PROGRESS = 0.5;
+  
 
   /** Replicas that use less of their processor are idle, percent. */
   private static final double IDLE_PERCENT = 50;
 
-  /** So many replicas of an idle application stay that they use this much of it, percent. */
-  private static final double KEPT_PERCENT = 40;
+  
 
   /** Replicas that serve this share of their capacity are busy. */
   private static final double BUSY_SHARE = 0.9;
 
-  /** Time in which more replicas must help, after their startup. */
+  /** Time in which more replicas must help, after their startup. A processor use is valid for as long. */
   private static final int PATIENCE_SECONDS = 300;
 
-  /** Age up to which a processor use stands in for one that cannot be read. */
-  private static final long CPU_SECONDS = 300;
+  
 
   private final PlanningContext context;
   private final OverloadSignals signals;
@@ -53,7 +52,7 @@ public final class OverloadDetector {
   private final long now;
 
   /** The last scale-up because answers were slow, unless it is too old. */
-  private final Optional<ScaleUpAttempt> last;
+  private final Optional<Trial> last;
 
   public OverloadDetector(PlanningContext context, OverloadSignals signals, OverloadState state) {
     this.context = context;
@@ -62,7 +61,7 @@ public final class OverloadDetector {
     this.replicas = context.request().counts().current();
     this.now = context.now().getEpochSecond();
     this.last =
-        state.attempt().filter(attempt -> attempt.matters(now, patienceSeconds(context.horizon())));
+        state.trial().filter(trial -> trial.hasHelped() ? now - trial.before().epochSecond() < Duration.ofDays(1).toSeconds() : !trial.isForgotten(now, patienceSeconds(context.horizon())));
   }
 
   /** Returns the fewest replicas by the response time; none if the load was not read. */
@@ -90,7 +89,7 @@ public final class OverloadDetector {
   }
 
   private boolean isSlow() {
-    return signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
+    return signals.seconds() > Slowness.FACTOR * signals.baselineSeconds();
   }
 
   /**
@@ -99,69 +98,82 @@ public final class OverloadDetector {
    * were added because answers are slow do not count, since they share the same requests.
    */
   public boolean mayQueue() {
-    int before = last.map(ScaleUpAttempt::from).orElse(replicas);
+    int before = last.map(Trial::from).orElse(replicas);
     double inProgress = signals.requestsPerSecond() * signals.seconds();
-    return replicas > 0 && isSlow() && inProgress >= MIN_IN_PROGRESS * Math.min(replicas, before);
+    return replicas > 0 && isSlow() && inProgress >= Slowness.MIN_IN_PROGRESS * Math.min(replicas, before);
   }
 
   /** Replicas that have helped against slow answers stay. */
   private Overload withoutQueue(Fleet fleet) {
-    Optional<ScaleUpAttempt> next =
-        last.map(attempt -> isSlow() ? attempt : attempt.eased(replicas));
-    int kept = next.map(attempt -> attempt.kept(signals.requestsPerSecond())).orElse(0);
+    Optional<Trial> next =
+        last.map(trial -> !isSlow() && trial.isOpen() && replicas > trial.from() ? trial.ended(Trial.Verdict.HELPED, trial.to(), now) : trial);
+    int kept = next.filter(trial -> trial.isOpen() || trial.hasHelped()).map(this::wanted).orElse(0);
     boolean usual =
-        !isSlow() && !(signals.seconds() < signals.baselineSeconds() / LatencyBaseline.FAR);
+        !isSlow() && !(signals.seconds() < signals.baselineSeconds() / Slowness.FACTOR);
     return new Overload(
         usual ? Optional.empty() : plannedWithBaseline(": planned with "),
         Math.min(kept, fleet.highestNext()),
         DataQuality.COMPLETE,
-        new OverloadState(next.or(state::attempt), state.cpu()));
+        new OverloadState(next.or(state::trial), state.cpu()));
   }
 
   private Overload whileQueueing(Fleet fleet) {
     Optional<SignalReading.Sample> cpu =
         signals.cpuPercent().isPresent()
             ? Optional.of(new SignalReading.Sample(signals.cpuPercent().getAsDouble(), now))
-            : state.cpu().filter(sample -> now - sample.epochSecond() <= CPU_SECONDS);
+            : state.cpu().filter(sample -> now - sample.epochSecond() <= PATIENCE_SECONDS);
     double rate = signals.requestsPerSecond();
     boolean full = rate >= BUSY_SHARE * signals.capacity() * replicas;
     boolean busy = cpu.filter(sample -> sample.value() >= IDLE_PERCENT).isPresent();
-    boolean open = last.filter(ScaleUpAttempt::isOpen).isPresent();
+    boolean open = last.filter(Trial::isOpen).isPresent();
     if (cpu.isPresent() && !busy && !full && !open) {
       return slowDependency(fleet, cpu.get());
     }
-    ScaleUpAttempt fresh = new ScaleUpAttempt(replicas, fleet.highestNext(), rate, now);
-    int settling = CurrentResponseTime.NEWEST_POINTS * context.horizon().stepSeconds();
-    ScaleUpAttempt judged =
-        last.map(before -> before.then(fresh, settling, patienceSeconds(context.horizon())))
-            .orElse(fresh);
-    ScaleUpAttempt next = open && judged.isIneffective() && !busy ? judged.givenBack() : judged;
+    Trial.Reading reading = new Trial.Reading(now, replicas, rate, 1); Trial judged = last.flatMap(trial -> continued(trial, reading)).orElseGet(() -> new Trial(reading, fleet.highestNext()));
+    Trial next = open && judged.isIneffective() && !busy ? judged.ended(judged.verdict(), judged.from(), now) : judged;
     return new Overload(
         Optional.of(
             next.isIneffective()
                 ? Plan.Note.noRelief(signals.comparison() + ", and more replicas did not help")
                 : Plan.Note.responseTime(signals.comparison() + ": more requests may be waiting")),
         Math.min(
-            next.wanted(rate), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
+            wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
         DataQuality.SATURATED,
         new OverloadState(Optional.of(next), cpu));
   }
 
-  /** Keeps the replicas that the processor use needs, but none that were added in vain. */
+  /** Returns a trial while answers are still slow; empty if another is due. */
+private Optional<Trial> continued(Trial trial, Trial.Reading reading) {
+  Trial next = trial.after(reading, CurrentResponseTime.NEWEST_POINTS * context.horizon().stepSeconds(), patienceSeconds(context.horizon()));
+  boolean another = switch (trial.verdict()) {
+    case OPEN -> !trial.isOpen() || next.hasHelped();
+    case HELPED -> reading.throughput() / replicas > BUSY_SHARE * trial.before().throughput() / trial.from();
+    case IN_VAIN, EXPIRED -> trial.isOutgrownBy(reading);
+  };
+  return another ? Optional.empty() : Optional.of(next);
+}
+
+/** Replicas that have helped stay as far as the load needs them, by what an overloaded one served. */
+private int wanted(Trial trial) {
+  double each = Trial.RELIEVED * trial.before().throughput() / trial.from();
+  return trial.hasHelped() ? (int) Math.min(trial.to(), Math.ceil(signals.requestsPerSecond() / each)) : trial.to();
+}
+
+/** Keeps the replicas that the processor use needs, but none that were added in vain. */
   private Overload slowDependency(Fleet fleet, SignalReading.Sample cpu) {
-    int used = (int) Math.ceil(replicas * cpu.value() / KEPT_PERCENT);
+    int used = (int) Math.ceil(replicas * cpu.value() / (Trial.RELIEVED * IDLE_PERCENT));
     int needed =
         last.map(
-                attempt ->
-                    attempt.isIneffective()
-                        ? Math.min(used, attempt.to())
-                        : Math.max(used, attempt.kept(signals.requestsPerSecond())))
+                trial ->
+                    trial.isIneffective()
+                        ? Math.min(used, trial.to())
+                        : Math.max(used, trial.hasHelped() ? wanted(trial) : 0))
             .orElse(used);
     return new Overload(
         plannedWithBaseline(", but replicas use little of their processor: planned with "),
         Math.min(needed, fleet.withPending()),
         DataQuality.COMPLETE,
-        new OverloadState(last.map(attempt -> attempt.stillSlow(now)), Optional.of(cpu)));
+        new OverloadState(last.map(trial -> trial.ended(trial.verdict(), trial.to(), now)), Optional.of(cpu)));
   }
 
   private static int patienceSeconds(Horizon horizon) {

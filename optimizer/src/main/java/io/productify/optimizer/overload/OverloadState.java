@@ -1,16 +1,16 @@
 package io.productify.optimizer.overload;
 
-import io.productify.optimizer.engine.reactive.ScaleUpAttempt;
+import io.productify.optimizer.capacity.Trial;
 import io.productify.optimizer.metrics.SignalReading;
 import java.util.Optional;
 
 /**
  * The memory of the overload detection.
  *
- * @param attempt the last scale-up because answers were slow
+ * @param trial the last scale-up because answers were slow
  * @param cpu the last mean processor use that was read, percent
  */
-public record OverloadState(Optional<ScaleUpAttempt> attempt, Optional<SignalReading.Sample> cpu) {
+public record OverloadState(Optional<Trial> trial, Optional<SignalReading.Sample> cpu) {
 
   public static final OverloadState NONE = new OverloadState(Optional.empty(), Optional.empty());
 }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.overload;
 
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.capacity.Objective;
 import io.productify.optimizer.metrics.SlowShare;
 import io.productify.optimizer.outcomes.Interval;
@@ -15,7 +16,7 @@ record Symptoms(Objective objective, OverloadSignals signals) {
   boolean isHarmed(Interval outcomes) {
     return fails(outcomes)
         || isLate(outcomes)
-        || signals.seconds() > LatencyBaseline.FAR * signals.baselineSeconds();
+        || signals.seconds() > Slowness.FACTOR * signals.baselineSeconds();
   }
 
   private boolean fails(Interval outcomes) {

@@ -69,7 +69,7 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
       ApplicationState read, Decision answer, CountedState next) {
     return new StateChanges.Counted(
         read.counted(),
-        next.with(after(answer, next.replicas())),
+        next.with(after(answer, withoutOverruledProbe(answer, next.replicas()))),
         answer.problem().flatMap(problem -> problem.terms().headroom()).flatMap(Headroom::booked));
   }
 
@@ -108,7 +108,10 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
         : state.answered(new ReactiveState.Acted(total, target, answer.stamp().now()), input);
   }
 
-  /** Follows the first order of an answer, to learn the startup time. */
+  private static ReplicaKnowledge withoutOverruledProbe(Decision answer, ReplicaKnowledge known) {
+return answer.desired()[0] > answer.request().counts().current() ? known.with(known.capacity().withoutProbe(answer.stamp().now().getEpochSecond())) : known; }
+
+/** Follows the first order of an answer, to learn the startup time. */
   private static ReplicaKnowledge after(Decision answer, ReplicaKnowledge known) {
     PlanRequest request = answer.request();
     int running = request.counts().current();

@@ -39,7 +39,9 @@ final class Reason {
   private static final String SEPARATOR = "; ";
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
 
-  private Reason() {}
+  private static final DateTimeFormatter DAY_AND_CLOCK = DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
+
+private Reason() {}
 
   /** Explains a plan that was made from the load. */
   static String forPlan(ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
@@ -170,11 +172,10 @@ final class Reason {
                                 Instant.ofEpochSecond(last.epochSecond())
                                     .atZone(load.past().calendar().zone()))))
             .orElse("");
-    return switch (capacity.basis()) {
-      case TYPED -> "";
-      case LOWER_BOUND -> " (learned, and may be more" + drop + ")";
-      case LIMIT -> " (learned" + drop + ")";
-    };
+    Capacity.Evidence evidence = capacity.evidence();
+String figures = "%s in progress at %s ms unloaded, since %s%s)".formatted(plain(evidence.concurrencyLimit()), plain(1000 * evidence.unloadedSeconds()),
+   DAY_AND_CLOCK.format(Instant.ofEpochSecond(evidence.sinceEpochSecond()).atZone(load.past().calendar().zone())), drop);
+return switch (capacity.basis()) { case TYPED -> ""; case LOWER_BOUND -> " (learned, and may be more: " + figures; case LIMIT -> " (learned at the knee: " + figures; };
   }
 
   private static String capacity(PlanProblem problem) {

@@ -306,7 +306,9 @@ public final class PlanningParameters {
     return value(Parameter.REFUSALS_ARE_OVERLOAD).map(Boolean.class::cast);
   }
 
-  /** Returns the time limit of the solver. */
+  public SpareReplicas spareReplicas() { return value(Parameter.SPARE_REPLICAS).map(SpareReplicas::of).orElse(SpareReplicas.NONE); }
+
+/** Returns the time limit of the solver. */
   public Duration solverTimeLimit() {
     return Duration.ofMillis(whole(Parameter.MILP_TIME_LIMIT_MS));
   }

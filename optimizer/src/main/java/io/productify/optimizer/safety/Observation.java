@@ -11,6 +11,7 @@ import io.productify.optimizer.outcomes.Interval;
  * @param serving the most replicas that served them; 0 if that or the load is not known
  * @param ordered the replicas that run or start now
  * @param serviceLevel percent
+ * @param learns whether a failure corrects the capacity
  */
 public record Observation(
     Interval requests,
@@ -18,7 +19,7 @@ public record Observation(
     double waitingSeconds,
     int serving,
     int ordered,
-    double serviceLevel) {
+    double serviceLevel, boolean learns) {
 
   long epochSecond() {
     return requests.endEpochSecond();

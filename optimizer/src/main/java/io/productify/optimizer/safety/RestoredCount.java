@@ -17,6 +17,10 @@ record RestoredCount(Count count, boolean again) {
   static final RestoredCount NONE = new RestoredCount(new Count(0, 1, 0), false);
 
   private static final int STEP_SECONDS = 1800;
+
+/** A capacity that is learned has been corrected meanwhile, so a step needs only the time of its proof. */
+private static final int LEARNING_STEP_SECONDS = 300;
+
   private static final int DAY_SECONDS = 86_400;
 
   /** Returns the fewest replicas at a load; 0 once it has ended. */
@@ -38,11 +42,11 @@ record RestoredCount(Count count, boolean again) {
     return count.replicas() == 0 || Math.abs(epochSecond - count.epochSecond()) >= DAY_SECONDS;
   }
 
-  RestoredCount afterServingWell(long epochSecond) {
+  RestoredCount afterServingWell(long epochSecond, boolean learns) {
     if (hasEnded(epochSecond)) {
       return NONE;
     }
-    boolean due = epochSecond - count.epochSecond() >= (again ? DAY_SECONDS / 2 : STEP_SECONDS);
+    boolean due = epochSecond - count.epochSecond() >= (again ? DAY_SECONDS / 2 : learns ? LEARNING_STEP_SECONDS : STEP_SECONDS);
     return due
         ? new RestoredCount(
             new Count(

@@ -54,7 +54,7 @@ public final class Rollback {
             next,
             good.after(seen, well),
             failures.isFailing() ? onset : new Onset(seen.ordered(), heldUp),
-            well ? restored.afterServingWell(now) : restored);
+            well ? restored.afterServingWell(now, seen.learns()) : restored);
     return next.lasts() ? observed.restoring(seen) : observed;
   }
 

@@ -90,7 +90,7 @@ public record ApplicationView(
             .map(load -> load.collected().load().past().calendar())
             .orElse(LocalCalendar.UTC),
         decision.parameters().isStartupLearned(),
-        decision.capacity().map(Capacity::withoutCurve),
+        decision.capacity(),
         Counting.of(decision));
   }
 

@@ -58,7 +58,7 @@ class RuleScoresTest {
   @Test
   void aSteadyLoadIsServedByTheCheapestRule() {
     play(1000, 1, 1000, step -> 200);
-    HeadroomRule rule = records.choose(99.9);
+    HeadroomRule rule = records.choose(99.9, 0);
     assertThat(rule.factor()).isLessThanOrEqualTo(1);
   }
 
@@ -66,8 +66,8 @@ class RuleScoresTest {
   @Test
   void aLoadThatDoublesAtOnceNeedsTwiceItsReplicas() {
     play(1000, 1, 1000, step -> step % 10 == 0 ? 400 : 200);
-    assertThat(records.choose(99.9).factor()).isGreaterThanOrEqualTo(2);
-    assertThat(records.choose(80).factor()).isLessThan(2);
+    assertThat(records.choose(99.9, 0).factor()).isGreaterThanOrEqualTo(2);
+    assertThat(records.choose(80, 0).factor()).isLessThan(2);
   }
 
   @Test
@@ -77,14 +77,14 @@ class RuleScoresTest {
     records.exchange(written);
     RuleScores restored = new RuleScores();
     restored.exchange(Checkpoint.read(written.text().replaceFirst("hour_150 .*\n", "")));
-    assertThat(restored.choose(99.9)).isEqualTo(records.choose(99.9));
-    assertThat(restored.choose(80)).isEqualTo(records.choose(80));
+    assertThat(restored.choose(99.9, 0)).isEqualTo(records.choose(99.9, 0));
+    assertThat(restored.choose(80, 0)).isEqualTo(records.choose(80, 0));
   }
 
   @Test
   void loadThatNoAllowedCountCanServeCountsAgainstNoRule() {
     play(1000, 1, 200, step -> 400);
-    assertThat(records.choose(99.9).factor()).isLessThanOrEqualTo(1);
+    assertThat(records.choose(99.9, 0).factor()).isLessThanOrEqualTo(1);
   }
 
   @Test
@@ -92,7 +92,7 @@ class RuleScoresTest {
     for (int step = 0; step < 1000; step++) {
       records.play(task(200, 1 + step % 2, 1000), seeing(200, 3), 0, step % 10 == 9 ? 400 : 200);
     }
-    assertThat(records.choose(99.9).factor()).isGreaterThanOrEqualTo(2);
+    assertThat(records.choose(99.9, 0).factor()).isGreaterThanOrEqualTo(2);
   }
 
   /** The nearest float to 0.1 is above it, and would need a second replica of 0.1 requests/s. */

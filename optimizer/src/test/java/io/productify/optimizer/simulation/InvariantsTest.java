@@ -1,5 +1,7 @@
 package io.productify.optimizer.simulation;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -114,7 +116,7 @@ class InvariantsTest {
         .isCloseTo(100 - all.good(), within(0.1 * Math.max(hundredRequests, 100 - all.good())));
   }
 
-  /** Its evidence moves too: 93 buckets of 2.5 % are a factor of ten. */
+  /** Its evidence moves too. */
   static void multiplyCapacityByTen(Installation installation) {
     installation.saveAll();
     installation
@@ -124,10 +126,7 @@ class InvariantsTest {
             text -> {
               Checkpoint saved = Checkpoint.read(text).part("replica");
               assertThat(saved.number("capacity", 0)).isPositive();
-              return text
-                  + "replica.capacity %s\nreplica.histogram.first %d\n"
-                      .formatted(
-                          10 * saved.number("capacity", 0), saved.whole("histogram.first", 0) + 93);
+              return text + Stream.of("capacity", "concurrency_limit", "highest_rate", "served_rate", "limit.rate").map(name -> "replica.%s %s\n".formatted(name, 10 * saved.number(name, 0))).collect(Collectors.joining());
             });
   }
 

@@ -73,7 +73,7 @@ class LearnedCapacityTest {
 
     assertThat(bookedAsLost(release) - bookedAsLost(before))
         .isCloseTo(release.lost(), withinPercentage(10));
-    assertThat(release.lastDecision().reason()).contains("(learned; ", "until the release at 03:0");
+    assertThat(release.lastDecision().reason()).contains("(learned at the knee: ", "until the release at 03:0");
     assertThat(shop.play("10m").good()).isGreaterThan(99.8);
     Timeline faster = shop.play("5h");
     assertThat(faster.capacity())
@@ -83,7 +83,7 @@ class LearnedCapacityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"POOL, 0.5", "SINGLE, 1", "SHEDDING, 0.02"})
+  @CsvSource({"POOL, 0.5", "SINGLE, 1", "SHEDDING, 0.1"})
   void aFailingDependencyGetsOneTrialAnHourAndLosesNothingForLackOfReplicas(
       ReplicaKind kind, double fails) {
     Run shop = shop(kind, 35).start();

@@ -29,7 +29,7 @@ class MeasuredPromiseTest {
 
     assertThat(first.lastCount()).isBetween(10, 11);
     assertThat(first.lastDecision().reason())
-        .contains("requests/s each (learned, and may be more)");
+        .contains("requests/s each (learned, and may be more: ", "ms unloaded, since 5 Jan 00:00)");
   }
 
   @Test
@@ -65,7 +65,7 @@ class MeasuredPromiseTest {
       Fault fault, double amount, String words) {
     Timeline all = scenario.with(fault.of(amount).at("21m")).start().play("30m");
 
-    assertThat(all.lastDecision().reason()).contains("(learned; ", words);
+    assertThat(all.lastDecision().reason()).contains("(learned at the knee: ", words);
     assertThat(all.slo().measured().orElseThrow().lost())
         .isCloseTo(100 - all.good(), withinPercentage(10));
   }

@@ -21,7 +21,7 @@ final class OverrideKeys {
           "max_scale_up",
           "max_scale_down",
           "startup_delay",
-          "schedule",
+          "spare_replicas", "schedule",
           "plan_lookahead_seconds",
           "budget_scope",
           "time_discount",

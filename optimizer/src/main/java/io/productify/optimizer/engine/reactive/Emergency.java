@@ -38,21 +38,21 @@ final class Emergency {
 
   /** Tells whether the replicas of an emergency wait for a node, start or warm up. */
   static boolean isUnderWay(RuleInput ruleInput) {
-    return ruleInput.timers().attempts().values().stream()
-        .filter(TriggerAttempt::emergency)
-        .map(TriggerAttempt::scaleUp)
+    return ruleInput.timers().trials().values().stream()
+        .filter(TriggerReadings::emergency)
+        .map(TriggerReadings::trial)
         .anyMatch(last -> last.isOpen() && ruleInput.signals().warm() < last.to());
   }
 
   /** One emergency follows another only after the replicas of the first have helped. */
   static Optional<Recommendation> overCeiling(RuleInput ruleInput) {
     Signals signals = ruleInput.signals();
-    Map<Trigger, TriggerAttempt> attempts = ruleInput.timers().attempts();
+    Map<Trigger, TriggerReadings> trials = ruleInput.timers().trials();
     Set<Trigger> over = EnumSet.allOf(Trigger.class);
     over.removeIf(trigger -> !exceeds(trigger, signals, ruleInput.policy()));
-    attempts.forEach(
-        (trigger, attempt) -> {
-          if (attempt.emergency() || attempt.scaleUp().isIneffective()) {
+    trials.forEach(
+        (trigger, readings) -> {
+          if (readings.emergency() || readings.trial().isIneffective()) {
             over.remove(trigger);
           }
         });

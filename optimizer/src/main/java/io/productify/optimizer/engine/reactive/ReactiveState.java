@@ -21,14 +21,14 @@ import java.util.stream.Collectors;
  * @param target the last count that was answered or adopted
  * @param since when the current conditions began, and the last signals
  * @param triggered when each trigger last scaled up
- * @param attempts the scale-ups that are not known to have helped, by their trigger
+ * @param trials the scale-ups that are not known to have helped, by their trigger
  */
 public record ReactiveState(
     Optional<Acted> acted,
     Optional<Integer> target,
     Since since,
     Map<Trigger, Instant> triggered,
-    Map<Trigger, TriggerAttempt> attempts) {
+    Map<Trigger, TriggerReadings> trials) {
 
   /** After this time a missing signal counts as no longer in use. */
   private static final Duration LOST_FOR = Duration.ofHours(1);
@@ -100,7 +100,7 @@ public record ReactiveState(
 
   public ReactiveState {
     triggered = Map.copyOf(triggered);
-    attempts = Map.copyOf(attempts);
+    trials = Map.copyOf(trials);
   }
 
   /**
@@ -143,10 +143,10 @@ public record ReactiveState(
   /** Returns the state after measurements were taken, before the request is answered. */
   public ReactiveState after(Seen seen, ReactivePolicy policy) {
     Signals signals = signals(seen);
-    Map<Trigger, TriggerAttempt> open = new EnumMap<>(Trigger.class);
-    attempts.forEach(
-        (trigger, attempt) ->
-            attempt
+    Map<Trigger, TriggerReadings> open = new EnumMap<>(Trigger.class);
+    trials.forEach(
+        (trigger, readings) ->
+            readings
                 .after(trigger, signals, policy, seen.now())
                 .ifPresent(next -> open.put(trigger, next)));
     boolean heldBack = wasHeldBack(signals.total());
@@ -188,7 +188,7 @@ public record ReactiveState(
             seen.samples().after(since.samples()).over(since.samples()),
             since.last(),
             since.interval());
-    return new ReactiveState(acted, target, next, triggered, attempts);
+    return new ReactiveState(acted, target, next, triggered, trials);
   }
 
   private static Optional<Instant> held(boolean met, Optional<Instant> before, Seen seen) {
@@ -211,7 +211,7 @@ public record ReactiveState(
         acted.filter(last -> last.to() > last.from()).map(last -> Duration.between(last.at(), now)),
         acted.filter(last -> last.to() < last.from()).map(last -> Duration.between(last.at(), now)),
         muted,
-        attempts);
+        trials);
   }
 
   /** Returns the input of the reactive rules. */
@@ -237,7 +237,7 @@ public record ReactiveState(
     Map<Trigger, Instant> others = new EnumMap<>(Trigger.class);
     others.putAll(triggered);
     others.values().removeIf(lost.get().at()::equals);
-    return new ReactiveState(Optional.empty(), target, since, others, attempts);
+    return new ReactiveState(Optional.empty(), target, since, others, trials);
   }
 
   /** A change takes a while to show. Until then the old count is not a change by hand. */
@@ -267,12 +267,12 @@ public record ReactiveState(
   public ReactiveState restored(Acted change, Set<Trigger> fired) {
     return acted.filter(own -> !own.at().isBefore(change.at())).isPresent()
         ? this
-        : new ReactiveState(Optional.of(change), target, since, times(change, fired), attempts);
+        : new ReactiveState(Optional.of(change), target, since, times(change, fired), trials);
   }
 
   /** Returns the state with the target from before a restart, or from another instance. */
   public ReactiveState restored(int count) {
-    return new ReactiveState(acted, Optional.of(count), since, triggered, attempts);
+    return new ReactiveState(acted, Optional.of(count), since, triggered, trials);
   }
 
   /** Only scale-ups start trigger cooldowns. */
@@ -295,17 +295,17 @@ public record ReactiveState(
   /** Returns the state after a count was answered. */
   public ReactiveState answered(Acted change, Set<Trigger> fired) {
     if (change.from() == change.to()) {
-      return new ReactiveState(acted, Optional.of(change.to()), since, triggered, attempts);
+      return new ReactiveState(acted, Optional.of(change.to()), since, triggered, trials);
     }
     return new ReactiveState(
-        Optional.of(change), Optional.of(change.to()), since, times(change, fired), attempts);
+        Optional.of(change), Optional.of(change.to()), since, times(change, fired), trials);
   }
 
   /** Returns the state after a count was answered. A scale-up by the rules now has to help. */
   public ReactiveState answered(Acted change, RuleInput input) {
     Recommendation recommendation = input.recommendation();
-    Map<Trigger, TriggerAttempt> begun = new EnumMap<>(Trigger.class);
-    begun.putAll(attempts);
+    Map<Trigger, TriggerReadings> begun = new EnumMap<>(Trigger.class);
+    begun.putAll(trials);
     if (recommendation.change() > 0 && change.to() > change.from()) {
       Arrays.stream(Trigger.values())
           .filter(trigger -> trigger.fires(input.signals(), input.policy()))
@@ -314,7 +314,7 @@ public record ReactiveState(
               trigger ->
                   begun.merge(
                       trigger,
-                      TriggerAttempt.of(trigger, input, change),
+                      TriggerReadings.of(trigger, input, change),
                       (open, next) -> next.emergency() ? next : open));
     }
     return new ReactiveState(acted, target, since, triggered, begun)

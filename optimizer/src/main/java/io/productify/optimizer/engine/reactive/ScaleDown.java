@@ -1,5 +1,6 @@
 package io.productify.optimizer.engine.reactive;
 
+import io.productify.optimizer.capacity.Trial;
 import io.productify.optimizer.engine.policy.PolicyField;
 import io.productify.optimizer.metrics.Signal;
 import java.time.Duration;
@@ -77,7 +78,7 @@ final class ScaleDown {
     int kept =
         inVain.keySet().stream()
             .flatMap(trigger -> ruleInput.timers().ineffective(trigger).stream())
-            .mapToInt(ScaleUpAttempt::from)
+            .mapToInt(Trial::from)
             .reduce(policy.min(), Math::max);
     int step = Math.min(signals.total() - kept, policy.whole(PolicyField.SCALE_DOWN_MAX_STEP));
     if (inVain.isEmpty()

@@ -35,7 +35,7 @@ final class ScaleUp {
           Recommendation.blocked(Block.INEFFECTIVE, score, "more replicas did not lower " + names));
     }
     return Optional.of(
-        score.muted().stream().anyMatch(timers.attempts()::containsKey)
+        score.muted().stream().anyMatch(timers.trials()::containsKey)
                 || Emergency.isUnderWay(ruleInput)
             ? Recommendation.blocked(
                 Block.LAST_SCALE_UP, score, names + ": the last scale-up has not helped yet")

@@ -49,7 +49,7 @@ record ScaleUpScore(double value, Set<Trigger> fired, Set<Trigger> muted) {
   /** Waiting allocations have no cooldown: no other trigger reports them. */
   private static boolean isMuted(Trigger trigger, RuleInput ruleInput) {
     Timers timers = ruleInput.timers();
-    return timers.attempts().containsKey(trigger)
+    return timers.trials().containsKey(trigger)
         || Emergency.isUnderWay(ruleInput)
         || (trigger != Trigger.PENDING_STUCK && timers.muted().contains(trigger));
   }

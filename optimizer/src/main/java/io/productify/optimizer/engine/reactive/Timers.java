@@ -1,5 +1,6 @@
 package io.productify.optimizer.engine.reactive;
 
+import io.productify.optimizer.capacity.Trial;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param sinceUp time since the last change of the count, if it was a scale-up
  * @param sinceDown time since the last change of the count, if it was a scale-down
  * @param muted triggers in their own cooldown
- * @param attempts the scale-ups that are not known to have helped, by their trigger
+ * @param trials the scale-ups that are not known to have helped, by their trigger
  */
 public record Timers(
     Duration highFor,
@@ -21,7 +22,7 @@ public record Timers(
     Optional<Duration> sinceUp,
     Optional<Duration> sinceDown,
     Set<Trigger> muted,
-    Map<Trigger, TriggerAttempt> attempts) {
+    Map<Trigger, TriggerReadings> trials) {
 
   /** The timers of an application that is seen for the first time. */
   public static final Timers FRESH =
@@ -29,10 +30,10 @@ public record Timers(
 
   public Timers {
     muted = Set.copyOf(muted);
-    attempts = Map.copyOf(attempts);
+    trials = Map.copyOf(trials);
   }
 
-  /** Creates timers without an attempt. */
+  /** Creates timers without a trial. */
   public Timers(
       Duration highFor,
       Duration lowFor,
@@ -43,9 +44,9 @@ public record Timers(
   }
 
   /** Returns the scale-up of a trigger if it did not help. */
-  Optional<ScaleUpAttempt> ineffective(Trigger trigger) {
-    return Optional.ofNullable(attempts.get(trigger))
-        .map(TriggerAttempt::scaleUp)
-        .filter(ScaleUpAttempt::isIneffective);
+  Optional<Trial> ineffective(Trigger trigger) {
+    return Optional.ofNullable(trials.get(trigger))
+        .map(TriggerReadings::trial)
+        .filter(Trial::isIneffective);
   }
 }

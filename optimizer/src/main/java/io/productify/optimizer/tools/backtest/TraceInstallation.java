@@ -2,12 +2,10 @@ package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.app.config.OptimizerConfig;
-import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
-import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.simulation.Installation;
@@ -54,9 +52,7 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
 
   private String guess(double share) {
     Checkpoint state = new Checkpoint();
-    CountedState.NONE
-        .with(ReplicaKnowledge.guessing(share * played.requestsPerSecondPerReplica()))
-        .exchange(state);
+    state.number("replica.capacity", share * played.requestsPerSecondPerReplica()); state.flag("replica.recalled", true);
     return state.text();
   }
 
