@@ -24,13 +24,15 @@ import org.junit.jupiter.api.Test;
  * Two replicas ran; by its size each serves 100 requests/s.
  *
  * <p>{@code office} has 50 requests/s, and 550 for six hours of each day, which begin in six
- * minutes. {@code api} has 80 requests/s, and in these hours 160 with slow answers.
+ * minutes. {@code api} has 80 requests/s, and in these hours 160 with slow answers, between 0.2 and
+ * 1 s.
  */
 class HistoryInPrometheusTest {
 
   private static final String TOKEN = "history";
   private static final int SCRAPE_SECONDS = 120;
   private static final int SCRAPES_A_DAY = 720;
+  private static final String MISSING_BOUND = "add a bound at 0.5 s, between 0.2 and 1";
 
   private static Scene scene;
   private static PrometheusServer prometheus;
@@ -75,7 +77,7 @@ class HistoryInPrometheusTest {
         Map.of(
             "pfy_total_requests{app=\"office\"}", scrape -> open(scrape) ? 550 : 50,
             "pfy_total_requests{app=\"api\"}", scrape -> open(scrape) ? 160 : 80,
-            "pfy_response_time_seconds_bucket{app=\"api\",le=\"0.1\"}",
+            "pfy_response_time_seconds_bucket{app=\"api\",le=\"0.2\"}",
                 scrape -> open(scrape) ? 0 : 80,
             "pfy_response_time_seconds_bucket{app=\"api\",le=\"1\"}",
                 scrape -> open(scrape) ? 160 : 80,
@@ -137,17 +139,33 @@ class HistoryInPrometheusTest {
     assertThat(answer.at("/explanation/replica/requests_per_second").asDouble())
         .as(answer.toString())
         .isBetween(39.9, 40.1);
-    assertThat(answer.path("reason").asText()).contains("latency_ms");
+    assertThat(answer.path("reason").asText())
+        .contains("within latency_ms")
+        .doesNotContain("cannot tell");
 
-    // A working limit leaves no slow answers from which it could be learned again.
+    // Without its bound, the limit cannot be learned again.
     optimizer.process().close();
-    optimizer.restartWith(Map.of("OPTIMIZER_LABEL_MATCHERS", "le!=1"));
-    assertThat(
-            ask("api", "\"latency_ms\": 200")
-                .at("/explanation/replica/requests_per_second")
-                .asDouble())
-        .as("40 and at most a tenth more")
-        .isBetween(39.9, 44.1);
+    optimizer.restartWith(Map.of("OPTIMIZER_LABEL_MATCHERS", "le!=0.2"));
+    try {
+      JsonNode later = ask("api", "\"latency_ms\": 200");
+      assertThat(later.at("/explanation/replica/requests_per_second").asDouble())
+          .isBetween(39.9, 40.1);
+      assertThat(later.path("reason").asText()).contains("add a bound at 0.2 s");
+    } finally {
+      optimizer.process().close();
+      optimizer.restartWith(Map.of("OPTIMIZER_LABEL_MATCHERS", ""));
+    }
+  }
+
+  @Test
+  void aLatencyWithinABucketAddsNoReplicaAndNamesTheBound() throws IOException {
+    JsonNode answer = ask("api", "\"latency_ms\": 500");
+    assertThat(answer.at("/explanation/replica/requests_per_second").asDouble())
+        .as(answer.toString())
+        .isBetween(99.9, 100.1);
+    assertThat(answer.path("reason").asText())
+        .contains(MISSING_BOUND)
+        .doesNotContain("within latency_ms");
   }
 
   @Test
@@ -167,20 +185,31 @@ class HistoryInPrometheusTest {
 
   @Test
   void calibrateFindsTheSameCapacity() {
+    assertThat(calibrate(200))
+        .contains("  latency_ms = 200", "  requests_per_second_per_replica = 40");
+  }
+
+  @Test
+  void calibrateNamesTheSameBound() {
+    assertThat(String.join("\n", calibrate(500)))
+        .contains("at least 40; the buckets cannot tell", MISSING_BOUND)
+        .doesNotContain("requests_per_second_per_replica");
+  }
+
+  private static List<String> calibrate(int latencyMs) {
     ChildProcess calibrate =
         scene.start(
-            "calibrate",
+            "calibrate-" + latencyMs,
             List.of(
                 scene.parts().optimizer().toString(),
                 "calibrate",
                 "--group=web",
                 "--app=api",
                 "--task=server",
-                "--latency-ms=200",
+                "--latency-ms=" + latencyMs,
                 "--prometheus=" + prometheus.address()),
             Map.of("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "" + SCRAPE_SECONDS));
     assertThat(calibrate.awaitExit(Stage.LIMIT)).as(calibrate.log().tail(20)).hasValue(0);
-    assertThat(calibrate.log().lines())
-        .contains("  latency_ms = 200", "  requests_per_second_per_replica = 40");
+    return calibrate.log().lines();
   }
 }

@@ -1,13 +1,12 @@
 package io.productify.optimizer.metrics;
 
+import io.productify.optimizer.metrics.PastAnswers.Verdict;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
  * The highest rate of one replica at which a history shows good answers: fast, and without errors.
@@ -16,10 +15,14 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
  * that separates them best: above it, slow points outnumber fast ones by the most. So an hour with
  * a slow database sets no limit, as long as the same rates were fast for longer.
  *
+ * <p>A point whose buckets cannot tell neither sets a limit nor proves a rate.
+ *
  * @param requestsPerSecond highest rate of one replica with fast answers, above 0
  * @param isLimit whether answers were slow at higher rates; if not, a replica may serve more
+ * @param ceiling where rates in doubt lie between fast and slow ones, the highest that a replica
+ *     may serve; otherwise infinite
  */
-public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
+public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double ceiling) {
 
   /** The length of a point of the history. */
   public static final int STEP_SECONDS = 300;
@@ -30,87 +33,78 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
   /** A quarter of an hour of slow answers proves a limit. */
   private static final int FEWEST_SLOW = 3;
 
-  /** Answers that are this many times faster than usual are errors, and prove nothing. */
-  private static final double FAILING_FAST = 4;
-
   /** Largest change from one estimate to the next, as a factor. */
   private static final double PACE = 1.1;
 
   /** Growth of a limit in which answers were never slow, because a release may have moved it. */
   private static final double PROBE = 1.001;
 
-  /** Estimates the capacity from a history; empty if too few of its points had fast answers. */
-  public static Optional<LatencyCapacity> of(UsageHistory history, double latencySeconds) {
-    double[] none = new double[history.grid().length()];
-    double[] rates = history.column(Usage.REPLICA_RATE).orElse(none);
-    double[] seconds = history.column(Usage.LATENCY_SECONDS).orElse(none);
-    double usual = new Median().evaluate(seconds);
-    return separating(
-        rates,
-        point -> seconds[point] > Math.min(usual, latencySeconds) / FAILING_FAST,
-        point -> seconds[point] > latencySeconds);
+  public LatencyCapacity(double requestsPerSecond, boolean isLimit) {
+    this(requestsPerSecond, isLimit, Double.POSITIVE_INFINITY);
   }
 
   /**
-   * Does the same with errors beyond the usual ones.
+   * What a history shows.
    *
-   * @param serviceLevel share of the requests that must not fail, percent
-   * @param latency without one, answers are slow if they take three times as long as usual
+   * @param capacity empty if too few of its points had good answers
+   * @param missingBound names the bound to add, if the buckets cannot tell at the rates that matter
    */
-  public static Optional<LatencyCapacity> of(
-      UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
-    double[] none = new double[history.grid().length()];
-    double[] failed = history.column(Usage.FAILED_SHARE).orElse(none);
-    double[] seconds =
-        latency
-            .map(objective -> knownLatencies(history, objective.seconds()))
-            .or(() -> history.column(Usage.RESPONSE_SECONDS))
-            .orElse(none);
-    // A history cannot tell full replicas from a rate limiter, so such points show neither room nor
-    // a limit.
-    double[] unanswered =
-        Arrays.stream(history.column(Usage.UNANSWERED_SHARE).orElse(none))
-            .map(share -> share > 0 ? share : 0)
-            .toArray();
-    double usuallyUnanswered =
-        new Median()
-                .evaluate(
-                    IntStream.range(0, failed.length)
-                        .filter(point -> failed[point] >= 0)
-                        .mapToDouble(point -> unanswered[point])
-                        .toArray())
-            + 1
-            - serviceLevel / 100;
-    double slow =
-        latency.map(LatencyObjective::seconds).orElseGet(() -> 3 * new Median().evaluate(seconds));
-    double tolerated = new Median().evaluate(failed) + 1 - serviceLevel / 100;
-    return separating(
-        history.column(Usage.REPLICA_RATE).orElse(none),
-        point ->
-            history.has(Usage.FAILED_SHARE)
-                && failed[point] >= 0
-                && (unanswered[point] <= usuallyUnanswered || seconds[point] > slow)
-                && (latency.isEmpty() || seconds[point] > 0),
-        point -> failed[point] > tolerated || seconds[point] > slow);
+  public record Estimate(Optional<LatencyCapacity> capacity, Optional<String> missingBound) {
+
+    public static final Estimate NONE = new Estimate(Optional.empty(), Optional.empty());
+
+    /** Moves a known capacity towards this estimate. Doubt does not move a limit. */
+    public Estimate after(Optional<LatencyCapacity> known) {
+      return new Estimate(
+          capacity.map(next -> moved(known.orElse(next), next)).or(() -> known), missingBound);
+    }
+
+    private LatencyCapacity moved(LatencyCapacity known, LatencyCapacity next) {
+      boolean fits = next.insteadOf(known.requestsPerSecond) == known.requestsPerSecond;
+      return known.isLimit && fits && missingBound.isPresent() ? known : known.towards(next);
+    }
   }
 
   /**
-   * Returns the latencies, without those that exceed a limit only by a guess within their bucket.
+   * Estimates the capacity from the latencies of a history, and from its errors if it has any.
+   *
+   * @param serviceLevel share of the requests that must not fail, percent; without effect if the
+   *     history has no columns for errors
+   * @param latency without one, answers are slow if they take twice as long as usual
    */
-  private static double[] knownLatencies(UsageHistory history, double limitSeconds) {
-    double[] seconds =
-        history.column(Usage.LATENCY_SECONDS).orElse(new double[history.grid().length()]);
-    history
-        .column(Usage.LATENCY_FLOOR)
-        .ifPresent(
-            floors ->
-                Arrays.setAll(
-                    seconds,
-                    point ->
-                        seconds[point] > limitSeconds && floors[point] < limitSeconds
-                            ? Double.NaN
-                            : seconds[point]));
-    return seconds;
+  public static Estimate of(
+      UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
+    double[] rates = history.column(Usage.REPLICA_RATE).orElse(new double[0]);
+    PastAnswers answers = new PastAnswers(history, serviceLevel, latency);
+    List<Verdict> verdicts = IntStream.range(0, rates.length).mapToObj(answers::at).toList();
+    IntPredicate counts = point -> verdicts.get(point) != Verdict.UNKNOWN;
+    IntPredicate inDoubt = point -> verdicts.get(point) == Verdict.IN_DOUBT;
+    IntPredicate isBad = point -> verdicts.get(point) == Verdict.BAD;
+    Optional<LatencyCapacity> capacity =
+        separating(rates, counts.and(inDoubt.negate()), isBad)
+            .map(proven -> separating(rates, counts, isBad).map(proven::upTo).orElse(proven));
+    double provenRate = capacity.map(LatencyCapacity::requestsPerSecond).orElse(0.0);
+    int[] open =
+        IntStream.range(0, rates.length)
+            .filter(inDoubt.and(point -> rates[point] > provenRate))
+            .toArray();
+    return new Estimate(
+        capacity,
+        open.length < FEWEST_SLOW ? Optional.empty() : answers.missingBound(open[open.length - 1]));
+  }
+
+  /**
+   * A limit far below the slow answers would add replicas for the rates in doubt between them.
+   *
+   * @param atBest the capacity if all points in doubt were fast
+   */
+  private LatencyCapacity upTo(LatencyCapacity atBest) {
+    if (!atBest.isLimit) {
+      return new LatencyCapacity(requestsPerSecond, false);
+    }
+    return atBest.requestsPerSecond > PACE * requestsPerSecond
+        ? new LatencyCapacity(requestsPerSecond, false, atBest.requestsPerSecond)
+        : this;
   }
 
   private static Optional<LatencyCapacity> separating(
@@ -148,10 +142,12 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
     double goal = next.requestsPerSecond;
     if (isLimit && !next.isLimit) {
       boolean reached = goal * PACE >= requestsPerSecond;
-      goal = Math.max(goal, reached ? PROBE * requestsPerSecond : requestsPerSecond);
+      goal = next.insteadOf(reached ? PROBE * requestsPerSecond : requestsPerSecond);
     }
     double moved = Math.max(requestsPerSecond / PACE, Math.min(requestsPerSecond * PACE, goal));
-    return new LatencyCapacity(moved, isLimit || next.isLimit);
+    return isLimit || next.isLimit
+        ? new LatencyCapacity(moved, true)
+        : new LatencyCapacity(moved, false, next.ceiling);
   }
 
   /**
@@ -160,6 +156,6 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit) {
    * @param assumed the capacity by the policy, or by the size of a replica
    */
   public double insteadOf(double assumed) {
-    return isLimit ? requestsPerSecond : Math.max(assumed, requestsPerSecond);
+    return isLimit ? requestsPerSecond : Math.min(ceiling, Math.max(assumed, requestsPerSecond));
   }
 }

@@ -11,11 +11,15 @@ import java.util.concurrent.CompletionStage;
  *
  * @param capacity capacity of a replica within {@code latency_ms}; empty if it is not asked for, or
  *     not known yet
+ * @param missingBound names the bound that the histogram lacks; unlike a doubt, it holds no count
  * @param budgetLeft share of the team's error budget that is left; empty if none is recorded
  * @param doubt why a replica may serve less than assumed; empty if there is no doubt
  */
 public record Objectives(
-    Optional<LatencyCapacity> capacity, OptionalDouble budgetLeft, Optional<String> doubt) {
+    Optional<LatencyCapacity> capacity,
+    Optional<String> missingBound,
+    OptionalDouble budgetLeft,
+    Optional<String> doubt) {
 
   /** Port: reads the objectives of an application. */
   @FunctionalInterface
@@ -28,7 +32,11 @@ public record Objectives(
                 ? CompletableFuture.failedStage(
                     new MissingHistogramException("a recorded load has none: remove latency_ms"))
                 : CompletableFuture.completedStage(
-                    new Objectives(Optional.empty(), OptionalDouble.empty(), Optional.empty()));
+                    new Objectives(
+                        Optional.empty(),
+                        Optional.empty(),
+                        OptionalDouble.empty(),
+                        Optional.empty()));
 
     /**
      * Reads without blocking the caller. The stage fails only with {@link

@@ -17,10 +17,12 @@ public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
       UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
     return history
         .column(UsageHistory.Usage.RUNNING)
+        .filter(any -> history.has(UsageHistory.Usage.FAILED_SHARE))
         .map(MetricsWindow::filled)
         .flatMap(
             counts ->
                 LatencyCapacity.of(history, serviceLevel, latency)
+                    .capacity()
                     .map(capacity -> new PastCapacity(capacity, counts[counts.length - 1])));
   }
 

@@ -1,9 +1,12 @@
 package io.productify.optimizer.metrics;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.ToDoubleFunction;
 
@@ -19,7 +22,9 @@ import java.util.function.ToDoubleFunction;
 public record SlowShare(double least, double most, double lowerSeconds, double upperSeconds) {
 
   /** Bounds are rounded, and converted from milliseconds. */
-  private static final double ROUNDING = 1e-6;
+  static final double ROUNDING = 1e-6;
+
+  private static final MathContext TWO_DIGITS = new MathContext(2);
 
   public static SlowShare exactly(double share) {
     return new SlowShare(share, share, 0, 0);
@@ -29,6 +34,32 @@ public record SlowShare(double least, double most, double lowerSeconds, double u
   public boolean isInDoubt(LatencyObjective objective) {
     double allowed = 1 - objective.percent() / 100;
     return least <= allowed && most > allowed;
+  }
+
+  /** Names the bound that a histogram lacks; empty if it can tell whether an objective is met. */
+  public Optional<String> missingBound(LatencyObjective objective) {
+    if (!isInDoubt(objective)) {
+      return Optional.empty();
+    }
+    String place =
+        Double.isFinite(upperSeconds)
+            ? "between %s and %s".formatted(plain(lowerSeconds), plain(upperSeconds))
+            : "above " + plain(lowerSeconds);
+    return Optional.of(
+        "the buckets cannot tell whether latency_ms is met (%s to %s exceed it): add a bound at %s s, %s"
+            .formatted(percent(least), percent(most), plain(objective.seconds()), place));
+  }
+
+  private static String plain(double seconds) {
+    return BigDecimal.valueOf(seconds)
+        .round(MathContext.DECIMAL32)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  private static String percent(double share) {
+    return BigDecimal.valueOf(100 * share).round(TWO_DIGITS).stripTrailingZeros().toPlainString()
+        + " %";
   }
 
   private record Bucket(double lower, double upper, double answers) {}

@@ -1,10 +1,14 @@
 package io.productify.optimizer.metrics;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The load and the replicas of an application over hours or weeks, for calibration: a regular time
@@ -16,6 +20,7 @@ public final class UsageHistory {
 
   private final TimeGrid grid;
   private final EnumMap<Usage, double[]> columns = new EnumMap<>(Usage.class);
+  private final List<SortedMap<Double, Double>> buckets;
 
   /**
    * Copies the columns, except those without a finite value. Values that are not finite become
@@ -24,6 +29,20 @@ public final class UsageHistory {
    * @throws IllegalArgumentException if a column's length differs from the grid's
    */
   public UsageHistory(TimeGrid grid, Map<Usage, double[]> columns) {
+    this(grid, columns, Collections.nCopies(grid.length(), Collections.emptySortedMap()));
+  }
+
+  /** Does the same with a histogram for each point, as {@link #bucketsAt} returns it. */
+  public UsageHistory(
+      TimeGrid grid, Map<Usage, double[]> columns, List<SortedMap<Double, Double>> buckets) {
+    if (buckets.size() != grid.length()) {
+      throw new IllegalArgumentException(
+          "buckets must have %d samples, had %d".formatted(grid.length(), buckets.size()));
+    }
+    this.buckets =
+        buckets.stream()
+            .map(each -> Collections.unmodifiableSortedMap(new TreeMap<>(each)))
+            .toList();
     this.grid = grid;
     columns.forEach(
         (usage, values) -> {
@@ -48,6 +67,13 @@ public final class UsageHistory {
   /** Returns a copy of the column, {@code NaN} where a sample is missing; empty if absent. */
   public Optional<double[]> column(Usage usage) {
     return Optional.ofNullable(columns.get(usage)).map(double[]::clone);
+  }
+
+  /**
+   * Returns the answers per second up to each bound in seconds; none without a classic histogram.
+   */
+  public SortedMap<Double, Double> bucketsAt(int point) {
+    return buckets.get(point);
   }
 
   /** Tells whether a series has any sample. */
@@ -77,6 +103,8 @@ public final class UsageHistory {
     LATENCY_SECONDS,
     /** The lower bound of the bucket with that time, seconds. */
     LATENCY_FLOOR,
+    /** The histogram of all replicas together. It is read by {@link UsageHistory#bucketsAt}. */
+    LATENCY_BUCKETS,
     /** Share of the requests of the step that were refused or abandoned. */
     UNANSWERED_SHARE,
     /** Share of the requests of the step that failed. */

@@ -76,6 +76,7 @@ private Reason() {}
             .flatMap(measured -> measured.remarks().stream())
             .map(remark -> SEPARATOR + remark)
             .collect(Collectors.joining())
+        + expected.collected().objectives().missingBound().map(SEPARATOR::concat).orElse("")
         + starting(problem.fleet().pending())
         + doubt(load, safe)
         + remarks(safe);

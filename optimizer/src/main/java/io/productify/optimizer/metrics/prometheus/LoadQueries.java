@@ -89,6 +89,11 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return Optional.empty();
   }
 
+  /** Returns the buckets of a classic histogram, of all replicas together. */
+  default Optional<String> latencyBuckets(int span) {
+    return Optional.empty();
+  }
+
   /** Returns the seconds that this latency has at least, by the bounds of a classic histogram. */
   default Optional<String> latencyFloor(int span, double percent) {
     return Optional.empty();

@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.LatencyCapacity.Estimate;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.Objectives;
 import io.productify.optimizer.metrics.PastCapacity;
@@ -38,28 +39,33 @@ public final class PrometheusObjectives implements Objectives.Source {
   private final RefreshingCache<List<Object>, Optional<PastCapacity>> earlier;
 
   /** The capacity so far, and whether the application has requests but no histogram. */
-  private record Learned(Optional<LatencyCapacity> capacity, boolean lacksHistogram) {
+  private record Learned(Estimate estimate, boolean lacksHistogram) {
 
-    static final Learned NOTHING = new Learned(Optional.empty(), false);
+    static final Learned NOTHING = new Learned(Estimate.NONE, false);
 
     /** An idle application has no latencies either, and must still be able to start. */
-    Learned after(UsageHistory history, double latencySeconds) {
+    static Learned of(
+        UsageHistory history, LatencyObjective latency, Optional<LatencyCapacity> known) {
       boolean requests =
           history.column(Usage.REPLICA_RATE).stream()
               .flatMapToDouble(Arrays::stream)
               .anyMatch(rate -> rate > 0);
       return new Learned(
-          LatencyCapacity.of(history, latencySeconds)
-              .map(next -> capacity.orElse(next).towards(next))
-              .or(() -> capacity),
+          LatencyCapacity.of(history, 100, Optional.of(latency)).after(known),
           requests && !history.has(Usage.LATENCY_SECONDS));
+    }
+
+    Optional<LatencyCapacity> capacity() {
+      return estimate.capacity();
     }
 
     int lifetimeSeconds() {
       if (lacksHistogram) {
         return MINUTE_SECONDS;
       }
-      return capacity.isPresent() ? HOUR_SECONDS : LatencyCapacity.STEP_SECONDS;
+      return capacity().isPresent() || estimate.missingBound().isPresent()
+          ? HOUR_SECONDS
+          : LatencyCapacity.STEP_SECONDS;
     }
   }
 
@@ -128,8 +134,8 @@ public final class PrometheusObjectives implements Objectives.Source {
                     lastDays(now))
                 .thenApply(
                     history ->
-                        new Learned(limit.or(() -> old.flatMap(Learned::capacity)), false)
-                            .after(history, latency.seconds())));
+                        Learned.of(
+                            history, latency, limit.or(() -> old.flatMap(Learned::capacity)))));
   }
 
   private CompletionStage<OptionalDouble> budgetLeft(String app, Instant now) {
@@ -148,6 +154,7 @@ public final class PrometheusObjectives implements Objectives.Source {
     }
     return new Objectives(
         learned.flatMap(Learned::capacity),
+        learned.flatMap(found -> found.estimate().missingBound()),
         budgetLeft,
         learned.isPresent() ? Optional.empty() : Optional.of("the latencies could not be read"));
   }

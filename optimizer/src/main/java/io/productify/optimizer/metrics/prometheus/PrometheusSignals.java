@@ -1,7 +1,5 @@
 package io.productify.optimizer.metrics.prometheus;
 
-import static java.util.stream.Collectors.toMap;
-
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.NodeSource;
@@ -21,6 +19,7 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -213,36 +212,44 @@ public final class PrometheusSignals
 
   private static Uni<UsageHistory> columns(
       QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
-    List<Uni<Map.Entry<Usage, double[]>>> columns =
+    List<Uni<Map.Entry<Usage, List<SampleSeries>>>> answers =
         asked.entrySet().stream()
-            .map(query -> column(client, query.getKey(), query.getValue(), grid))
+            .map(
+                query ->
+                    client
+                        .range(List.of(query.getKey().label()), query.getValue(), grid)
+                        .map(answer -> Map.entry(query.getKey(), answer.requireWhole())))
             .toList();
     return Uni.join()
-        .all(columns)
+        .all(answers)
         .andCollectFailures()
         .onFailure()
         .transform(PrometheusClient::joined)
-        .map(
-            read ->
-                new UsageHistory(
-                    grid, read.stream().collect(toMap(Map.Entry::getKey, Map.Entry::getValue))));
+        .map(read -> onto(grid, read));
   }
 
-  private static Uni<Map.Entry<Usage, double[]>> column(
-      QueryApi client, Usage usage, String query, TimeGrid grid) {
+  private static UsageHistory onto(
+      TimeGrid grid, List<Map.Entry<Usage, List<SampleSeries>>> answers) {
+    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
+    List<SampleSeries> buckets = List.of();
+    for (Map.Entry<Usage, List<SampleSeries>> answer : answers) {
+      if (answer.getKey() == Usage.LATENCY_BUCKETS) {
+        buckets = answer.getValue();
+      } else {
+        columns.put(answer.getKey(), column(answer.getKey(), answer.getValue(), grid));
+      }
+    }
+    return new UsageHistory(grid, columns, SlowShareQueries.histograms(buckets, grid));
+  }
+
+  private static double[] column(Usage usage, List<SampleSeries> series, TimeGrid grid) {
     double unit =
         switch (usage) {
           case RESPONSE_SECONDS -> SECONDS_PER_MILLI;
           case PROCESSOR -> SHARE_PER_PERCENT;
           default -> 1;
         };
-    return client
-        .range(List.of(usage.label()), query, grid)
-        .map(
-            answer -> {
-              double[] sum = SampleSeries.sum(answer.requireWhole(), grid);
-              return Map.entry(usage, Arrays.stream(sum).map(value -> value * unit).toArray());
-            });
+    return Arrays.stream(SampleSeries.sum(series, grid)).map(value -> value * unit).toArray();
   }
 
   @Override

@@ -121,9 +121,14 @@ final class SignalQueries {
       Selector buckets =
           own(settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target);
       queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, percent / 100, span, dialect));
+      queries.put(Usage.LATENCY_FLOOR, PromQl.latencyFloor(buckets, percent / 100, span));
+      queries.put(Usage.LATENCY_BUCKETS, SlowShareQueries.summed(buckets, 1, span));
     }
-
     load.latency(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
+    load.latencyFloor(span, percent).ifPresent(query -> queries.put(Usage.LATENCY_FLOOR, query));
+    load.latencyBuckets(span).ifPresent(query -> queries.put(Usage.LATENCY_BUCKETS, query));
+    load.responseTime(span)
+        .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
     return queries;
   }
 
@@ -133,7 +138,7 @@ final class SignalQueries {
         .mean(instances(target, ""));
   }
 
-  /** Returns those queries, and the ones of the failed share and the mean response time. */
+  /** Returns those queries, and the ones of the failed and the unanswered share. */
   Map<Usage, String> outcomes(
       ScalingTarget target, int stepSeconds, Optional<LatencyObjective> latency) {
     int span = Math.max(stepSeconds, rateWindowSeconds);
@@ -156,14 +161,9 @@ final class SignalQueries {
             rate ->
                 queries.put(
                     Usage.UNANSWERED_SHARE, "%s / %s".formatted(rate, load.rateOfAll(span))));
-    latency
-        .flatMap(objective -> load.latencyFloor(span, objective.percent()))
-        .ifPresent(query -> queries.put(Usage.LATENCY_FLOOR, query));
     if (latency.isEmpty()) {
-
-      queries.remove(Usage.LATENCY_SECONDS);
-      load.responseTime(span)
-          .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
+      List.of(Usage.LATENCY_SECONDS, Usage.LATENCY_FLOOR, Usage.LATENCY_BUCKETS)
+          .forEach(queries::remove);
     }
     return queries;
   }

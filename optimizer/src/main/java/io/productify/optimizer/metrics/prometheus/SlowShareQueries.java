@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.SlowShare;
+import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -96,6 +98,32 @@ record SlowShareQueries(SourceQueries load, String prefix, double latencySeconds
             .map(SlowShare::exactly)
         : Optional.of(
             SlowShare.of(histograms.values(), latencySeconds, answer.value(prefix + MEAN)));
+  }
+
+  /** Returns the query of the buckets of all replicas together: days of each one's are too many. */
+  static String summed(Selector buckets, int unitsPerSecond, int span) {
+    return PromQl.labelled(
+        "sum by (%s) (rate(%s[%ds]))".formatted(BOUND, PromQl.selector(buckets), span),
+        UNITS,
+        Integer.toString(unitsPerSecond));
+  }
+
+  /**
+   * Reads the answer to {@link #summed}: for each point, the answers up to each bound in seconds.
+   */
+  static List<SortedMap<Double, Double>> histograms(List<SampleSeries> buckets, TimeGrid grid) {
+    List<SortedMap<Double, Double>> points =
+        Stream.<SortedMap<Double, Double>>generate(TreeMap::new).limit(grid.length()).toList();
+    for (SampleSeries bucket : buckets) {
+      OptionalDouble bound = bound(bucket);
+      double[] rates = bucket.onto(grid);
+      for (int point = 0; point < rates.length; point++) {
+        if (bound.isPresent() && Double.isFinite(rates[point])) {
+          points.get(point).merge(bound.getAsDouble(), rates[point], Double::sum);
+        }
+      }
+    }
+    return points;
   }
 
   private static OptionalDouble bound(SampleSeries bucket) {

@@ -185,6 +185,13 @@ record SourceQueries(
             inSeconds(PromQl.latencyFloor(series.part("_bucket"), percent / 100, span), time));
   }
 
+  @Override
+  public Optional<String> latencyBuckets(int span) {
+    return ofHistogram(
+        (series, time) ->
+            SlowShareQueries.summed(series.part("_bucket"), time.unitsPerSecond(), span));
+  }
+
   /** Returns a query of the histogram of the load; empty without one. */
   Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
     return firstWithData(

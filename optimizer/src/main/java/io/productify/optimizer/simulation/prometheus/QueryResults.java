@@ -10,6 +10,7 @@ import io.productify.optimizer.simulation.prometheus.Scrapes.Gauge;
 import io.productify.optimizer.simulation.service.Traffic;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
@@ -88,7 +89,7 @@ record QueryResults(Scrapes scrapes) {
       case "scrape_interval" -> one(at -> scrapes.setup().coarse() ? 1 : scrapeInterval(at));
       case "outcome_mean", "backfill_mean" ->
           one(quotient(rateOrLate(query, SECONDS), rateOrLate(query, REQUESTS)));
-      case "outcome_buckets", "backfill_buckets" -> buckets(query);
+      case "outcome_buckets", "backfill_buckets" -> buckets(counter -> rateOrLate(query, counter));
       case "outcome_serving" -> one(this::serving);
       case "outcome_complete" -> one(complete(query));
       case "outcome_replaced" -> one(replaced((int) query.number("offset (\\d+)s")));
@@ -98,6 +99,7 @@ record QueryResults(Scrapes scrapes) {
       case "response seconds" -> one(at -> 1000 * perRequest(SECONDS, at, span));
       case "latency seconds" ->
           one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span, true));
+      case "latency buckets" -> buckets(counter -> at -> scrapes.rate(counter, at, span));
       case "latency floor" -> one(quantile(query.number("([\\d.]+) \\* max"), span, false));
       case MetricNames.ALLOCS_CPU_ALLOCATED -> whileKnown(Gauge.ALLOCATIONS, CPU_MHZ);
       case MetricNames.ALLOCS_MEMORY_ALLOCATED -> whileKnown(Gauge.ALLOCATIONS, MEMORY_BYTES);
@@ -257,7 +259,7 @@ record QueryResults(Scrapes scrapes) {
             () -> scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN));
   }
 
-  private List<Result> buckets(NamedQuery query) {
+  private List<Result> buckets(IntFunction<LongToDoubleFunction> rate) {
     double[] bounds = scrapes.bounds();
     return IntStream.range(0, bounds.length == 0 ? 0 : bounds.length + 1)
         .mapToObj(
@@ -268,7 +270,7 @@ record QueryResults(Scrapes scrapes) {
                         i < bounds.length ? Double.toString(bounds[i]) : "+Inf",
                         "units",
                         "1"),
-                    rateOrLate(query, i < bounds.length ? FIRST_BUCKET + i : REQUESTS)))
+                    rate.apply(i < bounds.length ? FIRST_BUCKET + i : REQUESTS)))
         .toList();
   }
 

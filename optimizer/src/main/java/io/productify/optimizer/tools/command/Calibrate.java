@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.command;
 import io.productify.optimizer.app.PrometheusWiring;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -86,7 +87,7 @@ public final class Calibrate extends Tool {
     double requestWeight = checked(() -> requestWeight(config));
     OptionalDouble millis = checked(this::latencyMillis);
     UsageHistory history;
-    Optional<LatencyCapacity> withinLatency = Optional.empty();
+    LatencyCapacity.Estimate withinLatency = LatencyCapacity.Estimate.NONE;
     try {
       history = PrometheusReader.usage(settings, signals, target, grid);
       if (millis.isPresent()) {
@@ -96,7 +97,9 @@ public final class Calibrate extends Tool {
             latencies.has(Usage.LATENCY_SECONDS),
             "--latency-ms needs a histogram of response times, and "
                 + signals.missingHistogram(target.identity().loadOrDefault()));
-        withinLatency = LatencyCapacity.of(latencies, millis.getAsDouble() / 1000);
+        LatencyObjective latency =
+            new LatencyObjective(millis.getAsDouble() / 1000, LatencyObjective.DEFAULT_PERCENT);
+        withinLatency = LatencyCapacity.of(latencies, 100, Optional.of(latency));
       }
     } catch (IllegalArgumentException e) {
       return failed(e.getMessage());
@@ -110,7 +113,8 @@ public final class Calibrate extends Tool {
             settings.window().stepSeconds(),
             config.defaultResponseTimeSeconds(),
             millis,
-            withinLatency);
+            withinLatency.capacity(),
+            withinLatency.missingBound());
     print(json ? Json.text(report.json()) : new CalibrationText(report).text());
     return report.tellsNothing()
         ? failed(

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param defaultResponseSeconds response time that the optimizer assumes if none is measured
  * @param latencyMs time within which 95 % of the answers must come; empty for any time
  * @param withinLatency capacity of a replica within this time; empty if the history shows none
+ * @param missingBound names the bound to add, if the buckets cannot tell whether this time is met
  */
 record CalibrationReport(
     ScalingTarget target,
@@ -42,7 +43,8 @@ record CalibrationReport(
     int stepSeconds,
     double defaultResponseSeconds,
     OptionalDouble latencyMs,
-    Optional<LatencyCapacity> withinLatency) {
+    Optional<LatencyCapacity> withinLatency,
+    Optional<String> missingBound) {
 
   private static final int LONGEST_DELAY_STEPS = 120;
 
@@ -92,7 +94,10 @@ record CalibrationReport(
     text.append("  # min and max: repeat those of the policy\n");
     latencyMs.ifPresent(millis -> setting(text, "latency_ms", four(millis)));
     Optional<ReplicaLoad> byProcessor = calibration.load().known();
-    if (withinLatency.isPresent()) {
+    // Below rates in doubt, the proven rate alone would add replicas for them.
+    if (withinLatency
+        .filter(found -> found.isLimit() || missingBound.isEmpty() || byProcessor.isPresent())
+        .isPresent()) {
       double assumed = byProcessor.map(ReplicaLoad::requestsPerSecond).orElse(0.0);
       setting(
           text, "requests_per_second_per_replica", four(withinLatency.get().insteadOf(assumed)));
@@ -148,6 +153,7 @@ record CalibrationReport(
     json.put("levels", calibration.levels());
     json.put("replica", replica());
     latencyMs.ifPresent(millis -> json.put("within_latency", withinLatency.orElse(null)));
+    missingBound.ifPresent(text -> json.put("missing_bound", text));
     json.put("startup", startup());
     json.put("policy", tellsNothing() ? null : policy());
     return json;

@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.command;
 
 import static io.productify.optimizer.tools.command.TextTable.four;
 
+import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.tools.calibration.Calibration;
@@ -108,19 +109,29 @@ record CalibrationText(CalibrationReport report) {
   }
 
   private String withinLatency(double millis) {
+    Optional<String> missingBound = report.missingBound();
     String capacity =
         report
             .withinLatency()
-            .map(
-                found ->
-                    found.isLimit()
-                        ? four(found.requestsPerSecond())
-                        : "at least " + four(found.requestsPerSecond()) + ", no load was too high")
+            .map(this::rate)
             .orElse(
-                "not enough: answers were so fast for less than an hour; raise --latency-ms, or check --group and --task");
+                missingBound.isPresent()
+                    ? "not known"
+                    : "not enough: answers were so fast for less than an hour; raise --latency-ms, or check --group and --task");
     return line(
-        "requests/s of a replica with 95 %% of the answers within %s ms: %s",
-        four(millis), capacity);
+        "requests/s of a replica with 95 %% of the answers within %s ms: %s%s",
+        four(millis), capacity, missingBound.map("; "::concat).orElse(""));
+  }
+
+  private String rate(LatencyCapacity found) {
+    String rate = four(found.requestsPerSecond());
+    if (found.isLimit()) {
+      return rate;
+    }
+    if (Double.isFinite(found.ceiling())) {
+      return rate + " to " + four(found.ceiling());
+    }
+    return "at least " + rate + (report.missingBound().isEmpty() ? ", no load was too high" : "");
   }
 
   private String delay(StartupDelay delay) {

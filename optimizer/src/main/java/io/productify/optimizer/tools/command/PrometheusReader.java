@@ -31,6 +31,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * Reads days or weeks from Prometheus, in several queries.
@@ -149,7 +150,12 @@ final class PrometheusReader {
               .flatMapToDouble(part -> points(part.column(usage), part.grid()))
               .toArray());
     }
-    return new UsageHistory(grid, columns);
+    return new UsageHistory(
+        grid,
+        columns,
+        parts.stream()
+            .flatMap(part -> IntStream.range(0, part.grid().length()).mapToObj(part::bucketsAt))
+            .toList());
   }
 
   /** Asks a question with a client of its own; a failure names the address that was asked. */

@@ -113,6 +113,7 @@ class RealSimulatedAnswersTest {
             "without_work_seconds",
             "unanswered share",
             "latency floor",
+            "latency buckets",
             "outcome_buckets",
             "outcome_complete",
             "outcome_replaced",

@@ -44,6 +44,7 @@ class CalibrationReportTest {
         15,
         0.1,
         OptionalDouble.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
