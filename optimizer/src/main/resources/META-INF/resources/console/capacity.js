@@ -1,4 +1,4 @@
-// What one replica serves: bad requests and response time by its rate, with the capacity as a line.
+// What one replica serves: response time and bad requests by its rate, with the capacity as a line.
 // @ts-check
 
 import { clock, html, number, percent, rate, seconds } from './format.js';
@@ -6,13 +6,14 @@ import { clock, html, number, percent, rate, seconds } from './format.js';
 /**
  * @typedef {{ requests_per_second: number, requests: number, bad_share: number, response_ms: number | null }} Point
  * @typedef {{ at: string, before: number, release: boolean }} Drop
- * @typedef {{ requests_per_second: number, basis: 'typed' | 'lower_bound' | 'limit', drop?: Drop, points: Point[] }} Capacity
+ * @typedef {{ since: string, proven_requests_per_second: number, concurrency_limit: number, unloaded_ms: number, knee_ms: number }} Evidence
+ * @typedef {{ requests_per_second: number, basis: 'typed' | 'lower_bound' | 'limit', evidence: Evidence, drop?: Drop, points: Point[] }} Capacity
  */
 
 const BASIS = {
   typed: 'As typed. No lower rate has done harm, and no higher one is tried.',
-  lower_bound: 'Learned. No rate has done harm yet, so it rises in small steps.',
-  limit: 'Learned. Higher rates have broken the promise.',
+  lower_bound: 'Learned. The knee is not found yet, so probes try fewer replicas in small steps.',
+  limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
 const TOP = 12;
@@ -25,9 +26,9 @@ const LEAST_SHARE = 1e-5;
  * @param {Capacity} capacity
  * @param {string} title
  * @param {(point: Point) => [number, string, string] | null} read the height from 0 to 1, the text and the class of a point
- * @param {[number, string]} mark the height and the text of a line across
+ * @param {[number, string][]} marks the height and the text of each line across
  */
-function plot({ requests_per_second: capacity, points }, title, read, mark) {
+function plot({ requests_per_second: capacity, points }, title, read, marks) {
   const rates = [capacity, ...points.map((point) => point.requests_per_second)];
   const low = 0.9 * Math.min(...rates);
   const high = 1.1 * Math.max(...rates);
@@ -40,7 +41,7 @@ function plot({ requests_per_second: capacity, points }, title, read, mark) {
   });
   return html`<figure><figcaption class="quiet">${title}</figcaption><svg class="plot" width="100%" height="134" role="img" aria-label="${title}">
     <line class="grid" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}"/>
-    <line class="event" x2="100%" y1="${y(mark[0])}" y2="${y(mark[0])}"/><text y="${y(mark[0]) - 3}">${mark[1]}</text>
+    ${marks.map(([height, text]) => html`<line class="event" x2="100%" y1="${y(height)}" y2="${y(height)}"/><text y="${y(height) - 3}">${text}</text>`)}
     <line class="load" x1="${x(capacity)}" x2="${x(capacity)}" y1="${TOP}" y2="${BOTTOM}"/>${dots}
     <text y="130">${number(low)}</text><text class="title" x="${x(capacity)}" y="130" text-anchor="middle">${number(capacity)}</text></svg></figure>`;
 }
@@ -54,14 +55,18 @@ export function card(capacity, promised) {
   if (!capacity) {
     return '';
   }
-  const { drop, points } = capacity;
+  const { drop, evidence, points } = capacity;
   const allowed = 1 - promised / 100;
   const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);
-  const slowest = Math.max(0, ...points.map((point) => point.response_ms ?? 0));
+  // Far slower responses stay at the top, so that the bend remains visible.
+  const top = Math.min(2 * evidence.knee_ms, Math.max(1.2 * evidence.knee_ms, ...points.map((point) => point.response_ms ?? 0)));
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
     <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
-    <div class="two">${plot(capacity, 'Bad requests, by requests/s of one replica',
-      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [height(allowed), `promise: ${percent(allowed)}`])}
-    ${slowest > 0 ? plot(capacity, 'Mean response time, by requests/s of one replica',
-      ({ response_ms: ms }) => (ms === null ? null : [ms / slowest, `${number(ms)} ms`, 'day']), [1, `${number(slowest)} ms`]) : ''}</div>`;
+    <p>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
+      ${clock(seconds(evidence.since))}: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting.</p>
+    <div class="two">${plot(capacity, 'Mean response time, by requests/s of one replica',
+      ({ response_ms: ms }) => (ms === null ? null : [Math.min(1, ms / top), `${number(ms)} ms`, ms > evidence.knee_ms ? 'short' : 'day']),
+      [[evidence.unloaded_ms / top, `unloaded: ${number(evidence.unloaded_ms)} ms`], [evidence.knee_ms / top, `knee: ${number(evidence.knee_ms)} ms`]])}
+    ${plot(capacity, 'Bad requests, by requests/s of one replica',
+      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [[height(allowed), `promise: ${percent(allowed)}`]])}</div>`;
 }

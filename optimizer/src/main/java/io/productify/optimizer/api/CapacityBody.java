@@ -20,8 +20,36 @@ import org.jspecify.annotations.Nullable;
 public record CapacityBody(
     double requestsPerSecond,
     @Schema(enumeration = {"typed", "lower_bound", "limit"}) String basis,
+    EvidenceBody evidence,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DropBody drop,
     List<PointBody> points) {
+
+  /**
+   * The figures behind a capacity.
+   *
+   * @param since when the proven rate was last set
+   * @param provenRequestsPerSecond the rate that one replica is known to serve well
+   * @param concurrencyLimit the requests that it works on at that rate
+   * @param unloadedMs the mean response time without waiting
+   * @param kneeMs the mean response time at the knee
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record EvidenceBody(
+      String since,
+      double provenRequestsPerSecond,
+      double concurrencyLimit,
+      double unloadedMs,
+      double kneeMs) {
+
+    static EvidenceBody of(Capacity.Evidence evidence) {
+      return new EvidenceBody(
+          AheadBody.time(evidence.sinceEpochSecond()),
+          evidence.provenRate(),
+          evidence.concurrencyLimit(),
+          1000 * evidence.unloadedSeconds(),
+          1000 * evidence.kneeSeconds());
+    }
+  }
 
   /**
    * A fall of the capacity.
@@ -46,6 +74,7 @@ public record CapacityBody(
     return new CapacityBody(
         capacity.requestsPerSecond(),
         capacity.basis().label(),
+        EvidenceBody.of(capacity.evidence()),
         capacity
             .drop()
             .map(

@@ -17,26 +17,33 @@ import java.util.function.Supplier;
  */
 public record Capacity(
     double requestsPerSecond,
-    Basis basis, Evidence evidence,
+    Basis basis,
+    Evidence evidence,
     Optional<Drop> drop,
     DoubleUnaryOperator badShare,
     Supplier<List<Point>> points) {
 
   /**
- * The figures behind a capacity.
- *
- * @param sinceEpochSecond when the proven rate was last set
- * @param provenRate requests per second that one replica is known to serve well
- * @param unloadedSeconds the response time without waiting
- */
-public record Evidence(long sinceEpochSecond, double provenRate, double unloadedSeconds) {
+   * The figures behind a capacity.
+   *
+   * @param sinceEpochSecond when the proven rate was last set
+   * @param provenRate requests per second that one replica is known to serve well
+   * @param unloadedSeconds the response time without waiting
+   */
+  public record Evidence(long sinceEpochSecond, double provenRate, double unloadedSeconds) {
 
-/** Returns the requests that one replica works on at that rate. */
-public double concurrencyLimit() { return provenRate * unloadedSeconds; }
+    /** Returns the requests that one replica works on at that rate. */
+    public double concurrencyLimit() {
+      return provenRate * unloadedSeconds;
+    }
 
-/** Returns the response time at the knee. */
-public double kneeSeconds() { return Unloaded.inProgress(concurrencyLimit(), Unloaded.KNEE) / provenRate; }
-}
+    /** Returns the response time at the knee. */
+    public double kneeSeconds() {
+      return provenRate > 0
+          ? Unloaded.inProgress(concurrencyLimit(), Unloaded.KNEE) / provenRate
+          : Unloaded.KNEE * unloadedSeconds;
+    }
+  }
 
   /** The bound of a capacity. */
   public enum Basis {

@@ -1,15 +1,16 @@
 package io.productify.optimizer.capacity;
 
-import java.time.Duration;
-import io.productify.optimizer.metrics.Slowness;
-import java.util.Objects;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.headroom.Measurement;
+import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.metrics.LatencyObjective;
+import io.productify.optimizer.metrics.Slowness;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.productify.optimizer.metrics.LatencyObjective;
-import java.util.List;
-import io.productify.optimizer.headroom.Measurement;
+
 /**
  * Sorts samples into evidence for the {@link CapacityModel}, and runs its experiments.
  *
@@ -20,7 +21,8 @@ import io.productify.optimizer.headroom.Measurement;
  * anything else                           it joins a window of two minutes, which teaches
  * </pre>
  *
- * <p>After a healthy window a {@link Probe} may try fewer replicas. Not thread-safe; each request works on a copy.
+ * <p>After a healthy window a {@link Probe} may try fewer replicas. Not thread-safe; each request
+ * works on a copy.
  */
 public final class CapacityLearner {
 
@@ -36,6 +38,7 @@ public final class CapacityLearner {
 
   /** The latency and the weight of a slow request that the model has learned with. */
   private double latencySeconds;
+
   private double slowWeight;
 
   /** The healthy window that this request has completed. */
@@ -60,7 +63,11 @@ public final class CapacityLearner {
     curve.exchange(state.part("histogram"));
     shortage = shortage.exchange(state.part("shortage"));
     probe = probe.exchange(state.part("probe"));
-    drop = new Capacity.Drop(state.whole("drop.at", drop.epochSecond()), state.number("drop.before", drop.before()), state.flag("drop.release", drop.release()));
+    drop =
+        new Capacity.Drop(
+            state.whole("drop.at", drop.epochSecond()),
+            state.number("drop.before", drop.before()),
+            state.flag("drop.release", drop.release()));
     window = window.exchange(state, "window");
     latencySeconds = state.number("latency_seconds", latencySeconds);
     slowWeight = state.number("slow_weight", slowWeight);
@@ -68,20 +75,35 @@ public final class CapacityLearner {
 
   /** Returns a number that changes whenever the state is worth saving again. */
   int revision() {
-    return Objects.hash(Math.round(Math.log1p(model.capacity()) / Math.log(CapacityModel.SAME)), model.limit(), shortage.trial().newestEpochSecond(), probe);
+    return Objects.hash(
+        Math.round(Math.log1p(model.capacity()) / Math.log(CapacityModel.SAME)),
+        model.limit(),
+        shortage.trial().newestEpochSecond(),
+        probe);
   }
 
-  /** Begins, unless it has: with a saved capacity, a typed one, or one that keeps the count at this rate of a replica. */
+  /**
+   * Begins, unless it has: with a saved capacity, a typed one, or one that keeps the count at this
+   * rate of a replica.
+   */
   public void begin(double rate, Conditions conditions, long epochSecond) {
     Objective objective = conditions.objective();
     double latency = objective.latency().map(LatencyObjective::seconds).orElse(0.0);
     double weight = latency > 0 ? objective.slowWeight() : 0;
-    if (!model.hasBegun() || (float) latency != (float) latencySeconds || (float) weight != (float) slowWeight) {
+    if (!model.hasBegun()
+        || (float) latency != (float) latencySeconds
+        || (float) weight != (float) slowWeight) {
       double given = model.capacity() > 0 ? model.capacity() : objective.ceiling();
-      double keeping = Math.max(rate / Measurement.LEARNING_UTILIZATION, Slowness.MIN_IN_PROGRESS / conditions.usualSeconds());
+      double keeping =
+          Math.max(
+              rate / Measurement.LEARNING_UTILIZATION,
+              Slowness.MIN_IN_PROGRESS / conditions.usualSeconds());
       boolean known = Double.isFinite(given);
+      shortage = Shortage.NONE;
+      window = Sample.NONE;
       model = new CapacityModel();
-      model.begin(known ? given : rate, known ? given : keeping, conditions.usualSeconds(), epochSecond);
+      model.begin(
+          known ? given : rate, known ? given : keeping, conditions.usualSeconds(), epochSecond);
     }
     latencySeconds = latency;
     slowWeight = weight;
@@ -91,8 +113,14 @@ public final class CapacityLearner {
   public void recall(LatencyCapacity earlier, Conditions conditions, long epochSecond) {
     double rate = earlier.requestsPerSecond();
     begin(rate, conditions, epochSecond);
-    if (!shortage.isOpen() && !model.limit().isKnown() && (earlier.isLimit() || rate > model.proven())) {
-      model.begin(rate, earlier.isLimit() ? rate : model.capacity(), conditions.usualSeconds(), epochSecond);
+    if (!shortage.isOpen()
+        && !model.limit().isKnown()
+        && (earlier.isLimit() || rate > model.proven())) {
+      model.begin(
+          rate,
+          earlier.isLimit() ? rate : model.capacity(),
+          conditions.usualSeconds(),
+          epochSecond);
     }
   }
 
@@ -108,18 +136,36 @@ public final class CapacityLearner {
       shortage = shortage.after(sample, model, conditions);
       return shortage.isOpen() ? 0 : conclude(conditions);
     }
-    Sample sure = turnover.excusing(unloaded.stretch(sample) > Slowness.FACTOR ? sample.with(0, Math.min(sample.responseSeconds(), conditions.waitingSeconds())) : sample);
+    Sample sure =
+        turnover.excusing(
+            unloaded.stretch(sample) > Slowness.FACTOR
+                ? sample.with(0, Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
+                : sample);
     Sample pooled = suspect.plus(sure);
-    suspect = unloaded.isHealthy(pooled) || pooled.seconds() > Duration.ofHours(1).toSeconds() ? Sample.NONE : pooled;
-    Optional<Sample> harm = Stream.of(sure, pooled).filter(each -> !unloaded.isHealthy(sure) && unloaded.isHarmed(each)
-        ).findFirst();
+    suspect =
+        unloaded.isHealthy(pooled)
+                || (unloaded.isHealthy(sure) && unloaded.isHarmed(pooled))
+                || pooled.seconds() > Duration.ofHours(1).toSeconds()
+            ? Sample.NONE
+            : pooled;
+    Optional<Sample> harm =
+        Stream.of(sure, pooled)
+            .filter(each -> !unloaded.isHealthy(sure) && unloaded.isHarmed(each))
+            .findFirst();
     if (model.limit().isKnown()) {
-      curve.fit(sample.rate() / model.capacity(), unloaded.lost(sample) / sample.requests(), conditions.objective());
+      curve.fit(
+          sample.rate() / model.capacity(),
+          unloaded.lost(sample) / sample.requests(),
+          conditions.objective());
     }
     if (harm.isPresent()) {
-      return suffer(harm.get().equals(sure) ? sample : harm.get(), unloaded.lost(sample), conditions);
+      return suffer(
+          harm.get().equals(sure) ? sample : harm.get(), unloaded.lost(sample), conditions);
     }
-    if (unloaded.isHealthy(sample) || sure.equals(sample)) {
+    boolean cold =
+        turnover.started() > CapacityModel.STEP
+            && unloaded.stretch(sample) > 1 + CapacityModel.STEP;
+    if (!cold && (unloaded.isHealthy(sample) || sure.equals(sample))) {
       curve.add(sample, unloaded.excess(sample), model.capacity());
       collect(sample, conditions);
     } else {
@@ -129,8 +175,16 @@ public final class CapacityLearner {
   }
 
   private void collect(Sample sample, Conditions conditions) {
-    window = probe.replicas() > 0 && sample.replicas() < window.replicas() ? sample : window.plus(sample);
-    if (window.seconds() >= (window.requests() < conditions.objective().proofRequests() || (model.unloaded(conditions.objective()).isUndecided(window) && model.unloaded(conditions.objective()).seen().requests() > 0) ? Trial.DEADLINE_SECONDS : 2 * Conditions.SETTLING_SECONDS)) {
+    window =
+        probe.replicas() > 0 && sample.replicas() < window.replicas()
+            ? sample
+            : window.plus(sample);
+    if (window.seconds()
+        >= (window.requests() < conditions.objective().proofRequests()
+                || (model.unloaded(conditions.objective()).isUndecided(window)
+                    && model.unloaded(conditions.objective()).seen().requests() > 0)
+            ? Trial.DEADLINE_SECONDS
+            : 2 * Conditions.SETTLING_SECONDS)) {
       model.observe(window, conditions);
       served = Optional.of(window).filter(model.unloaded(conditions.objective())::isHealthy);
       probe = served.isPresent() ? probe : probe.ended(window.endEpochSecond());
@@ -138,50 +192,74 @@ public final class CapacityLearner {
     }
   }
 
-  /** Starts a trial, unless the plan will end the harm. Replicas that have room get one an hour. */
+  /**
+   * Starts a trial, unless the plan will end the harm. The same errors of replicas that have room
+   * get one an hour, unless they now last.
+   */
   private double suffer(Sample harm, double lost, Conditions conditions) {
     Unloaded unloaded = model.unloaded(conditions.objective());
     long now = harm.endEpochSecond();
     probe = probe.ended(now);
     window = Sample.NONE;
-    suspect = Sample.NONE;
-    boolean slight = unloaded.excess(harm) < Unloaded.OUTAGE && !unloaded.waits(harm, 2 * Slowness.FACTOR);
+    boolean slight =
+        unloaded.excess(harm) < Unloaded.OUTAGE && !unloaded.waits(harm, 2 * Slowness.FACTOR);
     if (slight && harm.rate() > model.proven()) {
       model.exceeded(harm);
       if (harm.rate() > model.capacity()) {
+        suspect = Sample.NONE;
         curve.add(harm, unloaded.excess(harm), model.capacity());
         return lost;
       }
     }
     boolean expired = shortage.trial().verdict() == Trial.Verdict.EXPIRED;
-    if (model.isFull(harm) || !shortage.endedWithin(expired ? Trial.DEADLINE_SECONDS : Duration.ofHours(1).toSeconds(), now)) {
-      shortage = Shortage.of(harm, lost);
+    boolean other =
+        (shortage.trial().hasHelped() && suspect.seconds() > conditions.coldSeconds())
+            || unloaded.waits(harm, Slowness.FACTOR)
+            || new Unloaded(shortage.harm(), conditions.objective()).isBetterThan(harm);
+    if (other
+        || model.isFull(harm)
+        || !shortage.endedWithin(
+            expired ? Trial.DEADLINE_SECONDS : Duration.ofHours(1).toSeconds(), now)) {
+      suspect = Sample.NONE;
+      shortage =
+          Shortage.of(
+              harm, lost, model.isFull(harm) && unloaded.stretch(harm) > 2 * Slowness.FACTOR);
     }
     return 0;
   }
 
   private double conclude(Conditions conditions) {
     if (shortage.trial().verdict() == Trial.Verdict.EXPIRED) {
+      model.untried(shortage.harm());
       return model.isFull(shortage.harm()) ? shortage.lost() : 0;
     }
     double before = model.capacity();
-    boolean wasShort = model.tried(List.of(shortage.first(), shortage.harm()), shortage.relief(), curve, conditions);
+    boolean wasShort =
+        model.tried(
+            List.of(shortage.first(), shortage.harm()), shortage.relief(), curve, conditions);
     if (model.capacity() < Trial.RELIEVED * before) {
       drop = new Capacity.Drop(shortage.first().endEpochSecond(), before, conditions.released());
       curve.clear();
     }
-    Unloaded unloaded = model.unloaded(conditions.objective());
-    return wasShort && unloaded.excess(shortage.relief()) < Unloaded.OUTAGE ? shortage.lost() : 0;
+    if (!wasShort || model.isInOutage() || model.isHeld()) {
+      return 0;
+    }
+    // A shortage that the capacity now explains is no reason to doubt the next.
+    double lost = shortage.lost();
+    shortage = Shortage.NONE;
+    return lost;
   }
 
   /**
-   * Ends what is overdue, whether requests come or not, and returns the requests that full replicas have lost in it.
+   * Ends what is overdue, whether requests come or not, and returns the requests that full replicas
+   * have lost in it.
    *
    * @param pauseSeconds time between two plans
    */
   public double expire(long epochSecond, long pauseSeconds, Conditions conditions) {
     model.expire(epochSecond, conditions.objective());
-    if (shortage.isOpen() && shortage.trial().isOverdue(epochSecond, conditions.patienceSeconds() + pauseSeconds)) {
+    if (shortage.isOpen()
+        && shortage.trial().isOverdue(epochSecond, conditions.patienceSeconds() + pauseSeconds)) {
       shortage = shortage.expired(epochSecond);
       return conclude(conditions);
     }
@@ -189,12 +267,23 @@ public final class CapacityLearner {
   }
 
   /** Ends a trial without a lesson, because its harm was none. */
-  public void cancelTrial() { shortage = Shortage.NONE; }
+  public void cancelTrial() {
+    shortage = Shortage.NONE;
+  }
 
   /** Returns the count that a probe wants now; 0 without one. */
   public int probe(Probe.Situation now, Conditions conditions) {
-    boolean allowed = conditions.mayProbe() && model.hasBegun() && !shortage.isOpen() && !model.isInOutage() && !model.limit().holds(now.epochSecond());
-    Probe next = allowed ? probe.next(now, served, model, conditions.objective().ceiling()) : probe.ended(now.epochSecond()); if (next.replicas() == 0 && probe.replicas() >= now.running()) { model.probed(now.epochSecond()); } probe = next; return probe.replicas();
+    boolean allowed =
+        conditions.mayProbe()
+            && model.hasBegun()
+            && !shortage.isOpen()
+            && !model.isInOutage()
+            && !model.limit().holds(now.epochSecond());
+    probe =
+        allowed
+            ? probe.next(now, served, model, conditions.objective().ceiling())
+            : probe.ended(now.epochSecond());
+    return probe.replicas();
   }
 
   /** Returns the learner after an order for more replicas, which ends a probe. */
@@ -207,29 +296,58 @@ public final class CapacityLearner {
   /** Returns the capacity to plan with; empty before it has begun. */
   public Optional<Capacity> capacity(Objective objective, long epochSecond) {
     double planned = Math.min(objective.ceiling(), model.capacity());
-    Capacity.Basis basis = model.limit().isKnown() ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
-    return Optional.of(model).filter(any -> planned > 0).map(known -> new Capacity(planned, planned >= objective.ceiling() ? Capacity.Basis.TYPED : basis, known.evidence(),
-        Optional.of(drop).filter(last -> epochSecond - last.epochSecond() < Duration.ofDays(1).toSeconds() && planned < Trial.RELIEVED * last.before()),
-        load -> load > 0 ? Math.max(curve.badShare(load, objective), 1 - objective.ceiling() / (load * planned)) : 0, curve::points));
+    Capacity.Basis basis =
+        model.limit().isKnown() ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
+    return Optional.of(model)
+        .filter(any -> planned > 0)
+        .map(
+            known ->
+                new Capacity(
+                    planned,
+                    planned >= objective.ceiling() ? Capacity.Basis.TYPED : basis,
+                    known.evidence(),
+                    Optional.of(drop)
+                        .filter(
+                            last ->
+                                epochSecond - last.epochSecond() < Duration.ofDays(1).toSeconds()
+                                    && planned < Trial.RELIEVED * last.before()),
+                    load ->
+                        load > 0
+                            ? Math.max(
+                                curve.badShare(load, objective),
+                                1 - objective.ceiling() / (load * planned))
+                            : 0,
+                    curve::points));
   }
 
   /** Returns the replicas that a trial wants at a load; 0 without a trial. */
   public int trialReplicas(double load) {
-    return shortage.isOpen() ? Math.max(shortage.trial().to(), (int) Math.ceil(load / model.capacity())) : 0;
+    return shortage.isOpen()
+        ? Math.max(shortage.trial().to(), (int) Math.ceil(load / model.capacity()))
+        : 0;
   }
 
-  /** Returns the replicas that no evidence allows to remove at a load. After a trial without a verdict they go only with the load. */
+  /**
+   * Returns the replicas that no evidence allows to remove at a load. After a trial without a
+   * verdict they go only with the load.
+   */
   public int keptReplicas(double load, Conditions conditions, long epochSecond) {
     if (!model.hasBegun()) {
       return load > 0 ? Integer.MAX_VALUE : 0;
     }
-    boolean unknown = shortage.trial().verdict() == Trial.Verdict.EXPIRED && shortage.endedWithin(Trial.DEADLINE_SECONDS, epochSecond);
-    double rate = unknown ? Trial.RELIEVED * shortage.harm().rate() : model.safeRate(conditions.waitingSeconds(), epochSecond);
+    boolean unknown =
+        shortage.trial().verdict() == Trial.Verdict.EXPIRED
+            && shortage.endedWithin(Trial.DEADLINE_SECONDS, epochSecond);
+    double rate =
+        unknown
+            ? Trial.RELIEVED * shortage.harm().rate()
+            : model.safeRate(conditions.waitingSeconds(), epochSecond);
     return probe.replicas() > 0 ? probe.replicas() : (int) Math.ceil(load / rate);
   }
 
   /** Tells whether more replicas were lately tried, and did not help. */
   public boolean wasTriedInVain(long epochSecond) {
-    return shortage.trial().verdict() == Trial.Verdict.IN_VAIN && shortage.endedWithin(Duration.ofHours(1).toSeconds(), epochSecond);
+    return shortage.trial().verdict() == Trial.Verdict.IN_VAIN
+        && shortage.endedWithin(Duration.ofHours(1).toSeconds(), epochSecond);
   }
 }

@@ -1,12 +1,13 @@
 package io.productify.optimizer.capacity;
 
-import java.util.function.Predicate;
-import java.time.Duration;
-import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.headroom.Checkpoint;
-import java.util.Optional;
+import io.productify.optimizer.metrics.Slowness;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /**
  * What one replica serves. By Little's law:
  *
@@ -14,7 +15,8 @@ import java.util.List;
  * proven rate = limit of the requests in progress / unloaded response time
  * </pre>
  *
- * <p>Replicas are removed up to a step beyond the proven rate, and added by the capacity. The capacity rises with the proven rate. It falls only where a lower rate has done better, so a
+ * <p>Replicas are removed up to a step beyond the proven rate, and added by the capacity. The
+ * capacity rises with the proven rate. It falls only where a lower rate has done better, so a
  * slowdown or a single episode holds replicas, but buys none. Not thread-safe.
  */
 final class CapacityModel {
@@ -28,7 +30,10 @@ final class CapacityModel {
   private Sample unloaded = Sample.NONE;
   private double concurrencyLimit;
 
-  /** Faster responses restore this rate. A higher one needs proof, as the time may not be a worker's. */
+  /**
+   * Faster responses restore this rate. A higher one needs proof, as the time may not be a
+   * worker's.
+   */
   private double highestRate;
 
   /** The highest rate that this optimizer has itself seen served well. */
@@ -41,8 +46,11 @@ final class CapacityModel {
   private long sinceEpochSecond;
   private Limit limit = Limit.NONE;
 
-/** Since when far more requests fail at any load than before; 0 if they do not. */
-private long outageEpochSecond;
+  /** The capacity before a shortage that may have been a coincidence; 0 once that is settled. */
+  private double doubtedCapacity;
+
+  /** Since when far more requests fail at any load than before; 0 if they do not. */
+  private long outageEpochSecond;
 
   CapacityModel copy() {
     CapacityModel copy = new CapacityModel();
@@ -53,7 +61,9 @@ private long outageEpochSecond;
     copy.stretch = stretch;
     copy.capacity = capacity;
     copy.sinceEpochSecond = sinceEpochSecond;
-    copy.limit = limit; copy.outageEpochSecond = outageEpochSecond;
+    copy.limit = limit;
+    copy.doubtedCapacity = doubtedCapacity;
+    copy.outageEpochSecond = outageEpochSecond;
     return copy;
   }
 
@@ -65,10 +75,14 @@ private long outageEpochSecond;
     stretch = state.number("stretch", stretch);
     capacity = state.number("capacity", capacity);
     sinceEpochSecond = state.whole("since", sinceEpochSecond);
-    limit = limit.exchange(state.part("limit")); outageEpochSecond = state.whole("outage_since", outageEpochSecond);
+    limit = limit.exchange(state.part("limit"));
+    doubtedCapacity = state.number("doubted_capacity", doubtedCapacity);
+    outageEpochSecond = state.whole("outage_since", outageEpochSecond);
   }
 
-  boolean hasBegun() { return proven() > 0 && capacity > 0; }
+  boolean hasBegun() {
+    return proven() > 0 && capacity > 0;
+  }
 
   /** Begins with a rate that may be wrong, and a capacity of at least that. */
   void begin(double rate, double firstCapacity, double unloadedSeconds, long epochSecond) {
@@ -79,44 +93,72 @@ private long outageEpochSecond;
   }
 
   private void prove(double rate, long epochSecond) {
+    // A limit that grows while responses are slow shows that their time is no worker's.
+    double kept = Math.min(1, concurrencyLimit / (rate * unloaded.responseSeconds()));
+    highestRate = Math.max(rate, Math.min(highestRate, Math.max(capacity, kept * highestRate)));
     concurrencyLimit = rate * unloaded.responseSeconds();
-    highestRate = Math.max(highestRate, rate);
-    servedRate = Math.min(servedRate, rate);
+
     capacity = Math.max(capacity, rate);
     sinceEpochSecond = epochSecond;
   }
 
-  double proven() { return Math.min(highestRate, concurrencyLimit / unloaded.responseSeconds()); }
+  double proven() {
+    return Math.min(highestRate, concurrencyLimit / unloaded.responseSeconds());
+  }
 
-  double capacity() { return capacity; }
+  double capacity() {
+    return capacity;
+  }
 
-  Limit limit() { return limit; }
+  Limit limit() {
+    return limit;
+  }
 
-  Unloaded unloaded(Objective objective) { return new Unloaded(unloaded, objective); }
+  Unloaded unloaded(Objective objective) {
+    return new Unloaded(unloaded, objective);
+  }
 
   Capacity.Evidence evidence() {
     return new Capacity.Evidence(sinceEpochSecond, proven(), unloaded.responseSeconds());
   }
 
-  /** Tells whether more requests are in progress than at the proven rate, or wait at a rate that was never seen served. */
+  /**
+   * Tells whether more requests are in progress than at the proven rate, or wait at a rate that was
+   * never seen served.
+   */
   boolean isFull(Sample sample) {
-    return sample.inProgress() > (1 + STEP) * inProgress() || (sample.rate() > servedRate && sample.responseSeconds() > Slowness.FACTOR * stretch * unloaded.responseSeconds()); }
+    return sample.inProgress() > (1 + STEP) * inProgress()
+        || (sample.rate() > servedRate
+            && sample.responseSeconds() > Slowness.FACTOR * stretch * unloaded.responseSeconds());
+  }
 
-private double inProgress() { return Unloaded.inProgress(proven() * unloaded.responseSeconds(), stretch); }
+  private double inProgress() {
+    return Unloaded.inProgress(proven() * unloaded.responseSeconds(), stretch);
+  }
 
-  /** Returns the share by which the rate may grow untried. A queue's wait grows as 1 / (1 - utilization), so it tells how much room is left. */
-  double room() { return 1 / (2 + 2 * (stretch - 1) / STEP); }
+  /**
+   * Returns the share by which the rate may grow untried. A queue's wait grows as 1 / (1 -
+   * utilization), so it tells how much room is left.
+   */
+  double room() {
+    return 1 / (2 + 2 * (stretch - 1) / STEP);
+  }
 
   /** Returns the highest rate that a probe may lead to. */
   double probedRate() {
     double rate = proven() * (1 + room());
-    return limit.isKnown() ? rate : Math.max(rate, Slowness.MIN_IN_PROGRESS / unloaded.responseSeconds());
+    return limit.isKnown()
+        ? Math.min(rate, limit.rate() * (1 + room() / 2))
+        : Math.max(rate, Slowness.MIN_IN_PROGRESS / unloaded.responseSeconds());
   }
 
   /** Returns the highest rate that any other scale-down may lead to, by the newest sample. */
   double safeRate(double responseSeconds, long epochSecond) {
     double byLittle = Math.max(Slowness.MIN_IN_PROGRESS, inProgress()) / responseSeconds;
-    double rate = limit.holds(epochSecond) ? halfway() : proven() * (1 + Math.max(STEP, room()));
+    double rate =
+        limit.holds(epochSecond)
+            ? (isHeld() ? proven() : halfway())
+            : proven() * (1 + Math.max(STEP, room()));
     return Unloaded.KNEE * byLittle < proven() ? byLittle : rate;
   }
 
@@ -124,18 +166,30 @@ private double inProgress() { return Unloaded.inProgress(proven() * unloaded.res
   void observe(Sample window, Conditions conditions) {
     long now = window.endEpochSecond();
     boolean light = window.rate() <= Trial.RELIEF * proven() && !isFull(window);
-    outageEpochSecond = window.failedShare() > Unloaded.OUTAGE ? outageEpochSecond : 0; measure(unloaded(conditions.objective()).after(window, light, !limit.isKnown()), conditions);
-    Unloaded reference = unloaded(conditions.objective()); if (isInOutage() || reference.isUndecided(window)) { return; }
-    if (window.rate() * (1 + STEP) >= proven() && reference.isHealthy(window)) {
-      stretch = (stretch + Math.max(1, reference.stretch(window))) / 2;
+    outageEpochSecond = window.failedShare() > Unloaded.OUTAGE ? outageEpochSecond : 0;
+    measure(
+        unloaded(conditions.objective()).after(window, light, !limit.isKnown()),
+        window.rate(),
+        conditions);
+    Unloaded reference = unloaded(conditions.objective());
+    if (isInOutage() || reference.isUndecided(window)) {
+      return;
+    }
+    boolean near = window.rate() * (1 + STEP) >= proven();
+    if (reference.isHealthy(window) && (near || !(light || limit.isKnown()))) {
+      stretch += (Math.max(1, reference.stretch(window)) - stretch) * (near ? 0.5 : STEP);
     }
     if (!reference.isHealthy(window)) {
       exceeded(window);
     } else {
-      if (window.rate() > limit.rate() * (limit.holds(now) ? 1 + STEP : SAME) || concurrencyLimit * Trial.RELIEVED > limit.rate() * reference.seconds()) {
+      if (window.rate() > limit.rate() * (limit.holds(now) ? 1 + STEP : SAME)
+          || concurrencyLimit * Trial.RELIEVED > limit.rate() * reference.seconds()) {
         limit = Limit.NONE;
       }
-      double rate = Math.min(window.rate(), limit.holds(now) ? limit.rate() / SAME : conditions.objective().ceiling());
+      double rate =
+          Math.min(
+              window.rate(),
+              limit.holds(now) ? limit.rate() / SAME : conditions.objective().ceiling());
       servedRate = Math.max(servedRate, rate);
       if (rate > proven() && conditions.seesHarm()) {
         prove(rate, now);
@@ -146,81 +200,179 @@ private double inProgress() { return Unloaded.inProgress(proven() * unloaded.res
     }
   }
 
-  /** Takes a new unloaded state. A capacity that was gained while responses were unusually fast goes with them. */
-  private void measure(Sample next, Conditions conditions) {
+  /**
+   * Takes a new unloaded state. A capacity that was gained while responses were unusually fast goes
+   * with them.
+   */
+  private void measure(Sample measured, double rate, Conditions conditions) {
+    // Fast errors are no faster work, and a single worker is faster at any lower rate.
+    boolean misleads =
+        isInOutage()
+            || (Unloaded.isNarrow(concurrencyLimit)
+                && rate < Trial.RELIEVED * proven()
+                && (1 + STEP) * capacity < highestRate);
+    Sample next =
+        misleads
+            ? measured.with(0, Math.max(measured.responseSeconds(), unloaded.responseSeconds()))
+            : measured;
     double usual = conditions.usualSeconds() / Unloaded.KNEE;
-    double kept = Math.min(1, Math.min(usual, unloaded.responseSeconds()) / Math.min(usual, next.responseSeconds()));
-    // Fast errors are no faster work.
-unloaded = isInOutage() ? next.with(0, Math.max(next.responseSeconds(), unloaded.responseSeconds())) : next;
+    double kept =
+        Math.min(
+            1,
+            Math.min(usual, unloaded.responseSeconds()) / Math.min(usual, next.responseSeconds()));
+    unloaded = next;
     capacity = Math.max(proven(), capacity * kept);
   }
 
-  /** Learns from a sample beyond the knee, if its rate was a step above the proven one. The knee is then taken to be halfway. */
-void exceeded(Sample sample) {
-  if (sample.rate() > proven() && sample.rate() * Trial.RELIEF < proven()) {
-    limit = limit.foundAgain(sample.rate(), sample.endEpochSecond());
-    capacity = capacity * Trial.RELIEVED < proven() ? halfway() : capacity;
+  /**
+   * Learns from a sample beyond the knee, if its rate was a step above the proven one. The knee is
+   * then taken to be halfway.
+   */
+  void exceeded(Sample sample) {
+    if (sample.rate() > proven() && sample.rate() * Trial.RELIEF < proven()) {
+      limit = limit.foundAgain(sample.rate(), sample.endEpochSecond());
+      capacity = capacity * Trial.RELIEVED < proven() ? Math.min(capacity, halfway()) : capacity;
+    }
   }
-}
 
-private double halfway() { return Math.max(proven(), (proven() + Math.min(limit.rate(), proven() * (1 + room()))) / 2); }
-
-/** After a probe that has proven nothing, the limit holds again. */
-void probed(long epochSecond) { limit = limit.isKnown() && epochSecond - sinceEpochSecond > Trial.DEADLINE_SECONDS ? limit.foundAgain(limit.rate(), epochSecond) : limit; }
+  private double halfway() {
+    return Math.max(proven(), (proven() + Math.min(limit.rate(), proven() * (1 + room()))) / 2);
+  }
 
   /**
- * Learns from a trial.
- *
- * @param harms the samples before its last two rounds
- * @param relief the sample with its replicas
- * @return whether replicas were short
- */
-boolean tried(List<Sample> harms, Sample relief, LoadCurve curve, Conditions conditions) {
-  Unloaded old = unloaded(conditions.objective());
-  Unloaded best = new Unloaded(relief, conditions.objective());
-  double before = proven();
-  if (outageEpochSecond == 0 && unloaded.requests() > 0 && relief.failedShare() - unloaded.failedShare() > Unloaded.OUTAGE) {
-    outageEpochSecond = relief.endEpochSecond();
+   * Learns from a trial.
+   *
+   * @param harms the samples before its last two rounds
+   * @param relief the sample with its replicas
+   * @return whether replicas were short
+   */
+  boolean tried(List<Sample> harms, Sample relief, LoadCurve curve, Conditions conditions) {
+    Unloaded old = unloaded(conditions.objective());
+    Unloaded best = new Unloaded(relief, conditions.objective());
+    double before = proven();
+    if (outageEpochSecond == 0
+        && unloaded.requests() > 0
+        && relief.failedShare() - unloaded.failedShare() > Unloaded.OUTAGE) {
+      outageEpochSecond = relief.endEpochSecond();
+    }
+    measure(old.afterTrial(harms.get(0), relief, before), relief.rate(), conditions);
+    Predicate<Sample> wasShort =
+        harm ->
+            harm.rate() > SAME * relief.rate()
+                && (relief.replicas() > harm.replicas() || harm.rate() > servedRate)
+                && (best.isBetterThan(harm)
+                    || unloaded(conditions.objective()).waits(harm, Unloaded.KNEE));
+    double enough =
+        Math.min(
+            before,
+            harms.stream()
+                .filter(wasShort.negate())
+                .mapToDouble(Sample::rate)
+                .reduce(relief.rate(), Math::max));
+    if (enough > proven()) {
+      prove(enough, relief.endEpochSecond());
+    }
+    Optional<Sample> lowest =
+        harms.stream().filter(wasShort).min(Comparator.comparingDouble(Sample::rate));
+    lowest.ifPresent(
+        harm ->
+            lower(
+                harm,
+                Math.max(enough, curve.kneeBelow(harm, best)),
+                before,
+                relief.endEpochSecond()));
+    return lowest.isPresent();
   }
-  measure(old.afterTrial(harms.get(0), relief, before), conditions);
-  Predicate<Sample> wasShort = harm -> harm.rate() > SAME * relief.rate() && (best.isBetterThan(harm) || unloaded(conditions.objective()).waits(harm, Unloaded.KNEE));
-  double enough = Math.min(before, harms.stream().filter(wasShort.negate()).mapToDouble(Sample::rate).reduce(relief.rate(), Math::max));
-  if (enough > proven()) {
-    prove(enough, relief.endEpochSecond());
-  }
-  Optional<Sample> lowest = harms.stream().filter(wasShort).min(Comparator.comparingDouble(Sample::rate));
-  lowest.ifPresent(harm -> lower(harm, Math.max(enough, curve.kneeBelow(harm, best)), before, relief.endEpochSecond()));
-  return lowest.isPresent();
-}
 
-/** Learns from a shortage. One that contradicts what replicas have served may be a coincidence, so the capacity waits for a second. */
-private void lower(Sample harm, double knee, double provenBefore, long epochSecond) {
-  double byLittle = proven();
-  double served = Math.min(servedRate, byLittle);
-  boolean explained = harm.rate() > (1 + STEP) * byLittle && Math.max(knee, served) > Trial.RELIEVED * byLittle;
-  if (explained && (1 + STEP) * byLittle > provenBefore) {
-    capacity = Math.min(capacity, (1 + STEP) * byLittle);
-    exceeded(harm);
-    return;
+  /**
+   * Learns from a shortage.
+   *
+   * <pre>
+   * its rate                              consequence
+   * was above the proven one              the capacity follows by Little's law
+   * should have been served               it may be a coincidence: a lower rate holds the replicas
+   * is harmful again when they go         the capacity falls
+   * is harmful although they stay         it comes at any rate: the capacity comes back
+   * </pre>
+   *
+   * @param knee the rate that it suggests
+   */
+  private void lower(Sample harm, double knee, double provenBefore, long epochSecond) {
+    double byLittle = proven();
+    double served = Math.min(servedRate, byLittle);
+    boolean contradicts = harm.rate() <= SAME * served;
+    boolean slower = (1 + STEP) * byLittle < provenBefore;
+    if (!slower && doubtedCapacity > 0) {
+      prove(contradicts ? byLittle : Math.min(byLittle, Math.max(knee, served)), epochSecond);
+      capacity = contradicts ? doubtedCapacity : proven();
+      limit =
+          (contradicts
+                  ? Limit.NONE
+                  : new Limit(0, 0, Math.max(Trial.DEADLINE_SECONDS, limit.holdSeconds())))
+              .foundAgain(harm.rate(), epochSecond);
+    } else if (harm.rate() > (1 + STEP) * byLittle
+        && Math.max(knee, served) > Trial.RELIEVED * byLittle) {
+      capacity = Math.min(capacity, (slower ? 1 : 1 + STEP) * byLittle);
+      if (slower) {
+        sinceEpochSecond = epochSecond;
+        doubtedCapacity = 0;
+        limit = Limit.NONE.foundAgain((1 + STEP) * byLittle, epochSecond);
+      }
+      exceeded(harm);
+    } else {
+      boolean wrongStart = knee > served && isFull(harm);
+      capacity = slower ? byLittle : capacity;
+      prove(Math.min(byLittle, knee), epochSecond);
+      boolean doubted = isHeld() && !wrongStart;
+      limit = (isHeld() ? Limit.NONE : limit).foundAgain(harm.rate(), epochSecond);
+      servedRate = Math.min(servedRate, doubted ? Trial.RELIEVED * proven() : proven());
+      doubtedCapacity = doubted ? capacity : 0;
+      capacity = doubted ? capacity : proven();
+      highestRate = wrongStart ? capacity : highestRate;
+    }
   }
-  boolean contradicts = harm.rate() <= SAME * served;
-  boolean held = contradicts && limit.holds(epochSecond) && capacity > (1 + STEP) * provenBefore;
-  prove(explained || held ? byLittle : Math.min(byLittle, knee), epochSecond);
-  boolean far = capacity > (1 + STEP) * proven();
-  capacity = contradicts && far ? capacity : Math.max(proven(), served / (1 + STEP));
-  limit = (far ? Limit.NONE : limit).foundAgain(Math.min(harm.rate(), (1 + STEP) * proven()), epochSecond);
-}
+
+  /**
+   * Tells whether the capacity is far above the proven rate, so that this rate holds the replicas.
+   */
+  boolean isHeld() {
+    return capacity > SAME * (1 + STEP) * proven();
+  }
+
+  /** Takes the few errors of a trial without a verdict for usual, if its replicas had room. */
+  void untried(Sample harm) {
+    unloaded =
+        isFull(harm) || harm.failedShare() > Unloaded.OUTAGE
+            ? unloaded
+            : harm.with(0, unloaded.responseSeconds());
+  }
 
   /** Tells whether so many requests have begun to fail that the others prove nothing. */
-boolean isInOutage() { return outageEpochSecond > 0 || unloaded.failedShare() > 1 - unloaded.failedShare(); }
-
-/** Forgets errors that break the promise, so that they get another trial: after a day, and in an outage after 1, 2, 4 hours. */
-void expire(long epochSecond, Objective objective) {
-  long day = Duration.ofDays(1).toSeconds();
-  outageEpochSecond = Math.abs(epochSecond - outageEpochSecond) > day ? 0 : outageEpochSecond;
-  long lifetime = isInOutage() ? Math.max(Duration.ofHours(1).toSeconds(), outageEpochSecond > 0 ? unloaded.endEpochSecond() - outageEpochSecond : 0) : day;
-  if (unloaded.badShare(objective) > objective.allowed() && Math.abs(epochSecond - unloaded.endEpochSecond()) > lifetime) {
-    unloaded = Sample.NONE.with(0, unloaded.responseSeconds());
+  boolean isInOutage() {
+    return outageEpochSecond > 0 || unloaded.failedShare() > 1 - unloaded.failedShare();
   }
-}
+
+  /**
+   * Forgets errors that break the promise, so that they get another trial: after a day, and in an
+   * outage after 1, 2, 4 hours.
+   */
+  void expire(long epochSecond, Objective objective) {
+    doubtedCapacity =
+        Math.abs(epochSecond - sinceEpochSecond) > Duration.ofHours(1).toSeconds()
+                || (!isHeld() && !limit.holds(epochSecond))
+            ? 0
+            : doubtedCapacity;
+    long day = Duration.ofDays(1).toSeconds();
+    outageEpochSecond = Math.abs(epochSecond - outageEpochSecond) > day ? 0 : outageEpochSecond;
+    long lifetime =
+        isInOutage()
+            ? Math.max(
+                Duration.ofHours(1).toSeconds(),
+                outageEpochSecond > 0 ? unloaded.endEpochSecond() - outageEpochSecond : 0)
+            : day;
+    if (unloaded.badShare(objective) > objective.allowed()
+        && Math.abs(epochSecond - unloaded.endEpochSecond()) > lifetime) {
+      unloaded = Sample.NONE.with(0, unloaded.responseSeconds());
+    }
+  }
 }

@@ -10,10 +10,26 @@ package io.productify.optimizer.capacity;
  * @param budgetLeft whether the lack of replicas has left some of the error budget
  * @param released whether the replicas were replaced shortly before
  */
-public record Conditions(Objective objective, double usualSeconds, double waitingSeconds, int patienceSeconds, boolean seesHarm, boolean budgetLeft, boolean released) {
+public record Conditions(
+    Objective objective,
+    double usualSeconds,
+    double waitingSeconds,
+    int patienceSeconds,
+    boolean seesHarm,
+    boolean budgetLeft,
+    boolean released) {
 
   /** Time in which a queue builds up or drains, and a rate shows it. */
   public static final int SETTLING_SECONDS = 60;
 
-  boolean mayProbe() { return seesHarm && budgetLeft; }
+  boolean mayProbe() {
+    return seesHarm && budgetLeft;
+  }
+
+  /**
+   * Returns the time for which new replicas may be cold, or work off the queue that this has left.
+   */
+  public int coldSeconds() {
+    return Math.max(patienceSeconds, 3 * SETTLING_SECONDS);
+  }
 }

@@ -1,7 +1,8 @@
 package io.productify.optimizer.capacity;
 
-import java.time.Duration;
 import io.productify.optimizer.headroom.Checkpoint;
+import java.time.Duration;
+
 /**
  * A rate of one replica that was beyond the knee. It holds for a time, and is then tried again.
  *
@@ -14,16 +15,30 @@ record Limit(double rate, long sinceEpochSecond, long holdSeconds) {
   /** A coincidence holds for ten minutes, and a limit that was found four times for a day. */
   private static final int BACKOFF = 8;
 
-  boolean isKnown() { return rate > 0; }
+  boolean isKnown() {
+    return rate > 0;
+  }
 
-  boolean holds(long epochSecond) { return Math.abs(epochSecond - sinceEpochSecond) < holdSeconds; }
+  boolean holds(long epochSecond) {
+    return Math.abs(epochSecond - sinceEpochSecond) < holdSeconds;
+  }
 
   Limit foundAgain(double harmfulRate, long epochSecond) {
-    return holds(epochSecond) ? new Limit(Math.min(rate, harmfulRate), sinceEpochSecond, holdSeconds)
-      : new Limit(harmfulRate, epochSecond, Math.max(Trial.DEADLINE_SECONDS, Math.min(Duration.ofDays(1).toSeconds(), BACKOFF * holdSeconds)));
+    double lowest = isKnown() ? Math.min(rate, harmfulRate) : harmfulRate;
+    return holds(epochSecond)
+        ? new Limit(lowest, sinceEpochSecond, holdSeconds)
+        : new Limit(
+            lowest,
+            epochSecond,
+            Math.max(
+                Trial.DEADLINE_SECONDS,
+                Math.min(Duration.ofDays(1).toSeconds(), BACKOFF * holdSeconds)));
   }
 
   Limit exchange(Checkpoint state) {
-    return new Limit(state.number("rate", rate), state.whole("since", sinceEpochSecond), state.whole("hold_seconds", holdSeconds));
+    return new Limit(
+        state.number("rate", rate),
+        state.whole("since", sinceEpochSecond),
+        state.whole("hold_seconds", holdSeconds));
   }
 }

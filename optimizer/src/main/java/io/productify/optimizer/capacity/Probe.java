@@ -1,17 +1,21 @@
 package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
-import java.util.Optional;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
+
 /**
- * A count below the plan's, to prove a higher rate: headroom and rounding keep replicas from ever seeing one. Immutable.
+ * A count below the plan's, to prove a higher rate: headroom and rounding keep replicas from ever
+ * seeing one. Immutable.
  *
  * @param replicas 0 between two probes
  * @param sinceEpochSecond when this step or this pause began
+ * @param peak the load that this step was chosen for
  */
-public record Probe(int replicas, long sinceEpochSecond) {
+public record Probe(int replicas, long sinceEpochSecond, double peak) {
 
-  static final Probe NONE = new Probe(0, 0);
+  static final Probe NONE = new Probe(0, 0, 0);
 
   /**
    * The replicas and their load, requests per second.
@@ -20,12 +24,16 @@ public record Probe(int replicas, long sinceEpochSecond) {
    * @param spare those that must be able to fail
    * @param peak the highest load of two minutes in the last half hour
    */
-  public record Situation(long epochSecond, int running, int lowest, int spare, double load, double peak) {}
+  public record Situation(
+      long epochSecond, int running, int lowest, int spare, double load, double peak) {}
 
-  Probe ended(long epochSecond) { return replicas > 0 ? new Probe(0, epochSecond) : this; }
+  Probe ended(long epochSecond) {
+    return replicas > 0 ? new Probe(0, epochSecond, 0) : this;
+  }
 
   /**
-   * Takes the next step if the last was served well, and the steps that are safe would prove more than is known.
+   * Takes the next step if the last was served well, and the steps that are safe would prove more
+   * than is known.
    *
    * @param served the healthy window that has just ended, if there is one
    */
@@ -33,16 +41,36 @@ public record Probe(int replicas, long sinceEpochSecond) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
     double rate = Math.min(ceiling, model.probedRate());
     int fewest = (int) Math.max(Math.max(1, now.lowest), Math.ceil(now.peak / rate) + now.spare);
-    if (replicas > 0 && (age > 2 * Trial.DEADLINE_SECONDS || now.load > (1 + CapacityModel.STEP) * rate * (replicas - now.spare))) {
+    if (replicas > 0
+        && (age > 2 * Trial.DEADLINE_SECONDS || now.load > (1 + CapacityModel.STEP) * peak)) {
       return ended(now.epochSecond);
     }
-    if (served.filter(window -> now.load <= (1 + CapacityModel.STEP) * window.rate() * window.replicas()).isEmpty() || (replicas > 0 ? now.running > replicas : age < Trial.DEADLINE_SECONDS)) {
+    if (served
+            .filter(
+                window -> now.load <= (1 + CapacityModel.STEP) * window.rate() * window.replicas())
+            .isEmpty()
+        || (replicas > 0 ? now.running > replicas : age < pauseSeconds(model))) {
       return this;
     }
     double load = Math.min(now.peak, served.get().rate() * served.get().replicas());
-    int step = (int) Math.ceil(Math.min(CapacityModel.STEP, model.room() / 2) * now.running);
-    return fewest < now.running && load / fewest > CapacityModel.SAME * Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven())
-        ? new Probe(Math.max(fewest, now.running - step), now.epochSecond) : ended(now.epochSecond);
+    int step = (int) Math.ceil(Math.min(CapacityModel.STEP, model.room() / 4) * now.running);
+    return fewest < now.running
+            && load / fewest
+                > CapacityModel.SAME
+                    * Math.min(
+                        model.capacity(),
+                        (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven())
+        ? new Probe(Math.max(fewest, now.running - step), now.epochSecond, now.peak)
+        : ended(now.epochSecond);
+  }
+
+  /** The pause is as long as probes had proven nothing before it, so it doubles up to a day. */
+  private long pauseSeconds(CapacityModel model) {
+    return Math.max(
+        Trial.DEADLINE_SECONDS,
+        Math.min(
+            Duration.ofDays(1).toSeconds(),
+            sinceEpochSecond - model.evidence().sinceEpochSecond()));
   }
 
   /** Tells whether the load or the need of some steps rises too far for a probe. */
@@ -51,6 +79,9 @@ public record Probe(int replicas, long sinceEpochSecond) {
   }
 
   Probe exchange(Checkpoint state) {
-    return new Probe((int) state.whole("replicas", replicas), state.whole("since", sinceEpochSecond));
+    return new Probe(
+        (int) state.whole("replicas", replicas),
+        state.whole("since", sinceEpochSecond),
+        state.number("peak", peak));
   }
 }

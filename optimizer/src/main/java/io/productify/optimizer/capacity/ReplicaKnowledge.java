@@ -24,8 +24,6 @@ public record ReplicaKnowledge(
       new ReplicaKnowledge(
           new CapacityLearner(), StartupTime.UNKNOWN, ServingReplicas.UNKNOWN, 0, 0, false);
 
-  
-
   /** Saves the knowledge, or returns the saved one. Counts and the open order are not saved. */
   public ReplicaKnowledge exchange(Checkpoint state) {
     CapacityLearner learner = capacity.copy();
@@ -40,18 +38,17 @@ public record ReplicaKnowledge(
   }
 
   public ReplicaKnowledge with(CapacityLearner next) {
-return new ReplicaKnowledge(next, startup, serving, firstEpochSecond, untilEpochSecond, recalled); }
+    return new ReplicaKnowledge(
+        next, startup, serving, firstEpochSecond, untilEpochSecond, recalled);
+  }
 
-public ReplicaKnowledge with(StartupTime next) {
+  public ReplicaKnowledge with(StartupTime next) {
     return new ReplicaKnowledge(
         capacity, next, serving, firstEpochSecond, untilEpochSecond, recalled);
   }
 
   /** Returns a number that changes whenever the knowledge is worth saving again. */
   public int revision() {
-    return Objects.hash(
-        capacity.revision(),
-        startup.seconds(),
-        firstEpochSecond);
+    return Objects.hash(capacity.revision(), startup.seconds(), firstEpochSecond);
   }
 }

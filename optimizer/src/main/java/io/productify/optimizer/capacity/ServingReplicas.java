@@ -26,35 +26,54 @@ public record ServingReplicas(List<Count> counts) {
     return new ServingReplicas(all).since(epochSecond - spanSeconds);
   }
 
-  /**
- * The shares of the replicas that have just started, and just stopped.
- */
-public record Turnover(double started, double stopped) {
+  /** The shares of the replicas that have just started, and just stopped. */
+  public record Turnover(double started, double stopped) {
 
-  /** A proxy sends requests to a stopped replica for at most this long. */
-  private static final double STOP_SECONDS = 10;
+    /**
+     * The queue of a cold replica makes its responses up to this many times as slow, and fails up
+     * to half of them.
+     */
+    private static final double COLD = 10;
 
-  /** The queue of a cold replica makes its responses up to this many times as slow, and fails up to half of them. */
-private static final double COLD = 10;
-
-  /** Returns a sample without the harm that these replicas may have done. */
-  Sample excusing(Sample sample) {
-    return sample.with(started / 2 + stopped * Math.min(1, STOP_SECONDS / sample.seconds()), sample.responseSeconds() / (1 + COLD * started));
+    /**
+     * Returns a sample without the harm that these replicas may have done. A stop fails requests
+     * for up to 15 s.
+     */
+    Sample excusing(Sample sample) {
+      return sample.with(
+          (started + stopped * Math.min(1, Conditions.SETTLING_SECONDS / 2.0 / sample.seconds()))
+              / 2,
+          sample.responseSeconds() / (1 + COLD * started));
+    }
   }
-}
 
-/** Returns the turnover of the time since two moments: of starts, and of stops. */
-public Turnover turnover(long startedSince, long stoppedSince) { int replicas = Math.max(1, since(Long.MAX_VALUE).most());
-  return new Turnover(Math.max(0, 1 - (double) since(startedSince).fewest() / replicas), Math.max(0, 1 - (double) replicas / since(stoppedSince).most()));
-}
+  /** Returns the turnover of a sample, for which replicas are cold for some time. */
+  public Turnover turnover(Sample sample, int coldSeconds) {
+    long end = sample.endEpochSecond();
+    ServingReplicas then =
+        new ServingReplicas(
+            counts.stream().filter(count -> count.sinceEpochSecond() <= end).toList());
+    double replicas = then.since(end).most();
+    // A count is seen at the end of a long step, and has served none of its requests if it rose.
+    double serving = sample.seconds() < Conditions.SETTLING_SECONDS ? replicas : sample.replicas();
+    return replicas == 0
+        ? new Turnover(0, 0)
+        : new Turnover(
+            Math.max(0, 1 - then.since(end - coldSeconds).fewest() / serving),
+            1
+                - replicas
+                    / then.since(end - Math.max(sample.seconds(), Conditions.SETTLING_SECONDS))
+                        .most());
+  }
 
-/** Drops the counts that had ended at a time. */
-public ServingReplicas since(long epochSecond) {
-  int begun = (int) counts.stream().filter(count -> count.sinceEpochSecond() <= epochSecond).count();
-  return new ServingReplicas(List.copyOf(counts.subList(Math.max(0, begun - 1), counts.size())));
-}
+  /** Drops the counts that had ended at a time. */
+  public ServingReplicas since(long epochSecond) {
+    int begun =
+        (int) counts.stream().filter(count -> count.sinceEpochSecond() <= epochSecond).count();
+    return new ServingReplicas(List.copyOf(counts.subList(Math.max(0, begun - 1), counts.size())));
+  }
 
-public int fewest() {
+  public int fewest() {
     return counts.stream().mapToInt(Count::replicas).min().orElse(0);
   }
 

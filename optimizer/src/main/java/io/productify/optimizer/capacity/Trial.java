@@ -1,15 +1,18 @@
 package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
+
 /**
- * The experiment that answers "do more replicas help?". They help if the symptom falls, or the throughput rises, by half of what their number promises. Immutable.
+ * The experiment that answers "do more replicas help?". They help if the symptom falls, or the
+ * throughput rises, by half of what their number promises. Immutable.
  *
  * @param before the reading that started it
  * @param to the count that is tried
  * @param completeEpochSecond since when so many serve
  * @param newestEpochSecond time of the newest reading
  */
-public record Trial(Reading before, int to, long completeEpochSecond, long newestEpochSecond, Verdict verdict) {
+public record Trial(
+    Reading before, int to, long completeEpochSecond, long newestEpochSecond, Verdict verdict) {
 
   /** At this share of the rate that filled it, a replica has next to no queue. */
   public static final double RELIEF = 0.65;
@@ -21,7 +24,12 @@ public record Trial(Reading before, int to, long completeEpochSecond, long newes
   public static final int DEADLINE_SECONDS = 600;
 
   /** The state of a trial. It has expired if its replicas did not come in time. */
-  public enum Verdict { OPEN, HELPED, IN_VAIN, EXPIRED }
+  public enum Verdict {
+    OPEN,
+    HELPED,
+    IN_VAIN,
+    EXPIRED
+  }
 
   /**
    * A look at the serving replicas.
@@ -35,13 +43,21 @@ public record Trial(Reading before, int to, long completeEpochSecond, long newes
     this(before, to, before.epochSecond, before.epochSecond, Verdict.OPEN);
   }
 
-  public int from() { return before.replicas; }
+  public int from() {
+    return before.replicas;
+  }
 
-  public boolean isOpen() { return verdict == Verdict.OPEN && to > from(); }
+  public boolean isOpen() {
+    return verdict == Verdict.OPEN && to > from();
+  }
 
-  public boolean hasHelped() { return verdict == Verdict.HELPED; }
+  public boolean hasHelped() {
+    return verdict == Verdict.HELPED;
+  }
 
-  public boolean isIneffective() { return verdict == Verdict.IN_VAIN || verdict == Verdict.EXPIRED; }
+  public boolean isIneffective() {
+    return verdict == Verdict.IN_VAIN || verdict == Verdict.EXPIRED;
+  }
 
   /**
    * Judges a reading.
@@ -53,20 +69,29 @@ public record Trial(Reading before, int to, long completeEpochSecond, long newes
     boolean complete = now.replicas >= to;
     long since = complete ? completeEpochSecond : now.epochSecond;
     long served = now.epochSecond - since;
-    boolean late = complete ? served >= patienceSeconds : isOverdue(now.epochSecond, patienceSeconds);
+    boolean late =
+        complete ? served >= patienceSeconds : isOverdue(now.epochSecond, patienceSeconds);
     Verdict next = verdict;
     if (isOpen() && (late || (complete && served >= settlingSeconds)) && helps(now)) {
       next = Verdict.HELPED;
     } else if (isOpen() && late) {
       next = complete ? Verdict.IN_VAIN : Verdict.EXPIRED;
     }
-    double throughput = Math.max(before.throughput, isOpen() && now.replicas <= from() ? now.throughput : 0);
-    return new Trial(new Reading(before.epochSecond, from(), throughput, before.symptom), to, since, now.epochSecond, next);
+    double throughput =
+        Math.max(before.throughput, isOpen() && now.replicas <= from() ? now.throughput : 0);
+    return new Trial(
+        new Reading(before.epochSecond, from(), throughput, before.symptom),
+        to,
+        since,
+        now.epochSecond,
+        next);
   }
 
   private boolean helps(Reading now) {
     double growth = (double) Math.min(now.replicas, to) / from();
-    return growth > 1 && (now.throughput > before.throughput * (1 + Math.min(2, growth)) / 2 || now.symptom <= before.symptom * (1 + 1 / growth) / 2);
+    return growth > 1
+        && (now.throughput > before.throughput * (1 + Math.min(2, growth)) / 2
+            || now.symptom <= before.symptom * (1 + 1 / growth) / 2);
   }
 
   /** Tells whether the deadline has passed, or is as far off because the clock was set back. */
@@ -76,7 +101,7 @@ public record Trial(Reading before, int to, long completeEpochSecond, long newes
 
   /** Tells whether the symptom has been gone for so long that the next one has another cause. */
   public boolean isForgotten(long epochSecond, int patienceSeconds) {
-    return epochSecond - newestEpochSecond > DEADLINE_SECONDS + patienceSeconds;
+    return Math.abs(epochSecond - newestEpochSecond) > DEADLINE_SECONDS + patienceSeconds;
   }
 
   /** Tells whether the work has grown by half, so that the verdict says nothing about it. */
@@ -91,7 +116,14 @@ public record Trial(Reading before, int to, long completeEpochSecond, long newes
 
   Trial exchange(Checkpoint state) {
     return new Trial(
-        new Reading(state.whole("since", before.epochSecond), (int) state.whole("from", from()), state.number("throughput", before.throughput), 1),
-        (int) state.whole("to", to), state.whole("complete", completeEpochSecond), state.whole("newest", newestEpochSecond), state.choice("verdict", verdict));
+        new Reading(
+            state.whole("since", before.epochSecond),
+            (int) state.whole("from", from()),
+            state.number("throughput", before.throughput),
+            1),
+        (int) state.whole("to", to),
+        state.whole("complete", completeEpochSecond),
+        state.whole("newest", newestEpochSecond),
+        state.choice("verdict", verdict));
   }
 }

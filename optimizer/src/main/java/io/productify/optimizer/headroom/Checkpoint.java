@@ -1,10 +1,10 @@
 package io.productify.optimizer.headroom;
 
-import java.util.Locale;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -69,8 +69,14 @@ public final class Checkpoint {
 
   /** Does the same for a constant, by its name. */
   public <E extends Enum<E>> E choice(String name, E current) {
-    Stream<E> candidates = reading ? Arrays.stream(current.getDeclaringClass().getEnumConstants()) : Stream.of(current);
-    return candidates.filter(each -> flag(name + "." + each.name().toLowerCase(Locale.ROOT), !reading)).findAny().orElse(current);
+    Stream<E> candidates =
+        reading
+            ? Arrays.stream(current.getDeclaringClass().getEnumConstants())
+            : Stream.of(current);
+    return candidates
+        .filter(each -> flag(name + "." + each.name().toLowerCase(Locale.ROOT), !reading))
+        .findAny()
+        .orElse(current);
   }
 
   /** Does the same for a flag. */

@@ -1,10 +1,10 @@
 package io.productify.optimizer.headroom;
 
-import java.util.stream.IntStream;
 import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The load that replicas must be able to serve, so that the promised service level is kept.
@@ -26,12 +26,19 @@ public record Headroom(
     Optional<ErrorBudget> booked) {
 
   /** Returns this headroom with at most some requests per second in each step. */
-public Headroom atMost(double most, String why) {
- return new Headroom(Arrays.stream(requestsPerSecond).map(rate -> Math.min(rate, most)).toArray(), slo,
-   IntStream.range(0, grounds.size()).mapToObj(step -> requestsPerSecond[step] > most ? why : grounds.get(step)).toList(), budgetRemark, unservedByDay, booked);
-}
+  public Headroom atMost(double most, String why) {
+    return new Headroom(
+        Arrays.stream(requestsPerSecond).map(rate -> Math.min(rate, most)).toArray(),
+        slo,
+        IntStream.range(0, grounds.size())
+            .mapToObj(step -> requestsPerSecond[step] > most ? why : grounds.get(step))
+            .toList(),
+        budgetRemark,
+        unservedByDay,
+        booked);
+  }
 
-/** Returns this load as a forecast without any doubt. */
+  /** Returns this load as a forecast without any doubt. */
   public Forecast forecast() {
     double[][] scenarios =
         Arrays.stream(requestsPerSecond)

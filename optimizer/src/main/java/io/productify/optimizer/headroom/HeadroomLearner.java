@@ -340,7 +340,10 @@ final class HeadroomLearner {
     double left = Math.min(teamLeft, 1 - budget.used(task.serviceLevel(), task.windowDays()));
     double spending = Math.max(LEAST_SPENDING, 1 + left - RESERVE);
     // Against the budget of a few hours, a single episode would choose the rule.
-double ofADay = task.measured().flatMap(Measurement::badShare).isPresent() ? ReferenceLoads.usual(task.window()) * DAY_SECONDS / task.window().grid().stepSeconds() : 0;
-return scores.choose(100 - spending * (100 - task.serviceLevel()), ofADay);
+    double ofADay =
+        task.measured().flatMap(Measurement::badShare).isPresent()
+            ? ReferenceLoads.usual(task.window()) * DAY_SECONDS / task.window().grid().stepSeconds()
+            : 0;
+    return scores.choose(100 - spending * (100 - task.serviceLevel()), ofADay);
   }
 }

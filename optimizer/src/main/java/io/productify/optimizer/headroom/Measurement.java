@@ -17,12 +17,13 @@ public record Measurement(
     Optional<Requests> requests,
     Optional<Requests> backfill,
     Optional<DoubleUnaryOperator> badShare,
-    
     Optional<LatencyObjective> latency) {
 
-/** While the headroom is a guess, the load uses this share of a learned capacity, whose knee is a margin already. */
-public static final double LEARNING_UTILIZATION = 0.85;
-
+  /**
+   * While the headroom is a guess, the load uses this share of a learned capacity, whose knee is a
+   * margin already.
+   */
+  public static final double LEARNING_UTILIZATION = 0.9;
 
   /**
    * The requests of a span.

@@ -1,13 +1,13 @@
 package io.productify.optimizer.headroom;
 
-import io.productify.optimizer.metrics.MetricsWindow;
-import org.apache.commons.math3.stat.StatUtils;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The load that replicas must be able to serve in each step of one answer, with its grounds. It
@@ -17,8 +17,6 @@ final class RequiredCapacity {
 
   /** While the rules still learn, the load is at most this share of the capacity. */
   private static final double LEARNING_UTILIZATION = 0.6;
-
-  
 
   /** The time over which a load must have no trend; fewer points tell no trend from noise. */
   private static final int STEADY_SECONDS = 1800;
@@ -52,20 +50,24 @@ final class RequiredCapacity {
       raise(
           step,
           guess,
-          learned ? "the newest load and a sixth more" : "the newest load and two thirds more");
+          learned ? "the newest load and a ninth more" : "the newest load and two thirds more");
     }
   }
 
-  /** Returns the moving mean of a minute. A margin on the highest step would come on top of its noise. */
-private static LoadWindow byMinutes(LoadWindow window) {
-  double[] rates = MetricsWindow.filled(window.requestsPerSecond());
-  int points = Math.max(1, 60 / window.grid().stepSeconds());
-  double[] means = new double[rates.length];
-  Arrays.setAll(means, i -> i < points ? rates[i] : StatUtils.sum(rates, i + 1 - points, points) / points);
-  return new LoadWindow(window.grid(), means);
-}
+  /**
+   * Returns the moving mean of a minute. A margin on the highest step would come on top of its
+   * noise.
+   */
+  private static LoadWindow byMinutes(LoadWindow window) {
+    double[] rates = MetricsWindow.filled(window.requestsPerSecond());
+    int points = Math.max(1, 60 / window.grid().stepSeconds());
+    double[] means = new double[rates.length];
+    Arrays.setAll(
+        means, i -> i < points ? rates[i] : StatUtils.sum(rates, i + 1 - points, points) / points);
+    return new LoadWindow(window.grid(), means);
+  }
 
-/**
+  /**
    * Keeps a replica that is spare only by noise: while the load has no trend, a need within two
    * usual changes of the load, and at most a tenth, of the next higher count stays at that count.
    */

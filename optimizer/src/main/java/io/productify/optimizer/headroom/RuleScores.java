@@ -151,14 +151,18 @@ final class RuleScores {
    * be so much cheaper that it is worth it.
    *
    * @param serviceLevel percent
- * @param leastLoad the load whose error budget a rule may spend, if it has played less
- */
-HeadroomRule choose(double serviceLevel, double leastLoad) {
+   * @param leastLoad the load whose error budget a rule may spend, if it has played less
+   */
+  HeadroomRule choose(double serviceLevel, double leastLoad) {
     double share = 1 - serviceLevel / 100;
     int best = 0;
     double lowest = Double.POSITIVE_INFINITY;
     for (int rule = 0; rule < RULES.length; rule++) {
-      double price = spare[rule] + MISSED_PRICE / share * Math.max(0, missed[rule] - share * Math.max(leastLoad, load));
+      double price =
+          spare[rule]
+              + MISSED_PRICE
+                  / share
+                  * Math.max(0, missed[rule] - share * Math.max(leastLoad, load));
       if (price < lowest) {
         lowest = price;
         best = rule;

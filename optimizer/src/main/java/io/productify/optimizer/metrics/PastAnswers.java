@@ -49,7 +49,7 @@ final class PastAnswers {
             .map(share -> share > 0 ? share : 0)
             .toArray();
     double usual = new Median().evaluate(seconds);
-    slowSeconds = latency.map(LatencyObjective::seconds).orElse(2 * usual);
+    slowSeconds = latency.map(LatencyObjective::seconds).orElse(Slowness.FACTOR * usual);
     shortestSeconds =
         history.has(Usage.FAILED_SHARE) ? 0 : Math.min(usual, slowSeconds) / FAILING_FAST;
     toleratedFailed = tolerated(failed, failed, serviceLevel);

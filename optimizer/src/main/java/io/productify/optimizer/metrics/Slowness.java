@@ -3,7 +3,10 @@ package io.productify.optimizer.metrics;
 /** The one meaning of "slow" where the user has set no latency. */
 public final class Slowness {
 
-  /** A mean response time is slow from this multiple of the usual one: requests then wait longer than they work. */
+  /**
+   * A mean response time is slow from this multiple of the usual one: requests then wait longer
+   * than they work.
+   */
   public static final double FACTOR = 2;
 
   /** With fewer requests in progress even a single worker has room, so none of them waits. */

@@ -1,9 +1,6 @@
 package io.productify.optimizer.overload;
 
-import io.productify.optimizer.metrics.Series;
-import java.util.stream.IntStream;
 import io.productify.optimizer.capacity.Conditions;
-import org.apache.commons.math3.stat.StatUtils;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.capacity.StartupTime;
 import io.productify.optimizer.metrics.DataQuality;
@@ -11,10 +8,13 @@ import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.request.PlanningContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The input for an application whose requests are counted with their errors.
@@ -73,14 +73,22 @@ public record CountedRequests(
   }
 
   /** Returns the highest load of two minutes in the last half hour; 0 if none is known. */
-public double peak() {
-  double[] rates = MetricsWindow.filled(window.column(Series.REQUEST_RATE).orElseThrow());
-  int points = Math.max(1, 2 * Conditions.SETTLING_SECONDS / grid().stepSeconds());
-  return IntStream.rangeClosed(Math.max(points, rates.length - LONGEST_SECONDS / 2 / grid().stepSeconds()), rates.length)
-     .mapToDouble(end -> StatUtils.mean(rates, end - points, points)).max().orElse(0);
-}
+  public double peak() {
+    double[] rates = MetricsWindow.filled(window.column(Series.REQUEST_RATE).orElseThrow());
+    int points = Math.max(1, 2 * Conditions.SETTLING_SECONDS / grid().stepSeconds());
+    return IntStream.rangeClosed(
+            Math.max(points, rates.length - LONGEST_SECONDS / 2 / grid().stepSeconds()),
+            rates.length)
+        .mapToDouble(end -> StatUtils.mean(rates, end - points, points))
+        .max()
+        .orElse(0);
+  }
 
-TimeGrid grid() {
+  double newestLoad() {
+    return window.median(Series.REQUEST_RATE, 1).orElse(0.0);
+  }
+
+  TimeGrid grid() {
     return window.grid();
   }
 

@@ -1,8 +1,8 @@
 package io.productify.optimizer.overload;
 
-import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.Slowness;
 import java.util.Arrays;
 
 /**

@@ -1,8 +1,8 @@
 package io.productify.optimizer.overload;
 
-import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
@@ -25,8 +25,6 @@ import java.util.stream.IntStream;
  *     whose number of requests is unknown
  */
 public record LatencyBaseline(Requests usual, Requests other, long epochSecond) {
-
-  
 
   /** With fewer samples, no response time is called usual. */
   private static final int FEWEST_SAMPLES = 5;
@@ -52,7 +50,8 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
     private static final Requests NONE = new Requests(0, 0, 0);
 
     private boolean resemble(double responseSeconds) {
-      return responseSeconds <= Slowness.FACTOR * seconds && responseSeconds >= seconds / Slowness.FACTOR;
+      return responseSeconds <= Slowness.FACTOR * seconds
+          && responseSeconds >= seconds / Slowness.FACTOR;
     }
 
     private Requests plus(Requests more) {

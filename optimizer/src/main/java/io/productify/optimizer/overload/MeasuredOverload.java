@@ -1,11 +1,10 @@
 package io.productify.optimizer.overload;
 
-import io.productify.optimizer.metrics.Slowness;
-import io.productify.optimizer.capacity.Conditions;
-import io.productify.optimizer.capacity.Probe;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.capacity.CapacityLearner;
+import io.productify.optimizer.capacity.Conditions;
 import io.productify.optimizer.capacity.Objective;
+import io.productify.optimizer.capacity.Probe;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.capacity.Sample;
 import io.productify.optimizer.capacity.ServingReplicas;
@@ -15,6 +14,7 @@ import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.headroom.Measurement;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.outcomes.Interval;
 import io.productify.optimizer.outcomes.Refusals;
 import io.productify.optimizer.request.PlanningContext;
@@ -31,8 +31,6 @@ import java.util.stream.Stream;
  * capacity and startup time, and says what follows for the count.
  */
 final class MeasuredOverload {
-
-  
 
   private final PlanningContext context;
   private final OverloadSignals signals;
@@ -68,14 +66,23 @@ final class MeasuredOverload {
                 context.request().counts().limits().ceiling(),
                 Slowness.FACTOR * signals.baselineSeconds()));
     this.symptoms = new Symptoms(objective, signals);
-    this.latencyDoubt = counted.outcomes().flatMap(Outcomes::slow).flatMap(symptoms::doubt);
+    this.latencyDoubt =
+        counted
+            .outcomes()
+            .flatMap(Outcomes::slow)
+            .flatMap(slow -> parameters.latency().flatMap(slow::missingBound));
     this.conditions =
         new Conditions(
             objective,
             signals.baselineSeconds(),
             signals.seconds(),
             patience,
-            latencyDoubt.isEmpty() && !requests.refusals().hideAnOverload(), counted.budgetLeft(), counted.outcomes().filter(read -> read.replicas().replacedShare().orElse(0) >= 0.5).isPresent());
+            latencyDoubt.isEmpty() && !requests.refusals().hideAnOverload(),
+            counted.budgetLeft(),
+            counted
+                .outcomes()
+                .filter(read -> read.replicas().replacedShare().orElse(0) >= 0.5)
+                .isPresent());
     this.learner = counted.known().capacity().copy();
     this.running = context.request().counts().current();
     this.learns = parameters.learnsCapacity();
@@ -99,7 +106,10 @@ final class MeasuredOverload {
             .filter(
                 read -> newSeconds > 0 && !counted.quality().has(DataQuality.Defect.UNCONFIRMED));
     ReplicaKnowledge next = next(outcomes);
-    ServingReplicas serving = next.serving().since(end - Math.max(newSeconds, outcomes.map(Outcomes::spanSeconds).orElse(0))); outcomes.ifPresent( read -> requests.add(read, span(read, serving), signals.baselineSeconds()));
+    ServingReplicas serving =
+        next.serving()
+            .since(end - Math.max(newSeconds, outcomes.map(Outcomes::spanSeconds).orElse(0)));
+    outcomes.ifPresent(read -> requests.add(read, span(read, serving), signals.baselineSeconds()));
     if (newSeconds == 0) {
       counted.outcomes().ifPresent(requests::repeat);
     }
@@ -112,7 +122,8 @@ final class MeasuredOverload {
         new Overload.Measured(
             capacity,
             measurement(outcomes, capacity, lost),
-            after.rollback().floor(load, end), learns ? probe(fleet, load) : 0,
+            after.rollback().floor(load, end),
+            learns ? probe(fleet, load) : 0,
             after,
             remarks(next));
     Overload found = learns ? conclude(fleet, load, state) : byResponseTime.get();
@@ -126,21 +137,40 @@ final class MeasuredOverload {
   }
 
   /** Until a sample has begun the learner, each plan makes its own guess. */
-private Optional<Capacity> capacity(double load) {
-  CapacityLearner begun = learner.copy();
-  begun.begin(load / Math.max(1, running), conditions, end);
-  return begun.capacity(conditions.objective(), end).filter(any -> learns);
-}
+  private Optional<Capacity> capacity(double load) {
+    CapacityLearner begun = learner.copy();
+    begun.begin(
+        load / Math.max(1, running - context.parameters().spareReplicas().within(running)),
+        conditions,
+        end);
+    return begun.capacity(conditions.objective(), end).filter(any -> learns);
+  }
 
-/** No probe goes below the running replicas while their number or their load is in doubt. */
-private int probe(Fleet fleet, double load) {
-  boolean steady = fleet.pending() == 0 && !context.request().reported().orderRefused() && counted.quality().isComplete() && counted.outcomes().isPresent();
-  int lowest = steady ? Math.max(fleet.limits().min(), counted.state().rollback().floor(load, end)) : running;
-  int replicas = learner.probe(new Probe.Situation(end, running, lowest, context.parameters().spareReplicas().within(running), load, counted.peak()), conditions);
-  return steady ? replicas : 0;
-}
+  /** No probe goes below the running replicas while their number or their load is in doubt. */
+  private int probe(Fleet fleet, double load) {
+    boolean steady =
+        fleet.pending() == 0
+            && !context.request().reported().orderRefused()
+            && counted.quality().isComplete()
+            && counted.outcomes().isPresent();
+    int lowest =
+        steady
+            ? Math.max(fleet.limits().min(), counted.state().rollback().floor(load, end))
+            : running;
+    int replicas =
+        learner.probe(
+            new Probe.Situation(
+                end,
+                running,
+                lowest,
+                context.parameters().spareReplicas().within(running),
+                load,
+                counted.peak()),
+            conditions);
+    return steady ? replicas : 0;
+  }
 
-private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
+  private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
     // Within one step, replicas go at its beginning and come at its end.
     int most =
         read.spanSeconds() <= counted.grid().stepSeconds() ? serving.fewest() : serving.most();
@@ -157,8 +187,7 @@ private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
           .newest()
           .filter(now -> now.load() > 0 && now.fewest() > 0 && counted.quality().measuresLoad())
           .ifPresent(
-              now ->
-                  learner.begin(now.load() / Math.max(running, now.fewest()), conditions, end));
+              now -> learner.begin(now.load() / Math.max(running, now.fewest()), conditions, end));
       counted.earlier().ifPresent(earlier -> learner.recall(earlier, conditions, end));
     }
     if (requests.wasMistaken()) {
@@ -168,8 +197,7 @@ private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
     for (Interval each : requests.judged()) {
       lost += lost(each, serving);
     }
-    return lost
-        + learner.expire(end, counted.state().gaps().pauseSeconds(), conditions);
+    return lost + learner.expire(end, counted.state().gaps().pauseSeconds(), conditions);
   }
 
   private Measurement measurement(
@@ -181,7 +209,6 @@ private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
             .flatMap(Outcomes::backfill)
             .flatMap(read -> piece.map(span -> requests.backfill(read, span))),
         capacity.map(Capacity::badShare),
-        
         conditions.objective().latency());
   }
 
@@ -222,7 +249,8 @@ private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
                   signals.seconds(),
                   newest && each.most() > 0 ? serving.most() : each.most(),
                   newest ? running + context.request().counts().pending() : each.fewest(),
-                  conditions.objective().serviceLevel(), learns));
+                  conditions.objective().serviceLevel(),
+                  learns));
     }
     return rollback;
   }
@@ -249,7 +277,7 @@ private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
               startup.serving(running, replicas),
               end,
               outcomes
-                  .map(read -> Math.max(newSeconds, read.spanSeconds()) + conditions.patienceSeconds())
+                  .map(read -> Math.max(newSeconds, read.spanSeconds()) + conditions.coldSeconds())
                   .orElse(Integer.MAX_VALUE));
     }
     return new ReplicaKnowledge(
@@ -268,20 +296,27 @@ private JudgedOutcomes.Span span(Outcomes read, ServingReplicas serving) {
       return 0;
     }
     if (seen.fewest() == 0 || !learns || !counted.quality().measuresLoad()) {
-      double each =
-          capacity(load)
-              .map(Capacity::requestsPerSecond)
-              .orElse(signals.capacity());
+      double each = capacity(load).map(Capacity::requestsPerSecond).orElse(signals.capacity());
       return seen.counted()
           * Math.min(
               seen.badShare(),
               seen.fewest() == 0 ? 1 : Math.max(0, 1 - seen.fewest() * each / load));
     }
-    if (seen.most() == 0) { return 0; }
-long until = seen.endEpochSecond();
-return learner.observe(
-  new Sample(until, seen.seconds(), seen.counted(), seen.fewest(), 2 * load / (seen.fewest() + seen.most()), seen.badShare(), seen.slowShare(), seen.responseSeconds() > 0 ? seen.responseSeconds() : signals.baselineSeconds()),
-  serving.turnover( until - conditions.patienceSeconds(), until - Math.max(seen.seconds(), Conditions.SETTLING_SECONDS)), conditions); }
+    if (seen.most() == 0) {
+      return 0;
+    }
+    Sample sample =
+        new Sample(
+            seen.endEpochSecond(),
+            seen.seconds(),
+            seen.counted(),
+            seen.fewest(),
+            2 * load / (seen.fewest() + seen.most()),
+            seen.badShare(),
+            seen.slowShare(),
+            seen.responseSeconds() > 0 ? seen.responseSeconds() : signals.baselineSeconds());
+    return learner.observe(sample, serving.turnover(sample, conditions.coldSeconds()), conditions);
+  }
 
   private Optional<Plan.Note> trying(int replicas) {
     return Optional.of(
@@ -298,13 +333,15 @@ return learner.observe(
     return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
 
-  private Overload conclude(
-      Fleet fleet, double load, OverloadState state) {
-    int tried = learner.trialReplicas(load);
+  private Overload conclude(Fleet fleet, double load, OverloadState state) {
+    int tried = learner.trialReplicas(Math.max(load, counted.newestLoad()));
     if (tried > 0) {
       boolean waiting = signals.seconds() > Slowness.FACTOR * signals.baselineSeconds();
       return new Overload(
-          trying(tried), context.parameters().isScaleUpTyped() ? Math.min(tried, fleet.highestNext()) : fleet.limits().clamp(tried),
+          trying(tried),
+          context.parameters().isScaleUpTyped()
+              ? Math.min(tried, fleet.highestNext())
+              : fleet.limits().clamp(tried),
           waiting ? DataQuality.SATURATED : DataQuality.COMPLETE,
           state);
     }
@@ -314,7 +351,7 @@ return learner.observe(
             .filter(symptoms::isHarmed)
             .filter(read -> learner.wasTriedInVain(end))
             .isPresent();
-    
+
     return new Overload(
         Optional.of(
                 Plan.Note.noRelief(

@@ -35,14 +35,15 @@ public record Overload(
    * @param capacity empty if it is not learned, or not yet
    * @param knownGood the fewest replicas by the counts that served well; 0 if no failure calls for
    *     them
- * @param probe the count that a probe wants; 0 without one
+   * @param probe the count that a probe wants; 0 without one
    * @param next the state for the next request
    * @param remarks what the counts cannot tell, or leave out, for the reason
    */
   public record Measured(
       Optional<Capacity> capacity,
       Measurement measurement,
-      int knownGood, int probe,
+      int knownGood,
+      int probe,
       CountedState next,
       List<String> remarks) {}
 

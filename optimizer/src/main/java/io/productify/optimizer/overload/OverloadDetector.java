@@ -1,15 +1,15 @@
 package io.productify.optimizer.overload;
 
-import java.time.Duration;
-import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.capacity.Trial;
 import io.productify.optimizer.engine.Fleet;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.SignalReading;
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.Stage;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -30,20 +30,17 @@ import java.util.function.Supplier;
  */
 public final class OverloadDetector {
 
-  
-
   /** Replicas that use less of their processor are idle, percent. */
   private static final double IDLE_PERCENT = 50;
-
-  
 
   /** Replicas that serve this share of their capacity are busy. */
   private static final double BUSY_SHARE = 0.9;
 
-  /** Time in which more replicas must help, after their startup. A processor use is valid for as long. */
+  /**
+   * Time in which more replicas must help, after their startup. A processor use is valid for as
+   * long.
+   */
   private static final int PATIENCE_SECONDS = 300;
-
-  
 
   private final PlanningContext context;
   private final OverloadSignals signals;
@@ -61,7 +58,13 @@ public final class OverloadDetector {
     this.replicas = context.request().counts().current();
     this.now = context.now().getEpochSecond();
     this.last =
-        state.trial().filter(trial -> trial.hasHelped() ? now - trial.before().epochSecond() < Duration.ofDays(1).toSeconds() : !trial.isForgotten(now, patienceSeconds(context.horizon())));
+        state
+            .trial()
+            .filter(
+                trial ->
+                    trial.hasHelped()
+                        ? now - trial.before().epochSecond() < Duration.ofDays(1).toSeconds()
+                        : !trial.isForgotten(now, patienceSeconds(context.horizon())));
   }
 
   /** Returns the fewest replicas by the response time; none if the load was not read. */
@@ -100,16 +103,22 @@ public final class OverloadDetector {
   public boolean mayQueue() {
     int before = last.map(Trial::from).orElse(replicas);
     double inProgress = signals.requestsPerSecond() * signals.seconds();
-    return replicas > 0 && isSlow() && inProgress >= Slowness.MIN_IN_PROGRESS * Math.min(replicas, before);
+    return replicas > 0
+        && isSlow()
+        && inProgress >= Slowness.MIN_IN_PROGRESS * Math.min(replicas, before);
   }
 
   /** Replicas that have helped against slow answers stay. */
   private Overload withoutQueue(Fleet fleet) {
     Optional<Trial> next =
-        last.map(trial -> !isSlow() && trial.isOpen() && replicas > trial.from() ? trial.ended(Trial.Verdict.HELPED, trial.to(), now) : trial);
-    int kept = next.filter(trial -> trial.isOpen() || trial.hasHelped()).map(this::wanted).orElse(0);
-    boolean usual =
-        !isSlow() && !(signals.seconds() < signals.baselineSeconds() / Slowness.FACTOR);
+        last.map(
+            trial ->
+                !isSlow() && trial.isOpen() && replicas > trial.from()
+                    ? trial.ended(Trial.Verdict.HELPED, trial.to(), now)
+                    : trial);
+    int kept =
+        next.filter(trial -> trial.isOpen() || trial.hasHelped()).map(this::wanted).orElse(0);
+    boolean usual = !isSlow() && !(signals.seconds() < signals.baselineSeconds() / Slowness.FACTOR);
     return new Overload(
         usual ? Optional.empty() : plannedWithBaseline(": planned with "),
         Math.min(kept, fleet.highestNext()),
@@ -129,37 +138,55 @@ public final class OverloadDetector {
     if (cpu.isPresent() && !busy && !full && !open) {
       return slowDependency(fleet, cpu.get());
     }
-    Trial.Reading reading = new Trial.Reading(now, replicas, rate, 1); Trial judged = last.flatMap(trial -> continued(trial, reading)).orElseGet(() -> new Trial(reading, fleet.highestNext()));
-    Trial next = open && judged.isIneffective() && !busy ? judged.ended(judged.verdict(), judged.from(), now) : judged;
+    Trial.Reading reading = new Trial.Reading(now, replicas, rate, 1);
+    Trial judged =
+        last.flatMap(trial -> continued(trial, reading))
+            .orElseGet(() -> new Trial(reading, fleet.highestNext()));
+    Trial next =
+        open && judged.isIneffective() && !busy
+            ? judged.ended(judged.verdict(), judged.from(), now)
+            : judged;
     return new Overload(
         Optional.of(
             next.isIneffective()
                 ? Plan.Note.noRelief(signals.comparison() + ", and more replicas did not help")
                 : Plan.Note.responseTime(signals.comparison() + ": more requests may be waiting")),
-        Math.min(
-            wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
+        Math.min(wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
         DataQuality.SATURATED,
         new OverloadState(Optional.of(next), cpu));
   }
 
   /** Returns a trial while answers are still slow; empty if another is due. */
-private Optional<Trial> continued(Trial trial, Trial.Reading reading) {
-  Trial next = trial.after(reading, CurrentResponseTime.NEWEST_POINTS * context.horizon().stepSeconds(), patienceSeconds(context.horizon()));
-  boolean another = switch (trial.verdict()) {
-    case OPEN -> !trial.isOpen() || next.hasHelped();
-    case HELPED -> reading.throughput() / replicas > BUSY_SHARE * trial.before().throughput() / trial.from();
-    case IN_VAIN, EXPIRED -> trial.isOutgrownBy(reading);
-  };
-  return another ? Optional.empty() : Optional.of(next);
-}
+  private Optional<Trial> continued(Trial trial, Trial.Reading reading) {
+    Trial next =
+        trial.after(
+            reading,
+            CurrentResponseTime.NEWEST_POINTS * context.horizon().stepSeconds(),
+            patienceSeconds(context.horizon()));
+    boolean another =
+        switch (trial.verdict()) {
+          case OPEN -> !trial.isOpen() || next.hasHelped();
+          case HELPED ->
+              reading.throughput() / replicas
+                  > BUSY_SHARE * trial.before().throughput() / trial.from();
+          case IN_VAIN -> trial.isOutgrownBy(reading);
+          case EXPIRED ->
+              trial.isOutgrownBy(reading) || replicas >= Math.max(trial.to(), trial.from() + 1);
+        };
+    return another ? Optional.empty() : Optional.of(next);
+  }
 
-/** Replicas that have helped stay as far as the load needs them, by what an overloaded one served. */
-private int wanted(Trial trial) {
-  double each = Trial.RELIEVED * trial.before().throughput() / trial.from();
-  return trial.hasHelped() ? (int) Math.min(trial.to(), Math.ceil(signals.requestsPerSecond() / each)) : trial.to();
-}
+  /**
+   * Replicas that have helped stay as far as the load needs them, by what an overloaded one served.
+   */
+  private int wanted(Trial trial) {
+    double each = Trial.RELIEVED * trial.before().throughput() / trial.from();
+    return trial.hasHelped()
+        ? (int) Math.min(trial.to(), Math.ceil(signals.requestsPerSecond() / each))
+        : trial.to();
+  }
 
-/** Keeps the replicas that the processor use needs, but none that were added in vain. */
+  /** Keeps the replicas that the processor use needs, but none that were added in vain. */
   private Overload slowDependency(Fleet fleet, SignalReading.Sample cpu) {
     int used = (int) Math.ceil(replicas * cpu.value() / (Trial.RELIEVED * IDLE_PERCENT));
     int needed =
@@ -173,7 +200,8 @@ private int wanted(Trial trial) {
         plannedWithBaseline(", but replicas use little of their processor: planned with "),
         Math.min(needed, fleet.withPending()),
         DataQuality.COMPLETE,
-        new OverloadState(last.map(trial -> trial.ended(trial.verdict(), trial.to(), now)), Optional.of(cpu)));
+        new OverloadState(
+            last.map(trial -> trial.ended(trial.verdict(), trial.to(), now)), Optional.of(cpu)));
   }
 
   private static int patienceSeconds(Horizon horizon) {

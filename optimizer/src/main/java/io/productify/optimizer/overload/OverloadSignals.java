@@ -52,10 +52,10 @@ public record OverloadSignals(
   }
 
   static String millis(double seconds) {
-    return BigDecimal.valueOf(1000 * seconds)
-            .round(new MathContext(2))
-            .stripTrailingZeros()
-            .toPlainString()
-        + " ms";
+    return twoDigits(1000 * seconds) + " ms";
+  }
+
+  static String twoDigits(double value) {
+    return BigDecimal.valueOf(value).round(new MathContext(2)).stripTrailingZeros().toPlainString();
   }
 }

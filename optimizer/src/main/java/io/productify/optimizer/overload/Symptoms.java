@@ -1,17 +1,12 @@
 package io.productify.optimizer.overload;
 
-import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.capacity.Objective;
-import io.productify.optimizer.metrics.SlowShare;
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.outcomes.Interval;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Optional;
 
 /** Says in which way counted requests miss an objective. */
 record Symptoms(Objective objective, OverloadSignals signals) {
-
-  private static final MathContext TWO_DIGITS = new MathContext(2);
 
   boolean isHarmed(Interval outcomes) {
     return fails(outcomes)
@@ -45,45 +40,15 @@ record Symptoms(Objective objective, OverloadSignals signals) {
                     .filter(this::isLate)
                     .map(read -> percent(read.slowShare()) + " of the answers exceed latency_ms"))
         .or(() -> outcomes.filter(this::isHarmed).map(read -> signals.comparison()))
-        .orElse("requests were bad");
-  }
-
-  /** Names the bound that a histogram lacks; empty if it can tell whether the latency is met. */
-  Optional<String> doubt(SlowShare slow) {
-    return objective
-        .latency()
-        .filter(slow::isInDoubt)
-        .map(
-            latency ->
-                "the buckets cannot tell whether latency_ms is met (%s to %s exceed it): add a bound at %s s, %s"
-                    .formatted(
-                        percent(slow.least()),
-                        percent(slow.most()),
-                        plain(latency.seconds()),
-                        Double.isFinite(slow.upperSeconds())
-                            ? "between %s and %s"
-                                .formatted(plain(slow.lowerSeconds()), plain(slow.upperSeconds()))
-                            : "above " + plain(slow.lowerSeconds())));
+        .orElse("replicas seemed short");
   }
 
   static String limiter(double requestsPerSecond) {
     return "a rate limiter refuses %s requests/s, which are no load"
-        .formatted(
-            BigDecimal.valueOf(requestsPerSecond)
-                .round(TWO_DIGITS)
-                .stripTrailingZeros()
-                .toPlainString());
-  }
-
-  private static String plain(double seconds) {
-    return BigDecimal.valueOf(seconds)
-        .round(MathContext.DECIMAL32)
-        .stripTrailingZeros()
-        .toPlainString();
+        .formatted(OverloadSignals.twoDigits(requestsPerSecond));
   }
 
   private static String percent(double share) {
-    return BigDecimal.valueOf(100 * share).round(TWO_DIGITS).stripTrailingZeros().toPlainString()
-        + " %";
+    return OverloadSignals.twoDigits(100 * share) + " %";
   }
 }

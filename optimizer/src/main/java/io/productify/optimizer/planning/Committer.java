@@ -109,9 +109,12 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
   }
 
   private static ReplicaKnowledge withoutOverruledProbe(Decision answer, ReplicaKnowledge known) {
-return answer.desired()[0] > answer.request().counts().current() ? known.with(known.capacity().withoutProbe(answer.stamp().now().getEpochSecond())) : known; }
+    return answer.desired()[0] > answer.request().counts().current()
+        ? known.with(known.capacity().withoutProbe(answer.stamp().now().getEpochSecond()))
+        : known;
+  }
 
-/** Follows the first order of an answer, to learn the startup time. */
+  /** Follows the first order of an answer, to learn the startup time. */
   private static ReplicaKnowledge after(Decision answer, ReplicaKnowledge known) {
     PlanRequest request = answer.request();
     int running = request.counts().current();

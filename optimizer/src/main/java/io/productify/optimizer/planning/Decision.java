@@ -75,7 +75,10 @@ public record Decision(
     SafePlan plan =
         load.flatMap(expected -> expected.overload().note()).map(priced::with).orElse(priced);
     String reason =
-        load.map(expected -> Reason.forPlan(expected, problem, served.first(), plan))
+        load.map(
+                expected ->
+                    Reason.forPlan(expected, problem, served.first(), plan)
+                        + Reason.spare(context.parameters().spareReplicas(), problem, plan))
             .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
     return new Decision(
         limits.request(),

@@ -4,12 +4,14 @@ import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
+import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.request.SpareReplicas;
 import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan;
 import io.productify.optimizer.safety.SafePlan.Correction;
@@ -39,9 +41,10 @@ final class Reason {
   private static final String SEPARATOR = "; ";
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
 
-  private static final DateTimeFormatter DAY_AND_CLOCK = DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
+  private static final DateTimeFormatter DAY_AND_CLOCK =
+      DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
 
-private Reason() {}
+  private Reason() {}
 
   /** Explains a plan that was made from the load. */
   static String forPlan(ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
@@ -174,9 +177,20 @@ private Reason() {}
                                     .atZone(load.past().calendar().zone()))))
             .orElse("");
     Capacity.Evidence evidence = capacity.evidence();
-String figures = "%s in progress at %s ms unloaded, since %s%s)".formatted(plain(evidence.concurrencyLimit()), plain(1000 * evidence.unloadedSeconds()),
-   DAY_AND_CLOCK.format(Instant.ofEpochSecond(evidence.sinceEpochSecond()).atZone(load.past().calendar().zone())), drop);
-return switch (capacity.basis()) { case TYPED -> ""; case LOWER_BOUND -> " (learned, and may be more: " + figures; case LIMIT -> " (learned at the knee: " + figures; };
+    String figures =
+        "%s in progress at %s ms unloaded, since %s%s)"
+            .formatted(
+                plain(evidence.concurrencyLimit()),
+                plain(1000 * evidence.unloadedSeconds()),
+                DAY_AND_CLOCK.format(
+                    Instant.ofEpochSecond(evidence.sinceEpochSecond())
+                        .atZone(load.past().calendar().zone())),
+                drop);
+    return switch (capacity.basis()) {
+      case TYPED -> "";
+      case LOWER_BOUND -> " (learned, and may be more: " + figures;
+      case LIMIT -> " (learned at the knee: " + figures;
+    };
   }
 
   private static String capacity(PlanProblem problem) {
@@ -254,6 +268,19 @@ return switch (capacity.basis()) { case TYPED -> ""; case LOWER_BOUND -> " (lear
     boolean named =
         safe.corrections().stream().anyMatch(each -> each.kind() == Correction.Kind.DOUBT);
     return load.quality().doubt().filter(why -> !named).map(why -> SEPARATOR + why).orElse("");
+  }
+
+  /** Names the spare replicas of a plan, or says that a limit leaves no room for all of them. */
+  static String spare(SpareReplicas spare, PlanProblem problem, SafePlan safe) {
+    int count = safe.raw()[0];
+    if (spare.amount() == 0 || count == 0) {
+      return "";
+    }
+    return problem.countFor(
+                Proportional.coveredInMostCases(problem.workload().coverage()[problem.firstStep()]))
+            > count
+        ? "; too few for all spare_replicas"
+        : "; %d are spare_replicas".formatted(spare.within(count));
   }
 
   private static String starting(int pending) {

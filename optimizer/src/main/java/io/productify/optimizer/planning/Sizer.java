@@ -1,9 +1,8 @@
 package io.productify.optimizer.planning;
 
-import io.productify.optimizer.capacity.Probe;
-import java.util.function.DoubleUnaryOperator;
-import io.productify.optimizer.request.SpareReplicas;
 import io.productify.optimizer.capacity.Capacity;
+import io.productify.optimizer.capacity.Probe;
+import io.productify.optimizer.capacity.Trial;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.DemandModel.Demand;
 import io.productify.optimizer.demand.ReplicaProfile;
@@ -22,12 +21,14 @@ import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.request.SpareReplicas;
 import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Learners;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * The stage {@code size}: turns the forecast into a planning problem: demand, headroom for the
@@ -60,7 +61,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     ReplicaProfile replica = replica(parameters, collected, load.overload().capacity());
     Optional<Headroom> headroom =
         headroomTask(context, fleet, load, replica)
-            .map(task -> learners.headroom(task, collected.objectives().budgetLeft())).map(needed -> probing(needed, load, replica, parameters));
+            .map(task -> learners.headroom(task, collected.objectives().budgetLeft()))
+            .map(needed -> probing(needed, load, replica, parameters));
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))
@@ -78,25 +80,57 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             context.solverTimeLimit(),
             headroom);
     return new PlanProblem(
-        fleet, withSpare(mayStop ? ScaleToZero.applied(workload, load, replica) : workload, replica, parameters.spareReplicas()), replica, terms);
+        fleet,
+        withSpare(
+            mayStop ? ScaleToZero.applied(workload, load, replica) : workload,
+            replica,
+            parameters.spareReplicas()),
+        replica,
+        terms);
   }
 
   /** Lowers the headroom to the count of a probe, unless the load is about to rise. */
-private static Headroom probing(Headroom needed, ExpectedLoad load, ReplicaProfile replica, PlanningParameters parameters) { int count = load.overload().measured().map(Overload.Measured::probe).orElse(0);
-if (count == 0) { return needed; }
-double peak = load.collected().overloadSignals().counted().orElseThrow().peak(); double[] needs = needed.requestsPerSecond();
-  return Probe.rises(load.forecast().mean(), peak) || Probe.rises(needs, Math.max(peak, needs[Math.min(needs.length - 1, parameters.startupDelaySteps())])) ? needed
-    : needed.atMost(Math.max(1, count - parameters.spareReplicas().within(count)) * replica.requestsPerSecond(), "lowered to probe whether %d replicas are enough".formatted(count));
-}
+  private static Headroom probing(
+      Headroom needed, ExpectedLoad load, ReplicaProfile replica, PlanningParameters parameters) {
+    int count = load.overload().measured().map(Overload.Measured::probe).orElse(0);
+    if (count == 0) {
+      return needed;
+    }
+    double peak = load.collected().overloadSignals().counted().orElseThrow().peak();
+    double[] needs = needed.requestsPerSecond();
+    return Probe.rises(load.forecast().mean(), Math.max(peak, load.forecast().mean()[0]))
+            || Probe.rises(
+                needs,
+                Math.max(
+                    peak / Trial.RELIEVED,
+                    needs[Math.min(needs.length - 1, parameters.startupDelaySteps())]))
+        ? needed
+        : needed.atMost(
+            Math.max(1, count - parameters.spareReplicas().within(count))
+                * replica.requestsPerSecond(),
+            "lowered to probe whether %d replicas are enough".formatted(count));
+  }
 
-/** Adds the spare replicas to each demand that the plan covers. */
-private static Workload withSpare(Workload workload, ReplicaProfile replica, SpareReplicas spare) {
-  if (spare.amount() == 0) { return workload; }
-  DoubleUnaryOperator raised = demand -> demand + replica.capacity() * spare.onTopOf(Math.ceil(demand / replica.capacity() * (1 - ROUNDING)));
-  return new Workload(workload.demand(), Arrays.stream(workload.coverage()).map(step -> Arrays.stream(step).map(raised).toArray()).toArray(double[][]::new), workload.deferrable());
-}
+  /** Adds the spare replicas to each demand that the plan covers. */
+  private static Workload withSpare(
+      Workload workload, ReplicaProfile replica, SpareReplicas spare) {
+    if (spare.amount() == 0) {
+      return workload;
+    }
+    DoubleUnaryOperator raised =
+        demand ->
+            demand
+                + replica.capacity()
+                    * spare.onTopOf(Math.ceil(demand / replica.capacity() * (1 - ROUNDING)));
+    return new Workload(
+        workload.demand(),
+        Arrays.stream(workload.coverage())
+            .map(step -> Arrays.stream(step).map(raised).toArray())
+            .toArray(double[][]::new),
+        workload.deferrable());
+  }
 
-/**
+  /**
    * Returns a replica with its capacity: learned, by its latency, by the policy, or by its size.
    */
   private ReplicaProfile replica(

@@ -53,8 +53,8 @@ public enum Parameter {
   /** Time until a replica ordered now serves load; learned where errors are counted. */
   STARTUP_DELAY(whole(0, 120).stepsOr(Duration.ofMinutes(30)), 1),
   /** Replicas that are kept on top of the plan: a count, or a percentage of it; none by default. */
-SPARE_REPLICAS(whole(0, 10_000).orPercentage(), null),
-/** Lowest and highest counts by time of day. */
+  SPARE_REPLICAS(whole(0, 10_000).orPercentage(), null),
+  /** Lowest and highest counts by time of day. */
   SCHEDULE(Schedule.TYPE, null),
   /** Minimum length of the plan, seconds. */
   PLAN_LOOKAHEAD_SECONDS(whole(0, 7200).in(SECONDS), 600),

@@ -306,9 +306,11 @@ public final class PlanningParameters {
     return value(Parameter.REFUSALS_ARE_OVERLOAD).map(Boolean.class::cast);
   }
 
-  public SpareReplicas spareReplicas() { return value(Parameter.SPARE_REPLICAS).map(SpareReplicas::of).orElse(SpareReplicas.NONE); }
+  public SpareReplicas spareReplicas() {
+    return value(Parameter.SPARE_REPLICAS).map(SpareReplicas::of).orElse(SpareReplicas.NONE);
+  }
 
-/** Returns the time limit of the solver. */
+  /** Returns the time limit of the solver. */
   public Duration solverTimeLimit() {
     return Duration.ofMillis(whole(Parameter.MILP_TIME_LIMIT_MS));
   }

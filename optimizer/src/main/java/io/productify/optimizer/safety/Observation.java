@@ -19,7 +19,8 @@ public record Observation(
     double waitingSeconds,
     int serving,
     int ordered,
-    double serviceLevel, boolean learns) {
+    double serviceLevel,
+    boolean learns) {
 
   long epochSecond() {
     return requests.endEpochSecond();

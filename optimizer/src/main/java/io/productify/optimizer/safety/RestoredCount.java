@@ -18,8 +18,11 @@ record RestoredCount(Count count, boolean again) {
 
   private static final int STEP_SECONDS = 1800;
 
-/** A capacity that is learned has been corrected meanwhile, so a step needs only the time of its proof. */
-private static final int LEARNING_STEP_SECONDS = 300;
+  /**
+   * A capacity that is learned has been corrected meanwhile, so a step needs only the time of its
+   * proof.
+   */
+  private static final int LEARNING_STEP_SECONDS = 300;
 
   private static final int DAY_SECONDS = 86_400;
 
@@ -46,7 +49,9 @@ private static final int LEARNING_STEP_SECONDS = 300;
     if (hasEnded(epochSecond)) {
       return NONE;
     }
-    boolean due = epochSecond - count.epochSecond() >= (again ? DAY_SECONDS / 2 : learns ? LEARNING_STEP_SECONDS : STEP_SECONDS);
+    boolean due =
+        epochSecond - count.epochSecond()
+            >= (again ? DAY_SECONDS / 2 : learns ? LEARNING_STEP_SECONDS : STEP_SECONDS);
     return due
         ? new RestoredCount(
             new Count(

@@ -135,7 +135,11 @@ class ClientsViewTest {
   @CsvSource({"SURGE, 3", "RELEASE, 0.4"})
   void aRateLimiterDoesNotHideThem(Fault fault, double amount) {
     service.queue(4).sheds(true);
-    Run shop = scenario.with(RATE_LIMITED.of(300).at("5m"), fault.of(amount).at("20m")).start();
+    Run shop =
+        scenario
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 11)
+            .with(RATE_LIMITED.of(300).at("5m"), fault.of(amount).at("20m"))
+            .start();
 
     Timeline all = shop.play("30m");
     assertThat(100 - all.slo().served()).isCloseTo(100 - all.good(), withinPercentage(20));

@@ -1,14 +1,14 @@
 package io.productify.optimizer.simulation;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.simulation.fault.Fault;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -126,7 +126,15 @@ class InvariantsTest {
             text -> {
               Checkpoint saved = Checkpoint.read(text).part("replica");
               assertThat(saved.number("capacity", 0)).isPositive();
-              return text + Stream.of("capacity", "concurrency_limit", "highest_rate", "served_rate", "limit.rate").map(name -> "replica.%s %s\n".formatted(name, 10 * saved.number(name, 0))).collect(Collectors.joining());
+              return text
+                  + Stream.of(
+                          "capacity",
+                          "concurrency_limit",
+                          "highest_rate",
+                          "served_rate",
+                          "limit.rate")
+                      .map(name -> "replica.%s %s\n".formatted(name, 10 * saved.number(name, 0)))
+                      .collect(Collectors.joining());
             });
   }
 

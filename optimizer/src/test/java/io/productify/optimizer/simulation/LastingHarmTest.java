@@ -7,6 +7,7 @@ import static io.productify.optimizer.simulation.fault.Fault.OPTIMIZER_CRASH;
 import static io.productify.optimizer.simulation.fault.Fault.PROMETHEUS_AWAY;
 import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
 import static io.productify.optimizer.simulation.fault.Fault.RESTART;
+import static io.productify.optimizer.simulation.fault.Fault.SLOW_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.SLOW_SOLVER;
 import static io.productify.optimizer.simulation.fault.Fault.STORE_AWAY;
 import static io.productify.optimizer.simulation.fault.Fault.SURGE;
@@ -15,9 +16,11 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.headroom.SloStatus;
+import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,7 +147,10 @@ class LastingHarmTest {
 
   @Test
   void twoInstancesInTurnServeAndBookAsOneDoes() {
-    Scenario scenario = new Scenario().with(RELEASE.of(0.4).at("20m"));
+    Scenario scenario =
+        new Scenario()
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 12)
+            .with(RELEASE.of(0.4).at("20m"));
     Timeline one = scenario.start().play("40m");
     IntStream.range(1, 80).forEach(plan -> scenario.with(FAILOVER.once().at(30 * plan + "s")));
 
@@ -155,5 +161,88 @@ class LastingHarmTest {
         .isCloseTo(one.slo().windowRequests(), withinPercentage(1));
     assertThat(two.slo().measured().orElseThrow().lost())
         .isCloseTo(100 - two.good(), withinPercentage(15));
+  }
+
+  @Test
+  void aDependencyThatRecoversRestoresTheCapacityAtOnce() {
+    Run shop = new Scenario().start();
+    double before = shop.play("1h").capacity();
+
+    assertThat(shop.play("30m", SLOW_DEPENDENCY.of(0.25).lasting("30m")).capacity())
+        .isCloseTo(before / 2, withinPercentage(15));
+    assertThat(shop.play("4m").capacity()).isCloseTo(before, withinPercentage(15));
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.2, 1})
+  void aSlowdownThatHoldsNoWorkerBuysOnlyATrialAndItsEndCausesNoOutage(double seconds) {
+    ServiceProfile service = new ServiceProfile();
+    Run shop = new Scenario().service(service).start();
+    double usual = shop.play("2h").replicaHours();
+
+    service.awaits(seconds);
+    Timeline slow = shop.play("2h");
+    service.awaits(0);
+
+    assertThat(slow.replicaHours()).as("%s", slow).isLessThan(1.1 * usual);
+    assertThat(shop.play("3h").good()).isGreaterThan(99.9);
+  }
+
+  /** Those of two minutes end just as the replicas of a trial come. */
+  @ParameterizedTest
+  @CsvSource({
+    "FAILING_DEPENDENCY, 0.2, 1m",
+    "FAILING_DEPENDENCY, 0.2, 2m",
+    "FAILING_DEPENDENCY, 0.01, 2m",
+    "SLOW_DEPENDENCY, 1, 2m"
+  })
+  void coincidencesDoNotAddUp(Fault fault, double amount, String length) {
+    Scenario scenario = new Scenario();
+    double usual = scenario.start().play("6h").capacity();
+    IntStream.range(0, 17)
+        .forEach(i -> scenario.with(fault.of(amount).at(60 + 17 * i + "m").lasting(length)));
+
+    Timeline all = scenario.start().play("6h");
+
+    assertThat(all.capacity()).as("%s", all).isCloseTo(usual, withinPercentage(15));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 15, 30", "true, 3, 3"})
+  void aSurgeIsAnsweredInOneOrderWithinATypedRamp(boolean typed, int least, int most) {
+    Run shop =
+        (typed ? new Scenario().policy(Parameter.MAX_SCALE_UP, 3) : new Scenario())
+            .with(SURGE.of(4).at("1h"))
+            .start();
+    shop.play("1h");
+
+    assertThat(Stream.generate(shop::step).limit(4).mapToInt(Step::change).max().orElseThrow())
+        .isBetween(least, most);
+  }
+
+  @Test
+  void steadyErrorsKeepNoServiceAtAMaximumThatLeavesATrialNoRoom() {
+    Run shop = new Scenario().limits(2, 11).with(FAILING_DEPENDENCY.of(0.02).at("30m")).start();
+    shop.play("1h");
+
+    assertThat(shop.play("1h").counts()).allMatch(count -> count <= 9);
+  }
+
+  /**
+   * Requests then fail without waiting, so only a second look tells it from a failing dependency.
+   */
+  @Test
+  void aSmallerPoolIsLearnedAlsoAfterABlip() {
+    ServiceProfile service = new ServiceProfile().workers(20, 1).queue(0);
+    Run shop = new Scenario().service(service).start();
+    double before =
+        shop.play("2h", FAILING_DEPENDENCY.of(0.5).at("110m").lasting("30s")).capacity();
+
+    service.workers(10, 1);
+    shop.play("1h");
+
+    Timeline later = shop.play("4h");
+    assertThat(later.good()).as("%s", later).isGreaterThan(99.8);
+    assertThat(later.capacity()).isLessThan(0.6 * before);
   }
 }

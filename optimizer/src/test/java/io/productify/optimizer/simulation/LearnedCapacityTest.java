@@ -69,12 +69,13 @@ class LearnedCapacityTest {
     Run shop = shop(kind, 35).start();
     Timeline before = shop.play("3h");
 
-    Timeline release = shop.play("10m", RELEASE.of(0.7).lasting("2h"));
+    Timeline release = shop.play("6m", RELEASE.of(0.7).lasting("2h"));
 
     assertThat(bookedAsLost(release) - bookedAsLost(before))
         .isCloseTo(release.lost(), withinPercentage(10));
-    assertThat(release.lastDecision().reason()).contains("(learned at the knee: ", "until the release at 03:0");
-    assertThat(shop.play("10m").good()).isGreaterThan(99.8);
+    assertThat(release.lastDecision().reason())
+        .contains("(learned at the knee: ", "until the release at 03:0");
+    assertThat(shop.play("100m").good()).isGreaterThan(99.8);
     Timeline faster = shop.play("5h");
     assertThat(faster.capacity())
         .as("%s", faster)

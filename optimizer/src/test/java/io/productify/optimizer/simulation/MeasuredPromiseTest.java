@@ -72,8 +72,8 @@ class MeasuredPromiseTest {
 
   @Test
   void aTrialGoesOnAfterACrash() {
-    Run shop = scenario.with(RELEASE.of(0.5).at("10m")).start();
-    int tried = shop.play("11m").lastCount();
+    Run shop = scenario.with(RELEASE.of(0.5).at("15m")).start();
+    int tried = shop.play("16m").lastCount();
 
     Timeline after = shop.play("15s", OPTIMIZER_CRASH.once());
 

@@ -1,22 +1,23 @@
 package io.productify.optimizer.simulation;
 
+import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
+import static io.productify.optimizer.simulation.fault.Fault.FAILOVER;
 import static io.productify.optimizer.simulation.fault.Fault.FREE_REQUESTS;
 import static io.productify.optimizer.simulation.fault.Fault.FULL_CLUSTER;
-import static io.productify.optimizer.simulation.fault.Fault.RATE_LIMITED;
 import static io.productify.optimizer.simulation.fault.Fault.LATE_SCRAPES;
+import static io.productify.optimizer.simulation.fault.Fault.OPTIMIZER_CRASH;
+import static io.productify.optimizer.simulation.fault.Fault.PROMETHEUS_AWAY;
+import static io.productify.optimizer.simulation.fault.Fault.RATE_LIMITED;
+import static io.productify.optimizer.simulation.fault.Fault.REFUSED_ORDERS;
+import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
+import static io.productify.optimizer.simulation.fault.Fault.REPLICA_CRASH;
+import static io.productify.optimizer.simulation.fault.Fault.RESTART;
+import static io.productify.optimizer.simulation.fault.Fault.SCAN;
+import static io.productify.optimizer.simulation.fault.Fault.SLOW_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.SLOW_SOLVER;
 import static io.productify.optimizer.simulation.fault.Fault.STORE_AWAY;
 import static io.productify.optimizer.simulation.fault.Fault.SURGE;
-import static io.productify.optimizer.simulation.fault.Fault.SLOW_DEPENDENCY;
-import static io.productify.optimizer.simulation.fault.Fault.PROMETHEUS_AWAY;
-import static io.productify.optimizer.simulation.fault.Fault.REPLICA_CRASH;
-import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
-import static io.productify.optimizer.simulation.fault.Fault.RESTART;
-import static io.productify.optimizer.simulation.fault.Fault.SCAN;
-import static io.productify.optimizer.simulation.fault.Fault.FAILOVER;
-import static io.productify.optimizer.simulation.fault.Fault.OPTIMIZER_CRASH;
-import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
-import static io.productify.optimizer.simulation.fault.Fault.REFUSED_ORDERS;
+
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;

@@ -1,9 +1,9 @@
 package io.productify.optimizer.state;
 
-import io.productify.optimizer.headroom.Checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
@@ -156,7 +156,9 @@ class ApplicationRegistryTest {
             OptionalInt.empty(),
             Optional.of(
                 new StateChanges.Counted(
-                    blank, blank.exchange(Checkpoint.read("replica.capacity 12")), Optional.empty()))),
+                    blank,
+                    blank.exchange(Checkpoint.read("replica.capacity 12")),
+                    Optional.empty()))),
         NOW);
     states.saveAll();
 

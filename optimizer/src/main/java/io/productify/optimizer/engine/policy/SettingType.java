@@ -22,7 +22,7 @@ public final class SettingType {
       Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
 
   private static final Pattern PERCENTAGE = Pattern.compile("\\d{1,3}(\\.\\d{1,6})?%");
-private static final int MOST = 1_000_000_000;
+  private static final int MOST = 1_000_000_000;
 
   /** The type of a threshold in percent. */
   static final SettingType PERCENT = positiveBelow(100).inPercent();
@@ -175,13 +175,18 @@ private static final int MOST = 1_000_000_000;
   }
 
   /** Returns this type of a count, or else of a text such as {@code 50%}. */
-public SettingType orPercentage() {
-  return new SettingType(legal + ", or a percentage such as 50% below 1000%", schema,
-    value -> value instanceof String text && PERCENTAGE.matcher(text).matches() ? Optional.of(value) : typed.apply(value),
-    text -> text.contains("%") ? text.strip().replace(" %", "%") : fromText.apply(text));
-}
+  public SettingType orPercentage() {
+    return new SettingType(
+        legal + ", or a percentage such as 50% below 1000%",
+        schema,
+        value ->
+            value instanceof String text && PERCENTAGE.matcher(text).matches()
+                ? Optional.of(value)
+                : typed.apply(value),
+        text -> text.contains("%") ? text.strip().replace(" %", "%") : fromText.apply(text));
+  }
 
-/** Returns the type of true or false, as {@code Boolean}. */
+  /** Returns the type of true or false, as {@code Boolean}. */
   public static SettingType flag() {
     return new SettingType(
         "true or false",

@@ -42,9 +42,12 @@ final class Clients {
   private double sent;
   private double lost;
 
-  void ended(Request request, End end, double at) { ended(request, end, at, at - request.sentAt()); }
+  void ended(Request request, End end, double at) {
+    ended(request, end, at, at - request.sentAt());
+  }
 
-void ended(Request request, End end, double at, double responseSeconds) { count(end == End.SHED ? 0 : 1, responseSeconds);
+  void ended(Request request, End end, double at, double responseSeconds) {
+    count(end == End.SHED ? 0 : 1, responseSeconds);
     refused += end == End.SHED ? 1 : 0;
     abandoned += end == End.LEFT || end == End.TIMED_OUT ? 1 : 0;
     failed += end == End.FAILED || end == End.REFUSED ? 1 : 0;

@@ -10,7 +10,8 @@ import java.util.PriorityQueue;
  */
 final class Replica {
 
-  private record InProgress(Request request, double timedFrom, double doneAt) implements Comparable<InProgress> {
+  private record InProgress(Request request, double timedFrom, double doneAt)
+      implements Comparable<InProgress> {
     @Override
     public int compareTo(InProgress other) {
       return Double.compare(doneAt, other.doneAt);
@@ -43,7 +44,11 @@ final class Replica {
   }
 
   private void begin(Request request, double now) {
-    inProgress.add(new InProgress(request, profile.hidesWaiting ? now : request.sentAt(), work.doneAt(now, now - readyAt)));
+    inProgress.add(
+        new InProgress(
+            request,
+            profile.hidesWaiting ? now : request.sentAt(),
+            work.doneAt(now, now - readyAt)));
   }
 
   private double deadline(Request request) {
@@ -57,7 +62,11 @@ final class Replica {
       if (done.doneAt() > deadline(done.request())) {
         clients.ended(done.request(), End.TIMED_OUT, deadline(done.request()));
       } else {
-        clients.ended(done.request(), work.end(), done.doneAt(), done.doneAt() - done.timedFrom() + profile.waitSeconds);
+        clients.ended(
+            done.request(),
+            work.end(),
+            done.doneAt(),
+            done.doneAt() - done.timedFrom() + profile.waitSeconds);
       }
       expire(done.doneAt());
       if (!queue.isEmpty()) {

@@ -20,7 +20,9 @@ public final class ServiceProfile {
   double timeoutSeconds = 5;
   int retries;
   boolean sheds;
-  double leavingShare; double waitSeconds; boolean hidesWaiting;
+  double leavingShare;
+  double waitSeconds;
+  boolean hidesWaiting;
 
   /** Sets the workers of a replica, and the mean time for which a request holds one. */
   public ServiceProfile workers(int count, double seconds) {
@@ -36,12 +38,18 @@ public final class ServiceProfile {
   }
 
   /** Sets a further time of each request in which it holds no worker, as in an event loop. */
-public ServiceProfile awaits(double seconds) { waitSeconds = seconds; return this; }
+  public ServiceProfile awaits(double seconds) {
+    waitSeconds = seconds;
+    return this;
+  }
 
-/** Leaves the time in the queue out of the response times, as an application's own metrics do. */
-public ServiceProfile hidesWaiting() { hidesWaiting = true; return this; }
+  /** Leaves the time in the queue out of the response times, as an application's own metrics do. */
+  public ServiceProfile hidesWaiting() {
+    hidesWaiting = true;
+    return this;
+  }
 
-/** Sets the places in a replica's queue. Further requests get a 503. */
+  /** Sets the places in a replica's queue. Further requests get a 503. */
   public ServiceProfile queue(int places) {
     queue = places;
     return this;

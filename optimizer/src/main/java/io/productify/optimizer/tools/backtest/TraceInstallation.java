@@ -52,7 +52,8 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
 
   private String guess(double share) {
     Checkpoint state = new Checkpoint();
-    state.number("replica.capacity", share * played.requestsPerSecondPerReplica()); state.flag("replica.recalled", true);
+    state.number("replica.capacity", share * played.requestsPerSecondPerReplica());
+    state.flag("replica.recalled", true);
     return state.text();
   }
 

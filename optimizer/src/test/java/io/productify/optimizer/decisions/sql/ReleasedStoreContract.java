@@ -148,7 +148,13 @@ abstract class ReleasedStoreContract {
     assertThat(first.capacity().orElseThrow().requestsPerSecond()).isCloseTo(74.15, within(0.01));
     assertThat(first.parameters().startupDelaySteps() * first.stepSeconds()).isEqualTo(120);
     assertThat(savedAgain(migrated).lines())
-        .containsAll(migrated.lines().filter(line -> !line.contains("startup_seconds")).toList());
+        .containsAll(
+            migrated
+                .lines()
+                .filter(
+                    line ->
+                        !line.matches("replica\\.(startup_seconds|probe_loss|background|trial).*"))
+                .toList());
   }
 
   private static String savedAgain(String document) {
