@@ -241,7 +241,7 @@ public final class CapacityLearner {
       drop = new Capacity.Drop(shortage.first().endEpochSecond(), before, conditions.released());
       curve.clear();
     }
-    if (!wasShort || model.isInOutage() || model.isHeld()) {
+    if (!wasShort || shortage.relief().failedShare() > Unloaded.OUTAGE || model.isHeld()) {
       return 0;
     }
     // A shortage that the capacity now explains is no reason to doubt the next.
@@ -281,7 +281,7 @@ public final class CapacityLearner {
             && !model.limit().holds(now.epochSecond());
     probe =
         allowed
-            ? probe.next(now, served, model, conditions.objective().ceiling())
+            ? probe.next(now, served, model, conditions.objective())
             : probe.ended(now.epochSecond());
     return probe.replicas();
   }

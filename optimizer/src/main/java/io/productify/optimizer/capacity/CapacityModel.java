@@ -49,7 +49,7 @@ final class CapacityModel {
   /** The capacity before a shortage that may have been a coincidence; 0 once that is settled. */
   private double doubtedCapacity;
 
-  /** Since when far more requests fail at any load than before; 0 if they do not. */
+  /** The beginning of an outage; 0 without one. */
   private long outageEpochSecond;
 
   CapacityModel copy() {
@@ -144,9 +144,14 @@ final class CapacityModel {
     return 1 / (2 + 2 * (stretch - 1) / STEP);
   }
 
-  /** Returns the highest rate that a probe may lead to. */
-  double probedRate() {
-    double rate = proven() * (1 + room());
+  /**
+   * Returns the highest rate that a probe may lead to. It ends at the knee, unless a latency allows
+   * more.
+   */
+  double probedRate(Objective objective) {
+    double nearKnee =
+        objective.latency().isPresent() ? 0 : Math.pow((stretch - 1) / (Unloaded.KNEE - 1), 2);
+    double rate = proven() * (1 + room() * (1 - nearKnee));
     return limit.isKnown()
         ? Math.min(rate, limit.rate() * (1 + room() / 2))
         : Math.max(rate, Slowness.MIN_IN_PROGRESS / unloaded.responseSeconds());
@@ -172,12 +177,14 @@ final class CapacityModel {
         window.rate(),
         conditions);
     Unloaded reference = unloaded(conditions.objective());
-    if (isInOutage() || reference.isUndecided(window)) {
+    if (isInOutage() || window.mostlyFails() || reference.isUndecided(window)) {
       return;
     }
     boolean near = window.rate() * (1 + STEP) >= proven();
     if (reference.isHealthy(window) && (near || !(light || limit.isKnown()))) {
-      stretch += (Math.max(1, reference.stretch(window)) - stretch) * (near ? 0.5 : STEP);
+      stretch +=
+          (Math.max(1, reference.stretch(window)) - stretch)
+              * (near && reference.stretch(window) > stretch ? 1 : near ? 0.5 : STEP);
     }
     if (!reference.isHealthy(window)) {
       exceeded(window);
@@ -250,9 +257,7 @@ final class CapacityModel {
     Unloaded old = unloaded(conditions.objective());
     Unloaded best = new Unloaded(relief, conditions.objective());
     double before = proven();
-    if (outageEpochSecond == 0
-        && unloaded.requests() > 0
-        && relief.failedShare() - unloaded.failedShare() > Unloaded.OUTAGE) {
+    if (outageEpochSecond == 0 && old.isOutage(relief)) {
       outageEpochSecond = relief.endEpochSecond();
     }
     measure(old.afterTrial(harms.get(0), relief, before), relief.rate(), conditions);
@@ -266,7 +271,7 @@ final class CapacityModel {
         Math.min(
             before,
             harms.stream()
-                .filter(wasShort.negate())
+                .filter(harm -> conditions.seesHarm() && !wasShort.test(harm))
                 .mapToDouble(Sample::rate)
                 .reduce(relief.rate(), Math::max));
     if (enough > proven()) {
@@ -349,12 +354,12 @@ final class CapacityModel {
 
   /** Tells whether so many requests have begun to fail that the others prove nothing. */
   boolean isInOutage() {
-    return outageEpochSecond > 0 || unloaded.failedShare() > 1 - unloaded.failedShare();
+    return outageEpochSecond > 0;
   }
 
   /**
    * Forgets errors that break the promise, so that they get another trial: after a day, and in an
-   * outage after 1, 2, 4 hours.
+   * outage after one hour, then after eight.
    */
   void expire(long epochSecond, Objective objective) {
     doubtedCapacity =
@@ -363,12 +368,15 @@ final class CapacityModel {
             ? 0
             : doubtedCapacity;
     long day = Duration.ofDays(1).toSeconds();
-    outageEpochSecond = Math.abs(epochSecond - outageEpochSecond) > day ? 0 : outageEpochSecond;
+    outageEpochSecond =
+        Math.abs(epochSecond - outageEpochSecond) > day && !unloaded.mostlyFails()
+            ? 0
+            : outageEpochSecond;
     long lifetime =
         isInOutage()
             ? Math.max(
                 Duration.ofHours(1).toSeconds(),
-                outageEpochSecond > 0 ? unloaded.endEpochSecond() - outageEpochSecond : 0)
+                Math.min(day, Limit.BACKOFF * (unloaded.endEpochSecond() - outageEpochSecond)))
             : day;
     if (unloaded.badShare(objective) > objective.allowed()
         && Math.abs(epochSecond - unloaded.endEpochSecond()) > lifetime) {

@@ -13,7 +13,7 @@ record Limit(double rate, long sinceEpochSecond, long holdSeconds) {
   static final Limit NONE = new Limit(0, 0, 0);
 
   /** A coincidence holds for ten minutes, and a limit that was found four times for a day. */
-  private static final int BACKOFF = 8;
+  static final int BACKOFF = 8;
 
   boolean isKnown() {
     return rate > 0;

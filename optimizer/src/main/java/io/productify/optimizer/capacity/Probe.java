@@ -37,9 +37,9 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
    *
    * @param served the healthy window that has just ended, if there is one
    */
-  Probe next(Situation now, Optional<Sample> served, CapacityModel model, double ceiling) {
+  Probe next(Situation now, Optional<Sample> served, CapacityModel model, Objective objective) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
-    double rate = Math.min(ceiling, model.probedRate());
+    double rate = Math.min(objective.ceiling(), model.probedRate(objective));
     int fewest = (int) Math.max(Math.max(1, now.lowest), Math.ceil(now.peak / rate) + now.spare);
     if (replicas > 0
         && (age > 2 * Trial.DEADLINE_SECONDS || now.load > (1 + CapacityModel.STEP) * peak)) {
@@ -53,6 +53,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
       return this;
     }
     double load = Math.min(now.peak, served.get().rate() * served.get().replicas());
+    int proven = (int) Math.ceil(now.peak / model.proven()) + now.spare;
     int step = (int) Math.ceil(Math.min(CapacityModel.STEP, model.room() / 4) * now.running);
     return fewest < now.running
             && load / fewest
@@ -60,7 +61,8 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
                     * Math.min(
                         model.capacity(),
                         (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven())
-        ? new Probe(Math.max(fewest, now.running - step), now.epochSecond, now.peak)
+        ? new Probe(
+            Math.max(fewest, Math.min(proven, now.running - step)), now.epochSecond, now.peak)
         : ended(now.epochSecond);
   }
 

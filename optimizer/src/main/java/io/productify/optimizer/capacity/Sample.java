@@ -28,6 +28,10 @@ public record Sample(
     return rate * responseSeconds;
   }
 
+  boolean mostlyFails() {
+    return failedShare > 1 - failedShare;
+  }
+
   /** Returns the share of bad requests, in the unit of an objective. */
   double badShare(Objective objective) {
     return Math.min(1, failedShare + objective.slowWeight() * slowShare);

@@ -151,4 +151,16 @@ record Unloaded(Sample seen, Objective objective) {
     return (sameErrors || fails(relief, 0) ? errors : seen)
         .with(0, light ? relief.responseSeconds() : seconds());
   }
+
+  /**
+   * Tells whether most requests fail, or many more than before and with other work, as their time
+   * shows.
+   */
+  boolean isOutage(Sample relief) {
+    double more = relief.failedShare() - seen.failedShare();
+    return relief.mostlyFails()
+        || (seen.requests() > 0
+            && more > OUTAGE
+            && Math.abs(relief.responseSeconds() / seconds() - 1) > more / 2);
+  }
 }

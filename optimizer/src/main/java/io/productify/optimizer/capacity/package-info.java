@@ -1,5 +1,5 @@
 /**
- * Learns what one replica serves and how long it takes to start. Start at {@code CapacityLearner}.
+ * Learns what one replica serves and how long it takes to start. Start at {@code CapacityModel}.
  */
 @NullMarked
 package io.productify.optimizer.capacity;

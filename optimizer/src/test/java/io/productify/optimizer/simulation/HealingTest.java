@@ -101,13 +101,20 @@ class HealingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.003, 0s", "0.003, 1h", "0.03, 1h", "0.3, 0s", "1, 1h"})
-  void soTheyDoForASingleServiceWheneverTheyBegin(double share, String begin) {
-    Scenario scenario = new Scenario().service(new ServiceProfile().workers(4, 1).timeout(20));
-    double without = scenario.start().play("5h").replicaHours();
+  @CsvSource({"0.003, false", "0.003, true", "0.03, true", "0.3, false", "1, true"})
+  void soTheyDoForASingleServiceWheneverTheyBegin(double share, boolean later) {
+    ServiceProfile service = new ServiceProfile().workers(4, 1).timeout(20);
+    Scenario scenario = new Scenario().service(service);
+    double without = scenario.start().play("8h").replicaHours();
+
+    service.alwaysFails(later ? 0 : share);
 
     assertThat(
-            scenario.with(FAILING_DEPENDENCY.of(share).at(begin)).start().play("5h").replicaHours())
+            scenario
+                .with(FAILING_DEPENDENCY.of(later ? share : 0).at("1h"))
+                .start()
+                .play("8h")
+                .replicaHours())
         .isCloseTo(without, withinPercentage(5));
   }
 

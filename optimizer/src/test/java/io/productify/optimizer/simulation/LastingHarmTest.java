@@ -245,4 +245,26 @@ class LastingHarmTest {
     assertThat(later.good()).as("%s", later).isGreaterThan(99.8);
     assertThat(later.capacity()).isLessThan(0.6 * before);
   }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.1, 0.4, 0.9})
+  void requestsThatFailWithoutWorkProveNoCapacity(double share) {
+    Run shop = new Scenario().service(new ServiceProfile().failsFast()).start();
+    double before = shop.play("1h").capacity();
+
+    assertThat(shop.play("4h", FAILING_DEPENDENCY.of(share).lasting("4h")).capacity())
+        .isCloseTo(before, withinPercentage(5));
+    assertThat(shop.play("1h").good()).isGreaterThan(99.9);
+  }
+
+  @Test
+  void aSavedCapacityThatIsFarTooLowIsOnlyAStartingPoint() {
+    Run shop = new Scenario().earlierCount(60).start();
+    shop.installation()
+        .store()
+        .edit(shop.installation().target(), none -> "replica.capacity 1.8\nreplica.recalled 1\n");
+
+    assertThat(shop.play("30s").capacity()).isCloseTo(1.8, within(0.01));
+    assertThat(shop.play("2h").lastCount()).isBetween(7, 9);
+  }
 }

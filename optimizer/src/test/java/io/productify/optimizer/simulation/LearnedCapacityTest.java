@@ -84,8 +84,8 @@ class LearnedCapacityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"POOL, 0.5", "SINGLE, 1", "SHEDDING, 0.1"})
-  void aFailingDependencyGetsOneTrialAnHourAndLosesNothingForLackOfReplicas(
+  @CsvSource({"POOL, 0.6", "SINGLE, 1", "SHEDDING, 0.9"})
+  void aFailingDependencyGetsAnotherTrialAfterAnHourAndLosesNothingForLackOfReplicas(
       ReplicaKind kind, double fails) {
     Run shop = shop(kind, 35).start();
     Timeline before = shop.play("3h");

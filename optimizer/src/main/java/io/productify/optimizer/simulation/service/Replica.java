@@ -34,7 +34,9 @@ final class Replica {
 
   void accept(Request request) {
     advanceTo(request.sentAt());
-    if (inProgress.size() < profile.workers) {
+    if (work.failsAtOnce()) {
+      clients.ended(request, End.FAILED, request.sentAt());
+    } else if (inProgress.size() < profile.workers) {
       begin(request, request.sentAt());
     } else if (queue.size() < profile.queue) {
       queue.add(request);

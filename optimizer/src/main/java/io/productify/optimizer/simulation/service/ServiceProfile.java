@@ -23,6 +23,7 @@ public final class ServiceProfile {
   double leavingShare;
   double waitSeconds;
   boolean hidesWaiting;
+  boolean failsFast;
 
   /** Sets the workers of a replica, and the mean time for which a request holds one. */
   public ServiceProfile workers(int count, double seconds) {
@@ -46,6 +47,12 @@ public final class ServiceProfile {
   /** Leaves the time in the queue out of the response times, as an application's own metrics do. */
   public ServiceProfile hidesWaiting() {
     hidesWaiting = true;
+    return this;
+  }
+
+  /** Lets a request that gets a 500 take no work. */
+  public ServiceProfile failsFast() {
+    failsFast = true;
     return this;
   }
 

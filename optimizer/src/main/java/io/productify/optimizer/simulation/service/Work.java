@@ -52,11 +52,16 @@ final class Work {
     return sharedFreeAt + stallSeconds + seconds;
   }
 
+  boolean failsAtOnce() {
+    return profile.failsFast && random.nextDouble() < failing;
+  }
+
   Clients.End end() {
     double drawn = random.nextDouble();
-    return drawn < failing
+    double afterWork = profile.failsFast ? 0 : failing;
+    return drawn < afterWork
         ? Clients.End.FAILED
-        : drawn < failing + profile.leavingShare ? Clients.End.LEFT : Clients.End.ANSWERED;
+        : drawn < afterWork + profile.leavingShare ? Clients.End.LEFT : Clients.End.ANSWERED;
   }
 
   double spentSeconds() {
