@@ -169,7 +169,7 @@ final class CapacityModel {
 
   /** Learns from some minutes without a shortage. */
   void observe(Sample window, Conditions conditions) {
-    long now = window.endEpochSecond();
+
     boolean light = window.rate() <= Trial.RELIEF * proven() && !isFull(window);
     outageEpochSecond = window.failedShare() > Unloaded.OUTAGE ? outageEpochSecond : 0;
     measure(
@@ -180,30 +180,35 @@ final class CapacityModel {
     if (isInOutage() || window.mostlyFails() || reference.isUndecided(window)) {
       return;
     }
-    boolean near = window.rate() * (1 + STEP) >= proven();
-    if (reference.isHealthy(window) && (near || !(light || limit.isKnown()))) {
-      stretch +=
-          (Math.max(1, reference.stretch(window)) - stretch)
-              * (near && reference.stretch(window) > stretch ? 1 : near ? 0.5 : STEP);
-    }
     if (!reference.isHealthy(window)) {
       exceeded(window);
-    } else {
-      if (window.rate() > limit.rate() * (limit.holds(now) ? 1 + STEP : SAME)
-          || concurrencyLimit * Trial.RELIEVED > limit.rate() * reference.seconds()) {
-        limit = Limit.NONE;
-      }
-      double rate =
-          Math.min(
-              window.rate(),
-              limit.holds(now) ? limit.rate() / SAME : conditions.objective().ceiling());
-      servedRate = Math.max(servedRate, rate);
-      if (rate > proven() && conditions.seesHarm()) {
-        prove(rate, now);
-      }
-      if (!limit.isKnown() && conditions.mayProbe()) {
-        capacity = Math.max(capacity, rate * (1 + Math.min(STEP, room() / 2)));
-      }
+      return;
+    }
+    double change = Math.max(1, reference.stretch(window)) - stretch;
+    if (window.rate() * (1 + STEP) >= proven()) {
+      stretch += change > 0 ? change : change / 2;
+    } else if (!light && !limit.isKnown()) {
+      // Otherwise one slow window would end the probes for good.
+      stretch += STEP * change;
+    }
+    served(window.rate(), window.endEpochSecond(), conditions);
+  }
+
+  /** Learns from a healthy rate. A limit ends when it was passed, or responses are much faster. */
+  private void served(double healthyRate, long now, Conditions conditions) {
+    if (healthyRate > limit.rate() * (limit.holds(now) ? 1 + STEP : SAME)
+        || concurrencyLimit * Trial.RELIEVED > limit.rate() * unloaded.responseSeconds()) {
+      limit = Limit.NONE;
+    }
+    double rate =
+        Math.min(
+            healthyRate, limit.holds(now) ? limit.rate() / SAME : conditions.objective().ceiling());
+    servedRate = Math.max(servedRate, rate);
+    if (rate > proven() && conditions.seesHarm()) {
+      prove(rate, now);
+    }
+    if (!limit.isKnown() && conditions.mayProbe()) {
+      capacity = Math.max(capacity, rate * (1 + Math.min(STEP, room() / 2)));
     }
   }
 
@@ -238,6 +243,7 @@ final class CapacityModel {
   void exceeded(Sample sample) {
     if (sample.rate() > proven() && sample.rate() * Trial.RELIEF < proven()) {
       limit = limit.foundAgain(sample.rate(), sample.endEpochSecond());
+      concurrencyLimit = proven() * unloaded.responseSeconds();
       capacity = capacity * Trial.RELIEVED < proven() ? Math.min(capacity, halfway()) : capacity;
     }
   }
@@ -266,7 +272,8 @@ final class CapacityModel {
             harm.rate() > SAME * relief.rate()
                 && (relief.replicas() > harm.replicas() || harm.rate() > servedRate)
                 && (best.isBetterThan(harm)
-                    || unloaded(conditions.objective()).waits(harm, Unloaded.KNEE));
+                    || unloaded(conditions.objective())
+                        .waits(harm, isInOutage() ? Slowness.FACTOR : Unloaded.KNEE));
     double enough =
         Math.min(
             before,
@@ -311,10 +318,9 @@ final class CapacityModel {
       prove(contradicts ? byLittle : Math.min(byLittle, Math.max(knee, served)), epochSecond);
       capacity = contradicts ? doubtedCapacity : proven();
       limit =
-          (contradicts
-                  ? Limit.NONE
-                  : new Limit(0, 0, Math.max(Trial.DEADLINE_SECONDS, limit.holdSeconds())))
-              .foundAgain(harm.rate(), epochSecond);
+          contradicts
+              ? Limit.NONE.foundAgain(harm.rate(), epochSecond)
+              : limit.confirmed(harm.rate(), epochSecond);
     } else if (harm.rate() > (1 + STEP) * byLittle
         && Math.max(knee, served) > Trial.RELIEVED * byLittle) {
       capacity = Math.min(capacity, (slower ? 1 : 1 + STEP) * byLittle);

@@ -35,6 +35,12 @@ record Limit(double rate, long sinceEpochSecond, long holdSeconds) {
                 Math.min(Duration.ofDays(1).toSeconds(), BACKOFF * holdSeconds)));
   }
 
+  /** Returns the limit after a second shortage, which counts also while the first holds. */
+  Limit confirmed(double harmfulRate, long epochSecond) {
+    return new Limit(0, 0, Math.max(Trial.DEADLINE_SECONDS, holdSeconds))
+        .foundAgain(harmfulRate, epochSecond);
+  }
+
   Limit exchange(Checkpoint state) {
     return new Limit(
         state.number("rate", rate),
