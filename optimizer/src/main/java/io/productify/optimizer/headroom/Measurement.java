@@ -11,12 +11,14 @@ import java.util.function.DoubleUnaryOperator;
  * @param backfill the outcomes of an earlier span that nobody has booked
  * @param badShare share of a step's requests that is bad for lack of replicas, by the load divided
  *     by the capacity; empty if only the load above the capacity is
+ * @param atKnee whether the capacity is learned without a typed one, which may have no margin
  * @param latency the second objective
  */
 public record Measurement(
     Optional<Requests> requests,
     Optional<Requests> backfill,
     Optional<DoubleUnaryOperator> badShare,
+    boolean atKnee,
     Optional<LatencyObjective> latency) {
 
   /**

@@ -42,7 +42,7 @@ final class RequiredCapacity {
 
   /** Adds a generous headroom, because too little load is known to trust a rule. */
   void whileLearning() {
-    boolean learned = task.measured().flatMap(Measurement::badShare).isPresent();
+    boolean learned = task.measured().filter(Measurement::atKnee).isPresent();
     double guess =
         StabilizationWindow.ofLoad(learned ? byMinutes(task.window()) : task.window())
             / (learned ? Measurement.LEARNING_UTILIZATION : LEARNING_UTILIZATION);

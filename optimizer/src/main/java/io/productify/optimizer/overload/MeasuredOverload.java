@@ -209,6 +209,7 @@ final class MeasuredOverload {
             .flatMap(Outcomes::backfill)
             .flatMap(read -> piece.map(span -> requests.backfill(read, span))),
         capacity.map(Capacity::badShare),
+        learns && Double.isInfinite(signals.capacity()),
         conditions.objective().latency());
   }
 

@@ -137,7 +137,7 @@ class ClientsViewTest {
     service.queue(4).sheds(true);
     Run shop =
         scenario
-            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 11)
+            .limits(11, 100)
             .with(RATE_LIMITED.of(300).at("5m"), fault.of(amount).at("20m"))
             .start();
 

@@ -77,7 +77,7 @@ class BacktestTest {
   void onReplicasThatQueueALearnedCapacityKeepsMoreRequestsGoodThanTheThroughput()
       throws IOException {
     String play =
-        "--capacity 10 --service-level 99.9 --baseline hpa --json --replica single --release 20%:0.7 --dependency-failure 60m:10m";
+        "--capacity 10 --service-level 99.9 --baseline hpa --json --replica single --release 20%:0.5 --dependency-failure 60m:10m";
     JsonNode typed = JSON.readTree(backtest(play).out()).at("/traces/0/autoscalers");
     JsonNode learned =
         JSON.readTree(backtest(play + " --learn-capacity").out()).at("/traces/0/autoscalers");
