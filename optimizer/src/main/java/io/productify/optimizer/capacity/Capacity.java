@@ -1,5 +1,6 @@
 package io.productify.optimizer.capacity;
 
+import io.productify.optimizer.metrics.Slowness;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -40,8 +41,8 @@ public record Capacity(
     /** Returns the response time at the knee. */
     public double kneeSeconds() {
       return provenRate > 0
-          ? Unloaded.inProgress(concurrencyLimit(), Unloaded.KNEE) / provenRate
-          : Unloaded.KNEE * unloadedSeconds;
+          ? Knee.inProgress(concurrencyLimit(), Slowness.KNEE) / provenRate
+          : Slowness.KNEE * unloadedSeconds;
     }
   }
 

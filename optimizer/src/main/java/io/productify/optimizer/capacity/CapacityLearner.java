@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Sorts samples into evidence for the {@link CapacityModel}, and runs its experiments.
@@ -31,10 +30,9 @@ public final class CapacityLearner {
   private Shortage shortage = Shortage.NONE;
   private Probe probe = Probe.NONE;
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
-  private Sample window = Sample.NONE;
 
-  /** The newest samples, for as long as they are unhealthy together. */
-  private Sample suspect = Sample.NONE;
+  /** The samples since the last lesson. */
+  private Sample window = Sample.NONE;
 
   /** The latency and the weight of a slow request that the model has learned with. */
   private double latencySeconds;
@@ -52,7 +50,6 @@ public final class CapacityLearner {
     copy.probe = probe;
     copy.drop = drop;
     copy.window = window;
-    copy.suspect = suspect;
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
     return copy;
@@ -131,123 +128,119 @@ public final class CapacityLearner {
    */
   public double observe(Sample sample, ServingReplicas.Turnover turnover, Conditions conditions) {
     begin(sample.rate(), conditions, sample.endEpochSecond());
-    Unloaded unloaded = model.unloaded(conditions.objective());
+    Knee knee = model.unloaded().knee(conditions.objective());
     if (shortage.isOpen()) {
-      shortage = shortage.after(sample, model, conditions);
+      shortage = shortage.after(sample, knee, conditions.patienceSeconds());
       return shortage.isOpen() ? 0 : conclude(conditions);
     }
-    Sample sure =
-        turnover.excusing(
-            unloaded.stretch(sample) > Slowness.FACTOR
-                ? sample.with(0, Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
-                : sample);
-    Sample pooled = suspect.plus(sure);
-    suspect =
-        unloaded.isHealthy(pooled)
-                || (unloaded.isHealthy(sure) && unloaded.isHarmed(pooled))
-                || pooled.seconds() > Duration.ofHours(1).toSeconds()
-            ? Sample.NONE
-            : pooled;
-    Optional<Sample> harm =
-        Stream.of(sure, pooled)
-            .filter(each -> !unloaded.isHealthy(sure) && unloaded.isHarmed(each))
-            .findFirst();
     if (model.limit().isKnown()) {
       curve.fit(
           sample.rate() / model.capacity(),
-          unloaded.lost(sample) / sample.requests(),
+          knee.lost(sample) / sample.requests(),
           conditions.objective());
     }
-    if (harm.isPresent()) {
-      return suffer(
-          harm.get().equals(sure) ? sample : harm.get(), unloaded.lost(sample), conditions);
+    // Closing streams add their lifetime to the response time.
+    Sample sure =
+        turnover.excusing(
+            knee.stretch(sample) > Slowness.FACTOR
+                ? sample.in(Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
+                : sample);
+    boolean excused =
+        (!sure.equals(sample) && !knee.isHealthy(sample))
+            || (turnover.started() > CapacityModel.STEP
+                && knee.stretch(sample) > 1 + CapacityModel.STEP);
+    if (knee.isHarmed(sure)) {
+      window = knee.isHarmed(window) ? window.plus(sample) : sample;
+      return suffer(sample, knee.lost(sample), conditions);
     }
-    boolean cold =
-        turnover.started() > CapacityModel.STEP
-            && unloaded.stretch(sample) > 1 + CapacityModel.STEP;
-    if (!cold && (unloaded.isHealthy(sample) || sure.equals(sample))) {
-      curve.add(sample, unloaded.excess(sample), model.capacity());
-      collect(sample, conditions);
-    } else {
-      window = Sample.NONE;
+    boolean anew =
+        knee.isHarmed(window) || (probe.replicas() > 0 && sample.replicas() < window.replicas());
+    window = excused ? Sample.NONE : anew ? sample : window.plus(sample);
+    if (!excused && !knee.isHealthy(sample) && knee.isHarmed(window)) {
+      return suffer(window, knee.lost(sample), conditions);
     }
-    return sample.rate() > Trial.RELIEF * model.proven() ? unloaded.lost(sample) : 0;
+    if (!excused) {
+      curve.add(sample, knee.excess(sample), model.capacity());
+      learnFromWindow(conditions);
+    }
+    return sample.rate() > Trial.RELIEF * model.proven() ? knee.lost(sample) : 0;
   }
 
-  private void collect(Sample sample, Conditions conditions) {
-    window =
-        probe.replicas() > 0 && sample.replicas() < window.replicas()
-            ? sample
-            : window.plus(sample);
-    if (window.seconds()
-        >= (window.requests() < conditions.objective().proofRequests()
-                || (model.unloaded(conditions.objective()).isUndecided(window)
-                    && model.unloaded(conditions.objective()).seen().requests() > 0)
-            ? Trial.DEADLINE_SECONDS
-            : 2 * Conditions.SETTLING_SECONDS)) {
-      model.observe(window, conditions);
-      served = Optional.of(window).filter(model.unloaded(conditions.objective())::isHealthy);
-      probe = served.isPresent() ? probe : probe.ended(window.endEpochSecond());
+  /** A window that is neither healthy nor explained by its rate grows, until it shows a harm. */
+  private void learnFromWindow(Conditions conditions) {
+    Objective objective = conditions.objective();
+    boolean proves = window.requests() >= objective.proofRequests();
+    if (window.seconds() < (proves ? 2 * Conditions.SETTLING_SECONDS : Trial.DEADLINE_SECONDS)) {
+      return;
+    }
+    CapacityModel taught = model.copy();
+    taught.observe(window, conditions);
+    Knee knee = taught.unloaded().knee(objective);
+    served = Optional.of(window).filter(knee::isHealthy);
+    probe = knee.isPassed(window) ? probe.ended(window.endEpochSecond()) : probe;
+    if (served.isPresent()
+        || taught.capacity() < model.capacity()
+        || !taught.limit().equals(model.limit())
+        || window.seconds() > Duration.ofHours(1).toSeconds()) {
+      model = taught;
       window = Sample.NONE;
     }
   }
 
   /**
-   * Starts a trial, unless the plan will end the harm. The same errors of replicas that have room
-   * get one an hour, unless they now last.
+   * Starts a trial, unless the plan will end the harm. After another trial, errors of replicas that
+   * have room must last to get one.
    */
   private double suffer(Sample harm, double lost, Conditions conditions) {
-    Unloaded unloaded = model.unloaded(conditions.objective());
+    Knee knee = model.unloaded().knee(conditions.objective());
     long now = harm.endEpochSecond();
     probe = probe.ended(now);
-    window = Sample.NONE;
-    boolean slight =
-        unloaded.excess(harm) < Unloaded.OUTAGE && !unloaded.waits(harm, 2 * Slowness.FACTOR);
-    if (slight && harm.rate() > model.proven()) {
+    boolean saturated = knee.stretch(harm) > 2 * Slowness.FACTOR;
+    if (knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR)) {
       model.exceeded(harm);
       if (harm.rate() > model.capacity()) {
-        suspect = Sample.NONE;
-        curve.add(harm, unloaded.excess(harm), model.capacity());
+        window = Sample.NONE;
+        curve.add(harm, knee.excess(harm), model.capacity());
         return lost;
       }
     }
-    boolean expired = shortage.trial().verdict() == Trial.Verdict.EXPIRED;
-    boolean other =
-        (shortage.trial().hasHelped() && suspect.seconds() > conditions.coldSeconds())
-            || unloaded.waits(harm, Slowness.FACTOR)
-            || new Unloaded(shortage.harm(), conditions.objective()).isBetterThan(harm);
-    if (other
+    boolean paused =
+        shortage.ended(Trial.Verdict.EXPIRED, Trial.DEADLINE_SECONDS, now)
+            || (shortage.ended(Trial.Verdict.HELPED, Duration.ofHours(1).toSeconds(), now)
+                && window.seconds() <= conditions.coldSeconds());
+    if (!paused
         || model.isFull(harm)
-        || !shortage.endedWithin(
-            expired ? Trial.DEADLINE_SECONDS : Duration.ofHours(1).toSeconds(), now)) {
-      suspect = Sample.NONE;
-      shortage =
-          Shortage.of(
-              harm, lost, model.isFull(harm) && unloaded.stretch(harm) > 2 * Slowness.FACTOR);
+        || knee.waits(harm, Slowness.FACTOR)
+        || new Knee(shortage.harm(), conditions.objective()).failsFarMore(harm)) {
+      window = Sample.NONE;
+      shortage = Shortage.of(harm, lost, saturated && model.isFull(harm));
     }
     return 0;
   }
 
+  /**
+   * Learns from a trial that has ended, and returns the requests that replicas were lacking for.
+   */
   private double conclude(Conditions conditions) {
-    if (shortage.trial().verdict() == Trial.Verdict.EXPIRED) {
-      model.untried(shortage.harm());
-      return model.isFull(shortage.harm()) ? shortage.lost() : 0;
+    Shortage ended = shortage;
+    if (ended.trial().verdict() == Trial.Verdict.EXPIRED) {
+      model.untried(ended.harm());
+      return model.isFull(ended.harm()) ? ended.lost() : 0;
     }
     double before = model.capacity();
-    boolean wasShort =
-        model.tried(
-            List.of(shortage.first(), shortage.harm()), shortage.relief(), curve, conditions);
+    if (!model.tried(List.of(ended.first(), ended.harm()), ended.relief(), conditions)) {
+      return 0;
+    }
     if (model.capacity() < Trial.RELIEVED * before) {
-      drop = new Capacity.Drop(shortage.first().endEpochSecond(), before, conditions.released());
+      drop = new Capacity.Drop(ended.first().endEpochSecond(), before, conditions.released());
       curve.clear();
     }
-    if (!wasShort || shortage.relief().failedShare() > Unloaded.OUTAGE || model.isHeld()) {
+    if (ended.relief().failedShare() > Unloaded.OUTAGE) {
       return 0;
     }
     // A shortage that the capacity now explains is no reason to doubt the next.
-    double lost = shortage.lost();
     shortage = Shortage.NONE;
-    return lost;
+    return ended.lost();
   }
 
   /**
@@ -273,12 +266,7 @@ public final class CapacityLearner {
 
   /** Returns the count that a probe wants now; 0 without one. */
   public int probe(Probe.Situation now, Conditions conditions) {
-    boolean allowed =
-        conditions.mayProbe()
-            && model.hasBegun()
-            && !shortage.isOpen()
-            && !model.isInOutage()
-            && !model.limit().holds(now.epochSecond());
+    boolean allowed = conditions.mayProbe() && model.hasBegun() && !shortage.isOpen();
     probe =
         allowed
             ? probe.next(now, served, model, conditions.objective())
@@ -335,19 +323,15 @@ public final class CapacityLearner {
     if (!model.hasBegun()) {
       return load > 0 ? Integer.MAX_VALUE : 0;
     }
-    boolean unknown =
-        shortage.trial().verdict() == Trial.Verdict.EXPIRED
-            && shortage.endedWithin(Trial.DEADLINE_SECONDS, epochSecond);
     double rate =
-        unknown
+        shortage.ended(Trial.Verdict.EXPIRED, Trial.DEADLINE_SECONDS, epochSecond)
             ? Trial.RELIEVED * shortage.harm().rate()
-            : model.safeRate(conditions.waitingSeconds(), epochSecond);
+            : model.safeRate(conditions, epochSecond);
     return probe.replicas() > 0 ? probe.replicas() : (int) Math.ceil(load / rate);
   }
 
   /** Tells whether more replicas were lately tried, and did not help. */
   public boolean wasTriedInVain(long epochSecond) {
-    return shortage.trial().verdict() == Trial.Verdict.IN_VAIN
-        && shortage.endedWithin(Duration.ofHours(1).toSeconds(), epochSecond);
+    return shortage.ended(Trial.Verdict.IN_VAIN, Duration.ofHours(1).toSeconds(), epochSecond);
   }
 }

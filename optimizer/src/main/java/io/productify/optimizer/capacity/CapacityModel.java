@@ -2,22 +2,29 @@ package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.Slowness;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * What one replica serves. By Little's law:
  *
  * <pre>
- * proven rate = limit of the requests in progress / unloaded response time
+ * proven rate = concurrency limit / unloaded response time
  * </pre>
  *
- * <p>Replicas are removed up to a step beyond the proven rate, and added by the capacity. The
- * capacity rises with the proven rate. It falls only where a lower rate has done better, so a
- * slowdown or a single episode holds replicas, but buys none. Not thread-safe.
+ * <p>Replicas are removed by the proven rate, and added by the capacity. So slower responses hold
+ * replicas, and buy none.
+ *
+ * <pre>
+ * evidence                          proven rate          capacity
+ * a healthy window above it         rises to it          rises a little further
+ * faster responses                  comes back           comes back
+ * a shortage above the proven rate  stays                falls to the proven rate
+ * a shortage below it               falls, in doubt      stays
+ * </pre>
+ *
+ * <p>Not thread-safe.
  */
 final class CapacityModel {
 
@@ -27,57 +34,42 @@ final class CapacityModel {
   /** Rates within this factor are the same: it is the noise of a thousand requests. */
   static final double SAME = 1.03;
 
-  private Sample unloaded = Sample.NONE;
+  private Unloaded unloaded = Unloaded.NONE;
   private double concurrencyLimit;
 
-  /**
-   * Faster responses restore this rate. A higher one needs proof, as the time may not be a
-   * worker's.
-   */
+  /** Faster responses restore at most this rate, because the time saved may not be a worker's. */
   private double highestRate;
 
-  /** The highest rate that this optimizer has itself seen served well. */
-  private double servedRate;
-
-  /** The response time at the proven rate, as a multiple of the unloaded one. */
+  /** The response time near the proven rate, as a multiple of the unloaded one. */
   private double stretch = 1;
 
   private double capacity;
   private long sinceEpochSecond;
   private Limit limit = Limit.NONE;
-
-  /** The capacity before a shortage that may have been a coincidence; 0 once that is settled. */
-  private double doubtedCapacity;
-
-  /** The beginning of an outage; 0 without one. */
-  private long outageEpochSecond;
+  private Doubt doubt = Doubt.NONE;
 
   CapacityModel copy() {
     CapacityModel copy = new CapacityModel();
     copy.unloaded = unloaded;
     copy.concurrencyLimit = concurrencyLimit;
     copy.highestRate = highestRate;
-    copy.servedRate = servedRate;
     copy.stretch = stretch;
     copy.capacity = capacity;
     copy.sinceEpochSecond = sinceEpochSecond;
     copy.limit = limit;
-    copy.doubtedCapacity = doubtedCapacity;
-    copy.outageEpochSecond = outageEpochSecond;
+    copy.doubt = doubt;
     return copy;
   }
 
   void exchange(Checkpoint state) {
-    unloaded = unloaded.exchange(state, "unloaded");
+    unloaded = unloaded.exchange(state);
     concurrencyLimit = state.number("concurrency_limit", concurrencyLimit);
     highestRate = state.number("highest_rate", highestRate);
-    servedRate = state.number("served_rate", servedRate);
     stretch = state.number("stretch", stretch);
     capacity = state.number("capacity", capacity);
     sinceEpochSecond = state.whole("since", sinceEpochSecond);
     limit = limit.exchange(state.part("limit"));
-    doubtedCapacity = state.number("doubted_capacity", doubtedCapacity);
-    outageEpochSecond = state.whole("outage_since", outageEpochSecond);
+    doubt = doubt.exchange(state.part("doubt"));
   }
 
   boolean hasBegun() {
@@ -86,7 +78,7 @@ final class CapacityModel {
 
   /** Begins with a rate that may be wrong, and a capacity of at least that. */
   void begin(double rate, double firstCapacity, double unloadedSeconds, long epochSecond) {
-    unloaded = unloaded.with(0, unloadedSeconds);
+    unloaded = unloaded.with(unloaded.usual().in(unloadedSeconds));
     highestRate = rate;
     capacity = firstCapacity;
     prove(rate, epochSecond);
@@ -94,16 +86,15 @@ final class CapacityModel {
 
   private void prove(double rate, long epochSecond) {
     // A limit that grows while responses are slow shows that their time is no worker's.
-    double kept = Math.min(1, concurrencyLimit / (rate * unloaded.responseSeconds()));
+    double kept = Math.min(1, concurrencyLimit / (rate * unloaded.seconds()));
     highestRate = Math.max(rate, Math.min(highestRate, Math.max(capacity, kept * highestRate)));
-    concurrencyLimit = rate * unloaded.responseSeconds();
-
+    concurrencyLimit = rate * unloaded.seconds();
     capacity = Math.max(capacity, rate);
     sinceEpochSecond = epochSecond;
   }
 
   double proven() {
-    return Math.min(highestRate, concurrencyLimit / unloaded.responseSeconds());
+    return Math.min(highestRate, concurrencyLimit / unloaded.seconds());
   }
 
   double capacity() {
@@ -114,279 +105,203 @@ final class CapacityModel {
     return limit;
   }
 
-  Unloaded unloaded(Objective objective) {
-    return new Unloaded(unloaded, objective);
+  Unloaded unloaded() {
+    return unloaded;
   }
 
   Capacity.Evidence evidence() {
-    return new Capacity.Evidence(sinceEpochSecond, proven(), unloaded.responseSeconds());
+    return new Capacity.Evidence(sinceEpochSecond, proven(), unloaded.seconds());
   }
 
-  /**
-   * Tells whether more requests are in progress than at the proven rate, or wait at a rate that was
-   * never seen served.
-   */
+  /** Tells whether more requests are in progress than at the proven rate. */
   boolean isFull(Sample sample) {
-    return sample.inProgress() > (1 + STEP) * inProgress()
-        || (sample.rate() > servedRate
-            && sample.responseSeconds() > Slowness.FACTOR * stretch * unloaded.responseSeconds());
+    return sample.inProgress() > (1 + STEP) * inProgress();
   }
 
   private double inProgress() {
-    return Unloaded.inProgress(proven() * unloaded.responseSeconds(), stretch);
+    return Knee.inProgress(proven() * unloaded.seconds(), stretch);
   }
 
   /**
-   * Returns the share by which the rate may grow untried. A queue's wait grows as 1 / (1 -
-   * utilization), so it tells how much room is left.
+   * Returns the share by which the rate may grow untried: a half while no request waits, and less
+   * the longer they do. It ends at the knee, unless a latency allows more.
    */
-  double room() {
-    return 1 / (2 + 2 * (stretch - 1) / STEP);
+  private double room(Objective objective) {
+    double toKnee = objective.latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
+    return (1 - toKnee * toKnee) / 2 / (1 + (stretch - 1) / STEP);
   }
 
-  /**
-   * Returns the highest rate that a probe may lead to. It ends at the knee, unless a latency allows
-   * more.
-   */
-  double probedRate(Objective objective) {
-    double nearKnee =
-        objective.latency().isPresent() ? 0 : Math.pow((stretch - 1) / (Unloaded.KNEE - 1), 2);
-    double rate = proven() * (1 + room() * (1 - nearKnee));
-    return limit.isKnown()
-        ? Math.min(rate, limit.rate() * (1 + room() / 2))
-        : Math.max(rate, Slowness.MIN_IN_PROGRESS / unloaded.responseSeconds());
+  /** Returns the share by which the capacity and a probe's step go beyond a healthy rate. */
+  double margin(Objective objective) {
+    return Math.min(STEP, room(objective) / 2);
   }
 
-  /** Returns the highest rate that any other scale-down may lead to, by the newest sample. */
-  double safeRate(double responseSeconds, long epochSecond) {
-    double byLittle = Math.max(Slowness.MIN_IN_PROGRESS, inProgress()) / responseSeconds;
+  /** Returns the highest rate that fewer replicas may lead to. */
+  double reach(Objective objective, long epochSecond) {
+    if (unloaded.isInOutage() || doubt.holds(epochSecond)) {
+      return proven();
+    }
+    double untried =
+        Math.max(proven() * (1 + room(objective)), Slowness.MIN_IN_PROGRESS / unloaded.seconds());
+    return Math.min(
+        untried, limit.backoff().holds(epochSecond) ? halfway() : limit.rate() * (1 + STEP / 2));
+  }
+
+  private double halfway() {
+    return Math.max(proven(), (proven() + limit.rate()) / 2);
+  }
+
+  /** Returns the highest rate that the plan may scale down to. */
+  double safeRate(Conditions conditions, long epochSecond) {
     double rate =
-        limit.holds(epochSecond)
-            ? (isHeld() ? proven() : halfway())
-            : proven() * (1 + Math.max(STEP, room()));
-    return Unloaded.KNEE * byLittle < proven() ? byLittle : rate;
+        doubt.holds(epochSecond)
+            ? proven()
+            : Math.max(reach(conditions.objective(), epochSecond), (1 + STEP) * proven());
+    // Requests may have become dearer since the last window.
+    return Math.min(
+        rate,
+        Slowness.KNEE
+            * Math.max(Slowness.MIN_IN_PROGRESS, inProgress())
+            / conditions.waitingSeconds());
   }
 
   /** Learns from some minutes without a shortage. */
   void observe(Sample window, Conditions conditions) {
-
+    Objective objective = conditions.objective();
     boolean light = window.rate() <= Trial.RELIEF * proven() && !isFull(window);
-    outageEpochSecond = window.failedShare() > Unloaded.OUTAGE ? outageEpochSecond : 0;
-    measure(
-        unloaded(conditions.objective()).after(window, light, !limit.isKnown()),
-        window.rate(),
-        conditions);
-    Unloaded reference = unloaded(conditions.objective());
-    if (isInOutage() || window.mostlyFails() || reference.isUndecided(window)) {
-      return;
-    }
-    if (!reference.isHealthy(window)) {
+    measure(unloaded.after(window, light, objective), conditions);
+    Knee knee = unloaded.knee(objective);
+    if (knee.isPassed(window)) {
       exceeded(window);
-      return;
+    } else if (knee.isHealthy(window) && !unloaded.isInOutage()) {
+      double change = Math.max(1, knee.stretch(window)) - stretch;
+      boolean near = (1 + STEP) * window.rate() >= proven();
+      stretch += near ? Math.max(change, change / 2) : light ? 0 : STEP * change;
+      served(window, conditions);
     }
-    double change = Math.max(1, reference.stretch(window)) - stretch;
-    if (window.rate() * (1 + STEP) >= proven()) {
-      stretch += change > 0 ? change : change / 2;
-    } else if (!light && !limit.isKnown()) {
-      // Otherwise one slow window would end the probes for good.
-      stretch += STEP * change;
-    }
-    served(window.rate(), window.endEpochSecond(), conditions);
   }
 
-  /** Learns from a healthy rate. A limit ends when it was passed, or responses are much faster. */
-  private void served(double healthyRate, long now, Conditions conditions) {
-    if (healthyRate > limit.rate() * (limit.holds(now) ? 1 + STEP : SAME)
-        || concurrencyLimit * Trial.RELIEVED > limit.rate() * unloaded.responseSeconds()) {
-      limit = Limit.NONE;
+  private void served(Sample window, Conditions conditions) {
+    long now = window.endEpochSecond();
+    if (doubt.isRefutedBy(window)) {
+      refuteDoubt(now);
     }
+    limit = limit.served(window.rate(), now);
     double rate =
         Math.min(
-            healthyRate, limit.holds(now) ? limit.rate() / SAME : conditions.objective().ceiling());
-    servedRate = Math.max(servedRate, rate);
+            Math.min(window.rate(), conditions.objective().ceiling()),
+            limit.backoff().holds(now) ? limit.rate() / SAME : Double.POSITIVE_INFINITY);
     if (rate > proven() && conditions.seesHarm()) {
       prove(rate, now);
     }
-    if (!limit.isKnown() && conditions.mayProbe()) {
-      capacity = Math.max(capacity, rate * (1 + Math.min(STEP, room() / 2)));
+    if (conditions.mayProbe()) {
+      capacity =
+          Math.max(capacity, Math.min(halfway(), rate * (1 + margin(conditions.objective()))));
     }
   }
 
-  /**
-   * Takes a new unloaded state. A capacity that was gained while responses were unusually fast goes
-   * with them.
-   */
-  private void measure(Sample measured, double rate, Conditions conditions) {
-    // Fast errors are no faster work, and a single worker is faster at any lower rate.
-    boolean misleads =
-        isInOutage()
-            || (Unloaded.isNarrow(concurrencyLimit)
-                && rate < Trial.RELIEVED * proven()
-                && (1 + STEP) * capacity < highestRate);
-    Sample next =
-        misleads
-            ? measured.with(0, Math.max(measured.responseSeconds(), unloaded.responseSeconds()))
-            : measured;
-    double usual = conditions.usualSeconds() / Unloaded.KNEE;
-    double kept =
-        Math.min(
-            1,
-            Math.min(usual, unloaded.responseSeconds()) / Math.min(usual, next.responseSeconds()));
+  private void refuteDoubt(long epochSecond) {
+    prove(Math.max(proven(), doubt.provenRate()), epochSecond);
+    limit = limit.served(proven(), epochSecond);
+    doubt = Doubt.NONE;
+  }
+
+  /** Takes a new unloaded state. A capacity that unusually fast responses gave goes with them. */
+  private void measure(Unloaded next, Conditions conditions) {
+    double fast = conditions.usualSeconds() / Slowness.KNEE;
+    double kept = Math.min(1, Math.min(fast, unloaded.seconds()) / Math.min(fast, next.seconds()));
     unloaded = next;
-    capacity = Math.max(proven(), capacity * kept);
+    limit = limit.at(next.seconds());
+    capacity = Math.max(proven(), kept * capacity);
   }
 
   /**
-   * Learns from a sample beyond the knee, if its rate was a step above the proven one. The knee is
-   * then taken to be halfway.
+   * Learns from a sample beyond the knee, if its rate is near the capacity and not proven. No trial
+   * confirms it, so it takes at most a fifth of the capacity.
    */
   void exceeded(Sample sample) {
-    if (sample.rate() > proven() && sample.rate() * Trial.RELIEF < proven()) {
-      limit = limit.foundAgain(sample.rate(), sample.endEpochSecond());
-      concurrencyLimit = proven() * unloaded.responseSeconds();
-      capacity = capacity * Trial.RELIEVED < proven() ? Math.min(capacity, halfway()) : capacity;
+    if (sample.rate() > Math.max(proven(), Trial.RELIEVED * capacity)) {
+      limit = limit.found(sample, unloaded.seconds());
+      capacity = Math.min(capacity, halfway());
     }
   }
 
-  private double halfway() {
-    return Math.max(proven(), (proven() + Math.min(limit.rate(), proven() * (1 + room()))) / 2);
-  }
-
   /**
-   * Learns from a trial.
+   * Learns from a trial. Its replicas show the unloaded state, and the harm is judged again by
+   * that.
    *
    * @param harms the samples before its last two rounds
    * @param relief the sample with its replicas
-   * @return whether replicas were short
+   * @return whether replicas were surely short
    */
-  boolean tried(List<Sample> harms, Sample relief, LoadCurve curve, Conditions conditions) {
-    Unloaded old = unloaded(conditions.objective());
-    Unloaded best = new Unloaded(relief, conditions.objective());
+  boolean tried(List<Sample> harms, Sample relief, Conditions conditions) {
+    Objective objective = conditions.objective();
+    long now = relief.endEpochSecond();
     double before = proven();
-    if (outageEpochSecond == 0 && old.isOutage(relief)) {
-      outageEpochSecond = relief.endEpochSecond();
-    }
-    measure(old.afterTrial(harms.get(0), relief, before), relief.rate(), conditions);
-    Predicate<Sample> wasShort =
-        harm ->
-            harm.rate() > SAME * relief.rate()
-                && (relief.replicas() > harm.replicas() || harm.rate() > servedRate)
-                && (best.isBetterThan(harm)
-                    || unloaded(conditions.objective())
-                        .waits(harm, isInOutage() ? Slowness.FACTOR : Unloaded.KNEE));
+    boolean light =
+        relief.rate() <= Trial.RELIEVED * Math.min(before, harms.get(0).rate())
+            || unloaded.knee(objective).waits(relief, Slowness.KNEE);
+    measure(unloaded.afterTrial(harms.get(0), relief, light, objective), conditions);
+    Optional<Sample> shortage =
+        harms.stream()
+            .filter(harm -> wasShort(harm, relief, objective))
+            .min(Comparator.comparingDouble(Sample::rate));
     double enough =
-        Math.min(
-            before,
-            harms.stream()
-                .filter(harm -> conditions.seesHarm() && !wasShort.test(harm))
-                .mapToDouble(Sample::rate)
-                .reduce(relief.rate(), Math::max));
-    if (enough > proven()) {
-      prove(enough, relief.endEpochSecond());
+        harms.stream()
+            .filter(harm -> conditions.seesHarm() && !wasShort(harm, relief, objective))
+            .mapToDouble(Sample::rate)
+            .reduce(relief.rate(), Math::max);
+    if (Math.min(before, enough) > proven()) {
+      prove(Math.min(before, enough), now);
     }
-    Optional<Sample> lowest =
-        harms.stream().filter(wasShort).min(Comparator.comparingDouble(Sample::rate));
-    lowest.ifPresent(
-        harm ->
-            lower(
-                harm,
-                Math.max(enough, curve.kneeBelow(harm, best)),
-                before,
-                relief.endEpochSecond()));
-    return lowest.isPresent();
+    return shortage.isPresent() && lower(shortage.get(), enough, now, objective);
   }
 
   /**
-   * Learns from a shortage.
+   * Learns from a shortage, and tells whether it is beyond doubt.
    *
-   * <pre>
-   * its rate                              consequence
-   * was above the proven one              the capacity follows by Little's law
-   * should have been served               it may be a coincidence: a lower rate holds the replicas
-   * is harmful again when they go         the capacity falls
-   * is harmful although they stay         it comes at any rate: the capacity comes back
-   * </pre>
-   *
-   * @param knee the rate that it suggests
+   * @param enough the rate at which it had ended
    */
-  private void lower(Sample harm, double knee, double provenBefore, long epochSecond) {
-    double byLittle = proven();
-    double served = Math.min(servedRate, byLittle);
-    boolean contradicts = harm.rate() <= SAME * served;
-    boolean slower = (1 + STEP) * byLittle < provenBefore;
-    if (!slower && doubtedCapacity > 0) {
-      prove(contradicts ? byLittle : Math.min(byLittle, Math.max(knee, served)), epochSecond);
-      capacity = contradicts ? doubtedCapacity : proven();
-      limit =
-          contradicts
-              ? Limit.NONE.foundAgain(harm.rate(), epochSecond)
-              : limit.confirmed(harm.rate(), epochSecond);
-    } else if (harm.rate() > (1 + STEP) * byLittle
-        && Math.max(knee, served) > Trial.RELIEVED * byLittle) {
-      capacity = Math.min(capacity, (slower ? 1 : 1 + STEP) * byLittle);
-      if (slower) {
-        sinceEpochSecond = epochSecond;
-        doubtedCapacity = 0;
-        limit = Limit.NONE.foundAgain((1 + STEP) * byLittle, epochSecond);
-      }
-      exceeded(harm);
+  private boolean lower(Sample harm, double enough, long now, Objective objective) {
+    if (harm.rate() > SAME * proven()) {
+      limit = limit.found(harm, unloaded.seconds());
+      sinceEpochSecond = capacity > (1 + STEP) * proven() ? now : sinceEpochSecond;
+      capacity = proven();
+      doubt = doubt.renewed(now);
+      return true;
+    }
+    if (doubt.isRepeatedBy(harm, objective)) {
+      refuteDoubt(now);
     } else {
-      boolean wrongStart = knee > served && isFull(harm);
-      capacity = slower ? byLittle : capacity;
-      prove(Math.min(byLittle, knee), epochSecond);
-      boolean doubted = isHeld() && !wrongStart;
-      limit = (isHeld() ? Limit.NONE : limit).foundAgain(harm.rate(), epochSecond);
-      servedRate = Math.min(servedRate, doubted ? Trial.RELIEVED * proven() : proven());
-      doubtedCapacity = doubted ? capacity : 0;
-      capacity = doubted ? capacity : proven();
-      highestRate = wrongStart ? capacity : highestRate;
+      doubt = doubt.isOpen() ? doubt.renewed(now) : new Doubt(harm, proven(), now);
+      prove(Math.min(proven(), enough), now);
     }
+    return false;
   }
 
-  /**
-   * Tells whether the capacity is far above the proven rate, so that this rate holds the replicas.
-   */
-  boolean isHeld() {
-    return capacity > SAME * (1 + STEP) * proven();
+  /** A harm that ended by itself, without another replica, is a shortage only at a higher rate. */
+  private boolean wasShort(Sample harm, Sample relief, Objective objective) {
+    return harm.rate() > SAME * relief.rate()
+        && (relief.replicas() > harm.replicas() || harm.rate() > proven())
+        && new Knee(relief.in(unloaded.knee(objective).unloaded().responseSeconds()), objective)
+            .isClearlyPassed(harm);
   }
 
   /** Takes the few errors of a trial without a verdict for usual, if its replicas had room. */
   void untried(Sample harm) {
-    unloaded =
-        isFull(harm) || harm.failedShare() > Unloaded.OUTAGE
-            ? unloaded
-            : harm.with(0, unloaded.responseSeconds());
+    if (!isFull(harm) && harm.failedShare() <= Unloaded.OUTAGE) {
+      unloaded = unloaded.with(harm.in(unloaded.seconds()));
+    }
   }
 
-  /** Tells whether so many requests have begun to fail that the others prove nothing. */
-  boolean isInOutage() {
-    return outageEpochSecond > 0;
-  }
-
-  /**
-   * Forgets errors that break the promise, so that they get another trial: after a day, and in an
-   * outage after one hour, then after eight.
-   */
+  /** Ends what has held long enough. A doubt that no second shortage has confirmed is refuted. */
   void expire(long epochSecond, Objective objective) {
-    doubtedCapacity =
-        Math.abs(epochSecond - sinceEpochSecond) > Duration.ofHours(1).toSeconds()
-                || (!isHeld() && !limit.holds(epochSecond))
-            ? 0
-            : doubtedCapacity;
-    long day = Duration.ofDays(1).toSeconds();
-    outageEpochSecond =
-        Math.abs(epochSecond - outageEpochSecond) > day && !unloaded.mostlyFails()
-            ? 0
-            : outageEpochSecond;
-    long lifetime =
-        isInOutage()
-            ? Math.max(
-                Duration.ofHours(1).toSeconds(),
-                Math.min(day, Limit.BACKOFF * (unloaded.endEpochSecond() - outageEpochSecond)))
-            : day;
-    if (unloaded.badShare(objective) > objective.allowed()
-        && Math.abs(epochSecond - unloaded.endEpochSecond()) > lifetime) {
-      unloaded = Sample.NONE.with(0, unloaded.responseSeconds());
+    unloaded = unloaded.at(epochSecond, objective);
+    if (doubt.isOverdue(epochSecond)) {
+      if (SAME * capacity >= doubt.provenRate()) {
+        refuteDoubt(epochSecond);
+      }
+      doubt = Doubt.NONE;
     }
   }
 }

@@ -1,50 +1,52 @@
 package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
-import java.time.Duration;
 
 /**
- * A rate of one replica that was beyond the knee. It holds for a time, and is then tried again.
+ * The lowest rate of one replica that was beyond the knee. It holds for a time, and is then tried
+ * again.
  *
- * @param rate 0 if none is known
+ * @param rate infinite if none is known
+ * @param unloadedSeconds the unloaded response time of the replicas that had it
  */
-record Limit(double rate, long sinceEpochSecond, long holdSeconds) {
+record Limit(double rate, double unloadedSeconds, Backoff backoff) {
 
-  static final Limit NONE = new Limit(0, 0, 0);
-
-  /** A coincidence holds for ten minutes, and a limit that was found four times for a day. */
-  static final int BACKOFF = 8;
+  static final Limit NONE = new Limit(Double.POSITIVE_INFINITY, 0, Backoff.NONE);
 
   boolean isKnown() {
-    return rate > 0;
+    return Double.isFinite(rate);
   }
 
-  boolean holds(long epochSecond) {
-    return Math.abs(epochSecond - sinceEpochSecond) < holdSeconds;
-  }
-
-  Limit foundAgain(double harmfulRate, long epochSecond) {
-    double lowest = isKnown() ? Math.min(rate, harmfulRate) : harmfulRate;
-    return holds(epochSecond)
-        ? new Limit(lowest, sinceEpochSecond, holdSeconds)
+  /** Returns the limit after a rate beyond the knee. A much higher or lower one repeats nothing. */
+  Limit found(Sample beyond, double seconds) {
+    double step = 1 + CapacityModel.STEP;
+    Backoff earlier = beyond.rate() * step > rate ? backoff : Backoff.NONE;
+    return beyond.rate() > step * rate
+        ? this
         : new Limit(
-            lowest,
-            epochSecond,
-            Math.max(
-                Trial.DEADLINE_SECONDS,
-                Math.min(Duration.ofDays(1).toSeconds(), BACKOFF * holdSeconds)));
+            Math.min(rate, beyond.rate()),
+            seconds,
+            earlier.repeated(beyond.endEpochSecond(), Trial.DEADLINE_SECONDS));
   }
 
-  /** Returns the limit after a second shortage, which counts also while the first holds. */
-  Limit confirmed(double harmfulRate, long epochSecond) {
-    return new Limit(0, 0, Math.max(Trial.DEADLINE_SECONDS, holdSeconds))
-        .foundAgain(harmfulRate, epochSecond);
+  /** Returns the limit after a healthy rate, which must exceed it by a step while it holds. */
+  Limit served(double healthyRate, long epochSecond) {
+    double margin = backoff.holds(epochSecond) ? 1 + CapacityModel.STEP : CapacityModel.SAME;
+    return healthyRate > margin * rate ? NONE : this;
+  }
+
+  /** A limit says nothing about replicas that are much faster or slower. */
+  Limit at(double seconds) {
+    return Math.min(seconds / unloadedSeconds, unloadedSeconds / seconds) > Trial.RELIEVED
+        ? this
+        : NONE;
   }
 
   Limit exchange(Checkpoint state) {
-    return new Limit(
-        state.number("rate", rate),
-        state.whole("since", sinceEpochSecond),
-        state.whole("hold_seconds", holdSeconds));
+    double saved = state.number("rate", isKnown() ? rate : 0);
+    Limit read =
+        new Limit(
+            saved, state.number("unloaded_seconds", unloadedSeconds), backoff.exchange(state));
+    return saved > 0 ? read : NONE;
   }
 }

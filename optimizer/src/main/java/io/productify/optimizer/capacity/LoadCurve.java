@@ -102,20 +102,6 @@ final class LoadCurve {
         : Math.min(share, objective.allowed() + 1 - 1 / load);
   }
 
-  /**
-   * Estimates the rate at the knee from a shortage: up to a step below what the replicas have
-   * answered.
-   */
-  double kneeBelow(Sample harm, Unloaded unloaded) {
-    double excess = Math.max(0, unloaded.excess(harm));
-    double step = 1 + CapacityModel.STEP;
-    return harm.rate()
-        * (1 - Math.min(excess, harm.failedShare()))
-        / (unloaded.waits(harm, Unloaded.KNEE)
-            ? step
-            : Math.min(step, loadAt(excess, unloaded.objective())));
-  }
-
   /** The inverse of {@link #badShare}. */
   private double loadAt(double share, Objective objective) {
     return Math.pow(

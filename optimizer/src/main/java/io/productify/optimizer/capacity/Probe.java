@@ -22,62 +22,66 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
    *
    * @param lowest the fewest that the limits allow
    * @param spare those that must be able to fail
+   * @param newest the load of the last step, which shows a rise first
    * @param peak the highest load of two minutes in the last half hour
    */
   public record Situation(
-      long epochSecond, int running, int lowest, int spare, double load, double peak) {}
+      long epochSecond,
+      int running,
+      int lowest,
+      int spare,
+      double load,
+      double newest,
+      double peak) {}
 
   Probe ended(long epochSecond) {
     return replicas > 0 ? new Probe(0, epochSecond, 0) : this;
   }
 
   /**
-   * Takes the next step if the last was served well, and the steps that are safe would prove more
-   * than is known.
+   * Takes the next step if the last was served well, and the load has not risen since.
    *
    * @param served the healthy window that has just ended, if there is one
    */
   Probe next(Situation now, Optional<Sample> served, CapacityModel model, Objective objective) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
-    double rate = Math.min(objective.ceiling(), model.probedRate(objective));
-    int fewest = (int) Math.max(Math.max(1, now.lowest), Math.ceil(now.peak / rate) + now.spare);
-    if (replicas > 0
-        && (age > 2 * Trial.DEADLINE_SECONDS || now.load > (1 + CapacityModel.STEP) * peak)) {
+    if (replicas > 0 && (age > 2 * Trial.DEADLINE_SECONDS || rises(peak, now.load))) {
       return ended(now.epochSecond);
     }
-    if (served
-            .filter(
-                window -> now.load <= (1 + CapacityModel.STEP) * window.rate() * window.replicas())
-            .isEmpty()
-        || (replicas > 0 ? now.running > replicas : age < pauseSeconds(model))) {
-      return this;
+    double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
+    boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(model);
+    return due && served.isPresent() && !rises(load, now.load, now.newest)
+        ? step(now, Math.min(now.peak, load), model, objective)
+        : this;
+  }
+
+  /** Ends the probe unless the fewest replicas that are safe would prove more than is known. */
+  private Probe step(Situation now, double load, CapacityModel model, Objective objective) {
+    double reach = Math.min(objective.ceiling(), model.reach(objective, now.epochSecond));
+    int fewest = Math.max(now.lowest, replicasFor(now, reach));
+    double known =
+        Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven());
+    if (fewest >= now.running || load / fewest <= CapacityModel.SAME * known) {
+      return ended(now.epochSecond);
     }
-    double load = Math.min(now.peak, served.get().rate() * served.get().replicas());
-    int proven = (int) Math.ceil(now.peak / model.proven()) + now.spare;
-    int step = (int) Math.ceil(Math.min(CapacityModel.STEP, model.room() / 4) * now.running);
-    return fewest < now.running
-            && load / fewest
-                > CapacityModel.SAME
-                    * Math.min(
-                        model.capacity(),
-                        (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven())
-        ? new Probe(
-            Math.max(fewest, Math.min(proven, now.running - step)), now.epochSecond, now.peak)
-        : ended(now.epochSecond);
+    int step = (int) Math.ceil(model.margin(objective) * now.running);
+    int next = Math.min(replicasFor(now, model.proven()), now.running - step);
+    return new Probe(Math.max(fewest, next), now.epochSecond, now.peak);
+  }
+
+  private static int replicasFor(Situation now, double rate) {
+    return Math.max(1, (int) Math.ceil(now.peak / rate)) + now.spare;
   }
 
   /** The pause is as long as probes had proven nothing before it, so it doubles up to a day. */
   private long pauseSeconds(CapacityModel model) {
-    return Math.max(
-        Trial.DEADLINE_SECONDS,
-        Math.min(
-            Duration.ofDays(1).toSeconds(),
-            sinceEpochSecond - model.evidence().sinceEpochSecond()));
+    long inVain = sinceEpochSecond - model.evidence().sinceEpochSecond();
+    return Math.max(Trial.DEADLINE_SECONDS, Math.min(Duration.ofDays(1).toSeconds(), inVain));
   }
 
-  /** Tells whether the load or the need of some steps rises too far for a probe. */
-  public static boolean rises(double[] steps, double present) {
-    return Arrays.stream(steps).anyMatch(step -> step > (1 + CapacityModel.STEP) * present);
+  /** Tells whether a load or a need rises too far for a probe. */
+  public static boolean rises(double present, double... later) {
+    return Arrays.stream(later).anyMatch(step -> step > (1 + CapacityModel.STEP) * present);
   }
 
   Probe exchange(Checkpoint state) {

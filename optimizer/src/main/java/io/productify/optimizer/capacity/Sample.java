@@ -28,10 +28,6 @@ public record Sample(
     return rate * responseSeconds;
   }
 
-  boolean mostlyFails() {
-    return failedShare > 1 - failedShare;
-  }
-
   /** Returns the share of bad requests, in the unit of an objective. */
   double badShare(Objective objective) {
     return Math.min(1, failedShare + objective.slowWeight() * slowShare);
@@ -71,17 +67,18 @@ public record Sample(
         responseSeconds);
   }
 
-  /** Returns this sample with a share of bad requests less, and another response time. */
-  Sample with(double excusedShare, double otherSeconds) {
+  /** Returns this sample with another response time. */
+  Sample in(double otherSeconds) {
     return new Sample(
-        endEpochSecond,
-        seconds,
-        requests,
-        replicas,
-        rate,
-        Math.max(0, failedShare - excusedShare),
-        Math.max(0, slowShare - excusedShare),
-        otherSeconds);
+        endEpochSecond, seconds, requests, replicas, rate, failedShare, slowShare, otherSeconds);
+  }
+
+  /** Returns this sample with a share of bad requests less. */
+  Sample excusing(double share) {
+    double failed = Math.max(0, failedShare - share);
+    double slow = Math.max(0, slowShare - share);
+    return new Sample(
+        endEpochSecond, seconds, requests, replicas, rate, failed, slow, responseSeconds);
   }
 
   Sample exchange(Checkpoint state, String name) {

@@ -40,10 +40,10 @@ public record ServingReplicas(List<Count> counts) {
      * for up to 15 s.
      */
     Sample excusing(Sample sample) {
-      return sample.with(
-          (started + stopped * Math.min(1, Conditions.SETTLING_SECONDS / 2.0 / sample.seconds()))
-              / 2,
-          sample.responseSeconds() / (1 + COLD * started));
+      double dropping = stopped * Math.min(1, Conditions.SETTLING_SECONDS / 2.0 / sample.seconds());
+      return sample
+          .excusing((started + dropping) / 2)
+          .in(sample.responseSeconds() / (1 + COLD * started));
     }
   }
 

@@ -109,6 +109,12 @@ public record Trial(
     return now.throughput - before.throughput >= before.throughput / 2;
   }
 
+  /** Returns this trial with the throughput of a later reading before its replicas have come. */
+  Trial since(Reading later) {
+    Reading first = new Reading(before.epochSecond, from(), later.throughput, later.symptom);
+    return new Trial(first, to, completeEpochSecond, newestEpochSecond, verdict);
+  }
+
   /** Returns this trial with a verdict from outside, and the replicas that stay. */
   public Trial ended(Verdict result, int replicas, long epochSecond) {
     return new Trial(before, replicas, completeEpochSecond, epochSecond, result);

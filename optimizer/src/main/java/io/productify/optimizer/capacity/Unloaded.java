@@ -1,166 +1,110 @@
 package io.productify.optimizer.capacity;
 
-import io.productify.optimizer.metrics.Slowness;
+import io.productify.optimizer.headroom.Checkpoint;
+import java.time.Duration;
 
 /**
- * The response time and the errors of a replica at which no request waits. Only what exceeds them
- * can be a lack of replicas.
+ * The response time and the errors of a replica at which no request waits. Immutable.
  *
- * @param seen the requests that show them; none while they are a guess
+ * @param usual the requests that show them; none while they are a guess
+ * @param outage those of an outage in which requests fail without their work. They stand in for the
+ *     usual ones until it ends, and prove nothing
+ * @param verdict the time until the outage gets another trial
  */
-record Unloaded(Sample seen, Objective objective) {
+record Unloaded(Sample usual, Sample outage, Backoff verdict) {
 
-  /**
-   * The knee is where responses take this many times as long. A pool of workers is then about 90 %
-   * busy.
-   */
-  static final double KNEE = 1.5;
+  static final Unloaded NONE = new Unloaded(Sample.NONE, Sample.NONE, Backoff.NONE);
 
   /** So many more bad requests than usual are an outage: no mere bug, and no slightly high rate. */
   static final double OUTAGE = 0.05;
 
-  /** Chance exceeds so many standard deviations once in a thousand times. */
-  static final double SIGNIFICANT = 3;
-
   double seconds() {
-    return seen.responseSeconds();
+    return usual.responseSeconds();
+  }
+
+  boolean isInOutage() {
+    return outage.requests() > 0;
+  }
+
+  Knee knee(Objective objective) {
+    return new Knee(isInOutage() ? outage : usual, objective);
+  }
+
+  Unloaded with(Sample measured) {
+    return new Unloaded(measured, Sample.NONE, Backoff.NONE);
   }
 
   /**
-   * Returns the response time of a sample as a multiple of the unloaded one. It is less where the
-   * queue is too short to matter.
-   */
-  double stretch(Sample sample) {
-    double working = sample.rate() * seconds();
-    return 1 + (sample.inProgress() - working) / atLeastOneWaits(working);
-  }
-
-  /**
-   * The inverse of {@link #stretch}: returns the requests in progress beside those that are worked
-   * on.
-   */
-  static double inProgress(double working, double stretch) {
-    return working + (stretch - 1) * atLeastOneWaits(working);
-  }
-
-  /** Tells whether a replica works on so few requests at once that some wait at any rate. */
-  static boolean isNarrow(double working) {
-    return atLeastOneWaits(working) > working;
-  }
-
-  /**
-   * A single worker makes requests wait while it is half idle, so the knee takes a queue of at
-   * least one.
-   */
-  private static double atLeastOneWaits(double working) {
-    return Math.max(working, 1 / (KNEE - 1));
-  }
-
-  /**
-   * Tells whether responses take over some times as long. A latency that can be met replaces this.
-   */
-  boolean waits(Sample sample, double factor) {
-    return stretch(sample) > factor
-        && (objective.latency().isEmpty()
-            || objective.slowWeight() * seen.slowShare() > objective.allowed());
-  }
-
-  /** Returns the share of bad requests beyond those that come at any load. */
-  double excess(Sample sample) {
-    return sample.badShare(objective) - seen.badShare(objective);
-  }
-
-  /**
-   * Returns the share that the load may add: the rest of the error budget, and at least half of it.
-   */
-  double tolerated() {
-    return Math.max(objective.allowed() / 2, objective.allowed() - seen.badShare(objective));
-  }
-
-  /** Returns the standard deviation of the excess if the load adds nothing. */
-  private double noise(Sample sample) {
-    return Math.sqrt(seen.variance(objective) * (1 + seen.requests() / sample.requests()));
-  }
-
-  /** Tells whether a sample is below the knee. */
-  boolean isHealthy(Sample sample) {
-    return !waits(sample, KNEE) && excess(sample) <= Math.max(tolerated(), 2 * noise(sample));
-  }
-
-  /** Tells whether chance may be all that keeps a sample from being healthy. */
-  boolean isUndecided(Sample sample) {
-    return !isHealthy(sample) && !waits(sample, KNEE) && !fails(sample, 0);
-  }
-
-  /** Tells whether the excess is above a share beyond chance. */
-  boolean fails(Sample sample, double share) {
-    return excess(sample) - share
-        > SIGNIFICANT * Math.sqrt(sample.variance(objective) + seen.variance(objective));
-  }
-
-  /** Tells whether a sample is surely beyond the knee. */
-  boolean isHarmed(Sample sample) {
-    return fails(sample, tolerated())
-        || waits(sample, sample.seconds() < Trial.DEADLINE_SECONDS ? Slowness.FACTOR : KNEE);
-  }
-
-  /** Returns the requests of the excess, unless chance explains them. */
-  double lost(Sample sample) {
-    return excess(sample) > 2 * noise(sample) ? excess(sample) * sample.requests() : 0;
-  }
-
-  /**
-   * Returns the estimate after a sample. Load never makes a replica better, so a better sample
-   * counts at any rate, and a far better one alone.
+   * Learns from a window. Load never makes a replica better, so a better window counts at any rate,
+   * and a far better one alone.
    *
    * @param light whether its rate is too low for a queue
-   * @param anyErrors whether its errors count at any rate, because no rate is known to add some
    */
-  Sample after(Sample sample, boolean light, boolean anyErrors) {
-    Sample pooled = seen.atMost(sample.requests() / CapacityModel.STEP).plus(sample);
-    double noise = CapacityModel.STEP + SIGNIFICANT / Math.sqrt(sample.requests());
-    double moved =
-        seconds()
-            + (sample.responseSeconds() - seconds())
-                * (sample.responseSeconds() * (1 + noise) < seconds() ? 1 : CapacityModel.STEP);
-    Sample errors =
-        light || (anyErrors && seen.requests() * CapacityModel.STEP < objective.proofRequests())
-            ? pooled
-            : seen;
-    return (excess(sample) < -SIGNIFICANT * noise(sample) ? sample : errors)
-        .with(0, light ? moved : Math.min(moved, seconds()));
+  Unloaded after(Sample window, boolean light, Objective objective) {
+    if (isInOutage() && window.failedShare() > usual.failedShare() + OUTAGE) {
+      return this;
+    }
+    double step = CapacityModel.STEP;
+    double noise = step + Knee.SIGNIFICANT / Math.sqrt(window.requests());
+    double change = window.responseSeconds() - seconds();
+    double seconds =
+        window.responseSeconds() * (1 + noise) < seconds()
+            ? window.responseSeconds()
+            : seconds() + step * (light ? change : Math.min(0, change));
+    // Until the usual errors are known, a steady bug would look like a knee at any rate.
+    boolean unknown = step * usual.requests() < objective.proofRequests();
+    Sample errors = light || unknown ? usual.atMost(window.requests() / step).plus(window) : usual;
+    return with((new Knee(window, objective).fails(usual, 0) ? window : errors).in(seconds));
   }
 
   /**
-   * Tells whether a sample has surely twice the odds of a bad request. Errors vary, so less is no
-   * difference.
+   * Learns from a trial: the time and the errors that its replicas have not relieved come at any
+   * load.
+   *
+   * @param light whether these replicas had room
    */
-  boolean isBetterThan(Sample sample) {
-    return fails(
-        sample,
-        seen.badShare(objective) * (1 - seen.badShare(objective)) / (1 + seen.badShare(objective)));
+  Unloaded afterTrial(Sample harm, Sample relief, boolean light, Objective objective) {
+    if (isWithoutWork(relief)) {
+      return new Unloaded(
+          usual,
+          relief,
+          verdict.repeated(relief.endEpochSecond(), Duration.ofHours(1).toSeconds()));
+    }
+    Knee knee = new Knee(usual, objective);
+    boolean same =
+        !new Knee(relief, objective).fails(harm, 0) && !new Knee(harm, objective).fails(relief, 0);
+    Sample errors = same ? harm.plus(relief) : relief;
+    return with(
+        (knee.fails(errors, 0) ? errors : usual).in(light ? relief.responseSeconds() : seconds()));
   }
 
-  /** Returns the estimate after a trial: what its replicas have not relieved comes at any load. */
-  Sample afterTrial(Sample harm, Sample relief, double provenRate) {
-    boolean sameErrors = fails(harm, 0) && !new Unloaded(relief, objective).fails(harm, 0);
-    boolean light =
-        relief.rate() <= Trial.RELIEVED * Math.min(provenRate, harm.rate()) || waits(relief, KNEE);
-    Sample errors =
-        sameErrors && !new Unloaded(harm, objective).fails(relief, 0) ? harm.plus(relief) : relief;
-    return (sameErrors || fails(relief, 0) ? errors : seen)
-        .with(0, light ? relief.responseSeconds() : seconds());
-  }
-
-  /**
-   * Tells whether most requests fail, or many more than before and with other work, as their time
-   * shows.
-   */
-  boolean isOutage(Sample relief) {
-    double more = relief.failedShare() - seen.failedShare();
-    return relief.mostlyFails()
-        || (seen.requests() > 0
+  /** Tells whether most requests fail, or many more than usual and with another response time. */
+  private boolean isWithoutWork(Sample sample) {
+    double more = sample.failedShare() - usual.failedShare();
+    return sample.failedShare() > 1 - sample.failedShare()
+        || (usual.requests() > 0
             && more > OUTAGE
-            && Math.abs(relief.responseSeconds() / seconds() - 1) > more / 2);
+            && Math.abs(sample.responseSeconds() / seconds() - 1) > more / 2);
+  }
+
+  /**
+   * Forgets errors that break the promise, so that they get another trial: an outage after its
+   * backoff, the usual ones a day after they were last measured.
+   */
+  Unloaded at(long epochSecond, Objective objective) {
+    boolean old =
+        usual.badShare(objective) > objective.allowed()
+            && Math.abs(epochSecond - usual.endEpochSecond()) > Duration.ofDays(1).toSeconds();
+    return new Unloaded(
+        old ? usual.excusing(1) : usual,
+        verdict.holds(epochSecond) ? outage : Sample.NONE,
+        verdict);
+  }
+
+  Unloaded exchange(Checkpoint state) {
+    return new Unloaded(
+        usual.exchange(state, "unloaded"),
+        outage.exchange(state, "outage"),
+        verdict.exchange(state.part("outage")));
   }
 }

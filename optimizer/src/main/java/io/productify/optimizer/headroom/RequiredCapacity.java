@@ -21,7 +21,7 @@ final class RequiredCapacity {
   /** The time over which a load must have no trend; fewer points tell no trend from noise. */
   private static final int STEADY_SECONDS = 1800;
 
-  private static final int MIN_STEADY_POINTS = 20;
+  private static final int MIN_STEADY_POINTS = 15;
   private static final double MAX_TOLERANCE = 0.1;
 
   private final HeadroomTask task;

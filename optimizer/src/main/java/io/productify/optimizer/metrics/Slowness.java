@@ -9,6 +9,9 @@ public final class Slowness {
    */
   public static final double FACTOR = 2;
 
+  /** The knee is at this multiple of the unloaded time. A pool of workers is then 90 % busy. */
+  public static final double KNEE = 1.5;
+
   /** With fewer requests in progress even a single worker has room, so none of them waits. */
   public static final double MIN_IN_PROGRESS = 0.5;
 

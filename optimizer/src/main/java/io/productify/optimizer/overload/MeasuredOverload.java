@@ -165,6 +165,7 @@ final class MeasuredOverload {
                 lowest,
                 context.parameters().spareReplicas().within(running),
                 load,
+                counted.newestLoad(),
                 counted.peak()),
             conditions);
     return steady ? replicas : 0;

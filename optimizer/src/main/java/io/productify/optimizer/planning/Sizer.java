@@ -98,12 +98,10 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     }
     double peak = load.collected().overloadSignals().counted().orElseThrow().peak();
     double[] needs = needed.requestsPerSecond();
-    return Probe.rises(load.forecast().mean(), Math.max(peak, load.forecast().mean()[0]))
-            || Probe.rises(
-                needs,
-                Math.max(
-                    peak / Trial.RELIEVED,
-                    needs[Math.min(needs.length - 1, parameters.startupDelaySteps())]))
+    double[] forecast = load.forecast().mean();
+    double need = needs[Math.min(needs.length - 1, parameters.startupDelaySteps())];
+    return Probe.rises(Math.max(peak, forecast[0]), forecast)
+            || Probe.rises(Math.max(peak / Trial.RELIEVED, need), needs)
         ? needed
         : needed.atMost(
             Math.max(1, count - parameters.spareReplicas().within(count))

@@ -1,6 +1,7 @@
 package io.productify.optimizer.safety;
 
 import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.metrics.Slowness;
 
 /**
  * Tells whether requests fail more than usual, and whether that lasts. Not every source sees
@@ -27,9 +28,6 @@ record FailureDetector(
 
   static final FailureDetector NONE = new FailureDetector(0, 0, 0, 0, 0, 0, 0);
 
-  /** Even a single worker has room while this many requests are in progress. */
-  private static final double IN_PROGRESS = 0.5;
-
   /** A smaller share is left to the learner of the capacity, whose probes cause such shares. */
   private static final double NOTABLE = 0.01;
 
@@ -44,9 +42,6 @@ record FailureDetector(
 
   /** A smaller failure lasts if it goes on for longer than a proxy needs to notice a stop. */
   private static final int STOP_SECONDS = 30;
-
-  /** A queue near its limit doubles the response time, and one beyond it multiplies it. */
-  private static final double FAR_SLOWER = 3;
 
   private static final double HALF_LIFE_SECONDS = 3600;
 
@@ -81,10 +76,11 @@ record FailureDetector(
         : usualSeconds * Math.pow(seen.responseSeconds() / usualSeconds, weight);
   }
 
+  /** The usual time may be an unloaded one, so answers must be slow even beside the knee. */
   private boolean isSlow(Observation seen, double seconds) {
     return usualSeconds > 0
-        && seconds > FAR_SLOWER * usualSeconds
-        && seen.load() * seconds >= IN_PROGRESS * seen.ordered();
+        && seconds > Slowness.FACTOR * Slowness.KNEE * usualSeconds
+        && seen.load() * seconds >= Slowness.MIN_IN_PROGRESS * seen.ordered();
   }
 
   /** Tells whether the newest observation has requests, and nothing casts doubt on its count. */
@@ -110,7 +106,7 @@ record FailureDetector(
 
   /** Returns the requests per second that any replica serves; 0 without response times. */
   double idleRate() {
-    return usualSeconds > 0 ? IN_PROGRESS / usualSeconds : 0;
+    return usualSeconds > 0 ? Slowness.MIN_IN_PROGRESS / usualSeconds : 0;
   }
 
   FailureDetector exchange(Checkpoint state) {

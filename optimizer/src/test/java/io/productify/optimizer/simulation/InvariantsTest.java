@@ -127,12 +127,7 @@ class InvariantsTest {
               Checkpoint saved = Checkpoint.read(text).part("replica");
               assertThat(saved.number("capacity", 0)).isPositive();
               return text
-                  + Stream.of(
-                          "capacity",
-                          "concurrency_limit",
-                          "highest_rate",
-                          "served_rate",
-                          "limit.rate")
+                  + Stream.of("capacity", "concurrency_limit", "highest_rate", "limit.rate")
                       .map(name -> "replica.%s %s\n".formatted(name, 10 * saved.number(name, 0)))
                       .collect(Collectors.joining());
             });
