@@ -228,14 +228,12 @@ public final class CapacityLearner {
       return model.isFull(ended.harm()) ? ended.lost() : 0;
     }
     double before = model.capacity();
-    if (!model.tried(List.of(ended.first(), ended.harm()), ended.relief(), conditions)) {
-      return 0;
-    }
+    boolean sure = model.tried(List.of(ended.first(), ended.harm()), ended.relief(), conditions);
     if (model.capacity() < Trial.RELIEVED * before) {
       drop = new Capacity.Drop(ended.first().endEpochSecond(), before, conditions.released());
       curve.clear();
     }
-    if (ended.relief().failedShare() > Unloaded.OUTAGE) {
+    if (!sure || ended.relief().failedShare() > Unloaded.OUTAGE) {
       return 0;
     }
     // A shortage that the capacity now explains is no reason to doubt the next.

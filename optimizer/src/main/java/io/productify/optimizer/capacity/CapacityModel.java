@@ -254,6 +254,11 @@ final class CapacityModel {
     if (Math.min(before, enough) > proven()) {
       prove(Math.min(before, enough), now);
     }
+    if (shortage.isPresent() && before > (1 + STEP) * proven()) {
+      // The part of a shortage that slower responses explain is in no doubt.
+      capacity = proven();
+      sinceEpochSecond = now;
+    }
     return shortage.isPresent() && lower(shortage.get(), enough, now, objective);
   }
 

@@ -97,6 +97,13 @@ class CapacityModelTest {
   }
 
   @Test
+  void theyLowerItAlsoIfTheRestOfTheShortageIsInDoubt() {
+    assertThat(relieves(next(6, 2, 0.2), 0.5)).isFalse();
+
+    assertModel(3.9, 7);
+  }
+
+  @Test
   void fasterResponsesAloneProveNothing() {
     serves(12, 0.1);
 
