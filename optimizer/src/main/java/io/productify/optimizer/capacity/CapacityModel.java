@@ -20,6 +20,7 @@ import java.util.Optional;
  * evidence                          proven rate          capacity
  * a healthy window above it         rises to it          rises a little further
  * faster responses                  comes back           comes back
+ * a shortage and slower responses   falls with them      falls with them
  * a shortage above the proven rate  stays                falls to the proven rate
  * a shortage below it               falls, in doubt      stays
  * </pre>
@@ -126,14 +127,26 @@ final class CapacityModel {
    * Returns the share by which the rate may grow untried: a half while no request waits, and less
    * the longer they do. It ends at the knee, unless a latency allows more.
    */
-  private double room(Objective objective) {
+  private static double room(double stretch, Objective objective) {
     double toKnee = objective.latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
     return (1 - toKnee * toKnee) / 2 / (1 + (stretch - 1) / STEP);
   }
 
   /** Returns the share by which the capacity and a probe's step go beyond a healthy rate. */
   double margin(Objective objective) {
-    return Math.min(STEP, room(objective) / 2);
+    return Math.min(STEP, room(stretch, objective) / 2);
+  }
+
+  /**
+   * Returns the highest rate that a probe may try after a healthy window. A latency lets replicas
+   * run so near saturation that only the window's own waiting tells how much room is left.
+   */
+  double reachAfter(Sample window, Objective objective) {
+    double reach = reach(objective, window.endEpochSecond());
+    double own = room(Math.max(1, unloaded.knee(objective).stretch(window)), objective);
+    return objective.latency().isPresent()
+        ? Math.min(reach, Math.max(proven(), window.rate() * (1 + own)))
+        : reach;
   }
 
   /** Returns the highest rate that fewer replicas may lead to. */
@@ -142,7 +155,9 @@ final class CapacityModel {
       return proven();
     }
     double untried =
-        Math.max(proven() * (1 + room(objective)), Slowness.MIN_IN_PROGRESS / unloaded.seconds());
+        Math.max(
+            proven() * (1 + room(stretch, objective)),
+            Slowness.MIN_IN_PROGRESS / unloaded.seconds());
     return Math.min(
         untried, limit.backoff().holds(epochSecond) ? halfway() : limit.rate() * (1 + STEP / 2));
   }
@@ -254,12 +269,19 @@ final class CapacityModel {
     if (Math.min(before, enough) > proven()) {
       prove(Math.min(before, enough), now);
     }
-    if (shortage.isPresent() && before > (1 + STEP) * proven()) {
-      // The part of a shortage that slower responses explain is in no doubt.
+    if (shortage.isEmpty()) {
+      return false;
+    }
+    followSlowdown(before, now);
+    return lower(shortage.get(), enough, now, objective);
+  }
+
+  /** The part of a shortage that slower responses explain is in no doubt. */
+  private void followSlowdown(double provenBefore, long now) {
+    if (provenBefore > (1 + STEP) * proven()) {
       capacity = proven();
       sinceEpochSecond = now;
     }
-    return shortage.isPresent() && lower(shortage.get(), enough, now, objective);
   }
 
   /**

@@ -51,13 +51,14 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
     double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
     boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(model);
     return due && served.isPresent() && !rises(load, now.load, now.newest)
-        ? step(now, Math.min(now.peak, load), model, objective)
+        ? step(now, served.get(), model, objective)
         : this;
   }
 
   /** Ends the probe unless the fewest replicas that are safe would prove more than is known. */
-  private Probe step(Situation now, double load, CapacityModel model, Objective objective) {
-    double reach = Math.min(objective.ceiling(), model.reach(objective, now.epochSecond));
+  private Probe step(Situation now, Sample served, CapacityModel model, Objective objective) {
+    double load = Math.min(now.peak, served.rate() * served.replicas());
+    double reach = Math.min(objective.ceiling(), model.reachAfter(served, objective));
     int fewest = Math.max(now.lowest, replicasFor(now, reach));
     double known =
         Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.headroom.Checkpoint;
+import io.productify.optimizer.metrics.LatencyObjective;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +76,27 @@ class CapacityModelTest {
       pass(1);
       assertThat(model.reach(PROMISE, now)).as("after %d minutes", minutes).isGreaterThan(15);
     }
+  }
+
+  /**
+   * Ten workers of 250 ms are saturated at 40 requests/s. The response times are those of Erlang C
+   * at 80, 90 and 95 % of that.
+   */
+  @ParameterizedTest
+  @CsvSource({"32, 0.301", "36, 0.417", "38, 0.663"})
+  void withALatencyNoProbeSaturatesAPool(double rate, double seconds) {
+    Objective latency =
+        new Objective(
+            99.9, Optional.of(new LatencyObjective(4, 99.9)), 7, Double.POSITIVE_INFINITY);
+    Conditions conditions = new Conditions(latency, 0.25, 0.25, 120, true, true, false);
+    model.observe(next(38, 0.663, 0), conditions);
+    Sample window = Sample.NONE;
+    for (int later = 0; later < 30; later++) {
+      window = next(rate, seconds, 0);
+      model.observe(window, conditions);
+    }
+
+    assertThat(model.reachAfter(window, latency)).isBetween(38.0, 39.5);
   }
 
   @Test
