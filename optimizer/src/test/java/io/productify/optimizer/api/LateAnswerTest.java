@@ -74,8 +74,8 @@ class LateAnswerTest {
 
   @Test
   void aLateAnswerKeepsItsPlaceUntilItsReadEndsAndNoLonger() throws InterruptedException {
-    PlanAsk.running(3).told();
-    GATE.awaitHeld(1);
+    PlanAsk.app("slow-reader", 3).told();
+    GATE.awaitHeld("slow-reader");
     assertThat(dispatcher.underWay()).isPositive();
     GATE.open();
     for (int i = 0; i < 10_000 && dispatcher.underWay() > 0; i++) {

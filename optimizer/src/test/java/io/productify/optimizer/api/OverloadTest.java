@@ -70,7 +70,7 @@ class OverloadTest {
   void moreDifferentRequestsThanPlacesAreRefusedAndEverythingIsServedAgainAfterwards()
       throws Exception {
     List<CompletableFuture<HttpResponse<String>>> first = sendDifferent("first", PLACES);
-    GATE.awaitHeld(PLACES);
+    GATE.awaitHeld("first-0", "first-1", "first-2");
     assertThat(dispatcher.underWay()).isEqualTo(PLACES);
 
     for (CompletableFuture<HttpResponse<String>> refused : sendDifferent("refused", 20)) {
@@ -106,7 +106,7 @@ class OverloadTest {
     List<CompletableFuture<HttpResponse<String>>> equal = new ArrayList<>();
     equal.add(send(same));
     List<CompletableFuture<HttpResponse<String>>> others = sendDifferent("beside", PLACES - 1);
-    GATE.awaitHeld(PLACES);
+    GATE.awaitHeld("shared", "beside-0", "beside-1");
     IntStream.range(0, 20).forEach(i -> equal.add(send(same)));
     awaitActive(20 + PLACES);
     // Later requests in the queue are refused, which shows that these bodies were read.
@@ -136,7 +136,7 @@ class OverloadTest {
             send(ask("like")),
             send(ask("like").with("current_replicas", 4)),
             send(ask("like").where("sla_hard", 201)));
-    GATE.awaitHeld(1);
+    GATE.awaitHeld("like");
     GATE.open();
     List<String> decisions = new ArrayList<>();
     for (CompletableFuture<HttpResponse<String>> answered : sent) {

@@ -16,10 +16,14 @@ import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.Collectors;
@@ -41,11 +45,11 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
 
     static final Gate INSTANCE = new Gate();
 
-    private final Semaphore held = new Semaphore(0);
+    private final BlockingQueue<String> held = new LinkedBlockingQueue<>();
     private CountDownLatch open = new CountDownLatch(0);
 
     synchronized void shut() {
-      held.drainPermits();
+      held.clear();
       open = new CountDownLatch(1);
     }
 
@@ -53,9 +57,14 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
       open.countDown();
     }
 
-    /** Waits until this many more reads are blocked. */
-    void awaitHeld(int reads) throws InterruptedException {
-      assertThat(held.tryAcquire(reads, 30, TimeUnit.SECONDS)).as("reads held").isTrue();
+    /** Waits until a read of each application is blocked. One request may make several reads. */
+    void awaitHeld(String... apps) throws InterruptedException {
+      Set<String> missing = new HashSet<>(List.of(apps));
+      while (!missing.isEmpty()) {
+        String url = held.poll(30, TimeUnit.SECONDS);
+        assertThat(url).as("a blocked read of %s", missing).isNotNull();
+        missing.removeIf(url::contains);
+      }
     }
 
     private synchronized CountDownLatch latch() {
@@ -67,7 +76,7 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
       String url = URLDecoder.decode(event.getRequest().getUrl(), StandardCharsets.UTF_8);
       CountDownLatch latch = latch();
       if (latch.getCount() > 0 && url.contains("pfy_total_requests") && !url.contains("[300s]")) {
-        held.release();
+        held.add(url);
         try {
           assertThat(latch.await(60, TimeUnit.SECONDS)).as("opened again").isTrue();
         } catch (InterruptedException e) {
