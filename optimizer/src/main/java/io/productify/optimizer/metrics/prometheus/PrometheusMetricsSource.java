@@ -212,13 +212,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     }
     boolean due = intervals.isDue(target.app(), query.now());
     Uni<PrometheusAnswer> answer =
-        client.inDialect(
-            dialect -> {
-              Map<String, String> queries = presentQueries(query, load, due, dialect);
-              return queries.isEmpty()
-                  ? Uni.createFrom().item(PrometheusAnswer.NONE)
-                  : signals.ask(client, ReplicaSizes.METRICS, queries, query.now());
-            });
+        signals.ask(
+            client,
+            ReplicaSizes.METRICS,
+            dialect -> presentQueries(query, load, due, dialect),
+            query.now());
     Uni<PrometheusAnswer> learned =
         due ? answer.invoke(read -> intervals.learn(target.app(), read, query.now())) : answer;
     return query.size() == Size.REQUIRED ? learned : signals.orNothing("Nomad's series", learned);

@@ -98,7 +98,9 @@ public final class PrometheusSignals
             .recoverWithItem(() -> conventions.known(target.app()))
             .flatMap(
                 series ->
-                    client.inDialect(
+                    signals.ask(
+                        client,
+                        List.of("the signals"),
                         dialect -> {
                           WindowReader.Load load =
                               new WindowReader.Load(target, series, intervals.spans(target.app()));
@@ -106,8 +108,9 @@ public final class PrometheusSignals
                           ScrapeIntervals.query(load.queries(dialect))
                               .filter(query -> due)
                               .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
-                          return signals.ask(client, List.of("the signals"), queries, now);
-                        }));
+                          return queries;
+                        },
+                        now));
     return signals
         .orNothing("the signals", all)
         .map(

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /** Joins the queries of all signals of an application, and reads their answer. */
@@ -60,10 +61,27 @@ final class SignalReader {
    * sent one by one, and only that one is missing.
    *
    * @param asked names of the metrics, for messages
+   * @param queries writes them by their names, in a dialect
    */
   Uni<PrometheusAnswer> ask(
-      QueryApi client, List<String> asked, Map<String, String> queries, Instant now) {
-    Dialect assumed = client.dialect();
+      QueryApi client,
+      List<String> asked,
+      Function<Dialect, Map<String, String>> queries,
+      Instant now) {
+    return client.inDialect(
+        dialect -> together(client, asked, new Written(queries.apply(dialect), dialect), now));
+  }
+
+  /** Queries with their dialect. Another answer may change the client's while they are written. */
+  private record Written(Map<String, String> queries, Dialect dialect) {}
+
+  private Uni<PrometheusAnswer> together(
+      QueryApi client, List<String> asked, Written written, Instant now) {
+    Map<String, String> queries = written.queries();
+    Dialect assumed = written.dialect();
+    if (queries.isEmpty()) {
+      return Uni.createFrom().item(PrometheusAnswer.NONE);
+    }
     return client
         .instant(asked, PromQl.together(queries), now)
         .onFailure(
