@@ -56,11 +56,21 @@ public enum Condition {
     } else if (block == Block.CLUSTER_FULL
         || decision.ruleInput().flatMap(ReactiveRules::stuck).isPresent()) {
       return Optional.of(NO_ROOM);
-    } else if (rate > TOLERATED * each * decision.request().counts().current()) {
+    } else if (rate > TOLERATED * each * decision.request().counts().current()
+        && !probes(decision)) {
       return Optional.of(OVERLOADED);
     }
     boolean doubt = decision.served().doubt().isPresent() || block == Block.MISSING_SIGNAL;
     return doubt ? Optional.of(IN_DOUBT) : Optional.empty();
+  }
+
+  /** A probe exceeds the known capacity on purpose, and ends at the first sign of harm. */
+  private static boolean probes(Decision decision) {
+    return decision
+        .load()
+        .flatMap(load -> load.overload().measured())
+        .filter(findings -> findings.probe() > 0)
+        .isPresent();
   }
 
   /** Returns the name in lower case. */
