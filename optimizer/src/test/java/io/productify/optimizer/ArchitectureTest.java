@@ -52,7 +52,8 @@ class ArchitectureTest {
     ROOT + "simulation.prometheus..",
     ROOT + "metrics.http..",
     ROOT + "metrics.prometheus..",
-    ROOT + "metrics.recorded..",
+    ROOT + "traces..",
+    ROOT + "recorded..",
     ROOT + "metrics.nomad..",
     ROOT + "engine.milp..",
     ROOT + "decisions.sql.."
@@ -159,6 +160,10 @@ class ArchitectureTest {
       List.of(
           "time",
           "metrics",
+          "quality",
+          "objectives",
+          "traces",
+          "recorded",
           "forecast",
           "headroom",
           "capacity",

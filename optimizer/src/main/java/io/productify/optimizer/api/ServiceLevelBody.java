@@ -47,7 +47,7 @@ public record ServiceLevelBody(
         slo.budgetLeft(),
         slo.learning(),
         slo.measured().isPresent(),
-        slo.measured().map(SloStatus.Measured::lost).orElse(null),
+        slo.measured().map(SloStatus.Counted::lost).orElse(null),
         slo.measured()
             .flatMap(
                 figures ->

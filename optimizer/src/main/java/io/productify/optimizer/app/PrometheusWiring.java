@@ -13,7 +13,7 @@ import io.productify.optimizer.metrics.prometheus.ReadLimits;
 import io.productify.optimizer.metrics.prometheus.SeriesSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
 import io.productify.optimizer.metrics.prometheus.WindowSettings;
-import io.productify.optimizer.metrics.recorded.RecordedSettings;
+import io.productify.optimizer.recorded.RecordedSettings;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.app;
 
 import io.productify.optimizer.app.config.OptimizerConfig;
-import io.productify.optimizer.metrics.recorded.TextFile;
+import io.productify.optimizer.traces.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -16,13 +16,12 @@ import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsWindow;
-import io.productify.optimizer.metrics.Objectives;
-import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusObjectives;
 import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
-import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
+import io.productify.optimizer.objectives.Objectives;
+import io.productify.optimizer.objectives.ObjectivesCache;
 import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.planning.MetricsCollector;
 import io.productify.optimizer.planning.PlanGuard;
@@ -31,6 +30,8 @@ import io.productify.optimizer.planning.PlanningPipeline;
 import io.productify.optimizer.planning.SignalCollector;
 import io.productify.optimizer.planning.Sizer;
 import io.productify.optimizer.planning.TrackingForecaster;
+import io.productify.optimizer.quality.ReadingRules;
+import io.productify.optimizer.recorded.RecordedMetricsSource;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanningSettings;
 import io.productify.optimizer.safety.SafetyShell;
@@ -253,8 +254,9 @@ class Wiring {
   Objectives.Source objectives(PrometheusSignals signals) {
     return config.onlyTestData()
         ? Objectives.Source.NONE
-        : new PrometheusObjectives(
-            signals, PrometheusWiring.signals(config), config.servingCapacity());
+        : new ObjectivesCache(
+            new PrometheusObjectives(signals, PrometheusWiring.signals(config)),
+            config.servingCapacity());
   }
 
   @Produces

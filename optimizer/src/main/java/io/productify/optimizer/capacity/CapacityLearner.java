@@ -2,9 +2,9 @@ package io.productify.optimizer.capacity;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.headroom.Measurement;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.Slowness;
+import io.productify.optimizer.objectives.LatencyCapacity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

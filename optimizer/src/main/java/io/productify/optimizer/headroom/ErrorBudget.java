@@ -147,7 +147,7 @@ public final class ErrorBudget {
     double requests = Math.max(Double.MIN_NORMAL, slo.windowRequests());
     double slow = sum(counted, 0, slo.windowDays()) / requests;
     double lost = Math.min(1, sum(counted, load.length, slo.windowDays()) / requests);
-    return slo.measuredAs(new SloStatus.Measured(100 * lost, latency, 100 * (1 - slow)))
+    return slo.measuredAs(new SloStatus.Counted(100 * lost, latency, 100 * (1 - slow)))
         .withBudgetAtMost(
             latency.map(objective -> 1 - slow / (1 - objective.percent() / 100)).orElse(1.0));
   }

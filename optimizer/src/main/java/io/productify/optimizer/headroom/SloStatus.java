@@ -27,7 +27,7 @@ public record SloStatus(
     double loadRequests,
     double unservedRequests,
     double windowRequests,
-    Optional<Measured> measured) {
+    Optional<Counted> measured) {
 
   /**
    * The figures that only counted requests give.
@@ -36,7 +36,7 @@ public record SloStatus(
    * @param latency the second objective
    * @param withinLatency share of the requests that were not slower than it, percent
    */
-  public record Measured(double lost, Optional<LatencyObjective> latency, double withinLatency) {}
+  public record Counted(double lost, Optional<LatencyObjective> latency, double withinLatency) {}
 
   /** Creates an estimated promise without counts of requests, as the decision log keeps it. */
   public SloStatus(
@@ -59,7 +59,7 @@ public record SloStatus(
   }
 
   /** Returns this promise as a measured one. */
-  public SloStatus measuredAs(Measured figures) {
+  public SloStatus measuredAs(Counted figures) {
     return new SloStatus(
         serviceLevel,
         windowDays,

@@ -22,7 +22,7 @@ import java.util.function.ToDoubleFunction;
 public record SlowShare(double least, double most, double lowerSeconds, double upperSeconds) {
 
   /** Bounds are rounded, and converted from milliseconds. */
-  static final double ROUNDING = 1e-6;
+  public static final double ROUNDING = 1e-6;
 
   private static final MathContext TWO_DIGITS = new MathContext(2);
 

@@ -118,8 +118,8 @@ final class MeasuredOverload {
         new CountedState(next, rollback(outcomes, serving), gaps(outcomes), requests.next());
     double load = signals.requestsPerSecond() + after.unanswered().shed().at(end);
     Optional<Capacity> capacity = capacity(load);
-    Overload.Measured measured =
-        new Overload.Measured(
+    Overload.Findings measured =
+        new Overload.Findings(
             capacity,
             measurement(outcomes, capacity, lost),
             after.rollback().floor(load, end),

@@ -21,7 +21,7 @@ public record Overload(
     int minReplicas,
     DataQuality quality,
     OverloadState next,
-    Optional<Measured> measured) {
+    Optional<Findings> measured) {
 
   /** Creates a conclusion without outcomes. */
   public Overload(
@@ -39,7 +39,7 @@ public record Overload(
    * @param next the state for the next request
    * @param remarks what the counts cannot tell, or leave out, for the reason
    */
-  public record Measured(
+  public record Findings(
       Optional<Capacity> capacity,
       Measurement measurement,
       int knownGood,
@@ -49,6 +49,6 @@ public record Overload(
 
   /** Returns the learned capacity of a replica. */
   public Optional<Capacity> capacity() {
-    return measured.flatMap(Measured::capacity);
+    return measured.flatMap(Findings::capacity);
   }
 }

@@ -3,7 +3,7 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.InvalidCapacityException;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.metrics.Objectives.MissingHistogramException;
+import io.productify.optimizer.objectives.Objectives.MissingHistogramException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

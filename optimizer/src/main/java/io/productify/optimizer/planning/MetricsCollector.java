@@ -8,29 +8,28 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.DataQuality;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
-import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
-import io.productify.optimizer.metrics.Objectives;
-import io.productify.optimizer.metrics.ReadingRules;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.objectives.LearnedLatency;
+import io.productify.optimizer.objectives.Objectives;
 import io.productify.optimizer.overload.CountedRequests;
 import io.productify.optimizer.overload.LatencyBaseline;
 import io.productify.optimizer.overload.OverloadDetector;
 import io.productify.optimizer.overload.OverloadSignals;
+import io.productify.optimizer.quality.LoadImputation;
+import io.productify.optimizer.quality.ReadingRules;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
-import io.productify.optimizer.state.StateRecord;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -79,7 +78,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     }
   }
 
-  private record Measured(CollectedLoad load, Measurements next) {}
+  private record LoadReading(CollectedLoad load, Measurements next) {}
 
   /** If the load cannot be read, the stage fails at once, without waiting for the other reads. */
   CompletionStage<CollectedMetrics> collectMetrics(
@@ -166,7 +165,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         counted ? Optional.of(CountedRequests.query(context, state.counted())) : Optional.empty());
   }
 
-  private CompletionStage<Measured> load(
+  private CompletionStage<LoadReading> load(
       PlanningContext context,
       ApplicationState state,
       MetricsQuery query,
@@ -180,18 +179,9 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .thenApply(history -> new ForecastTask.Past(history, calendar));
     boolean learns = query.outcomes().isPresent() && context.parameters().learnsCapacity();
     Optional<LatencyObjective> latency = context.parameters().latency().filter(any -> !learns);
-    Optional<LatencyCapacity> limit =
-        state
-            .measurements()
-            .latencyLimit()
-            .filter(
-                known ->
-                    latency
-                        .filter(wanted -> wanted.seconds() == known.latencySeconds())
-                        .isPresent())
-            .map(known -> new LatencyCapacity(known.requestsPerSecond(), true));
+    Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
     CompletionStage<Objectives> objectives =
-        sources.objectives().read(target, latency, limit, context.now());
+        sources.objectives().read(target, latency, learned, context.now());
     return window
         .thenApply(reading -> admit(context, query, state.measurements(), reading))
         .thenCompose(
@@ -270,7 +260,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         : CompletableFuture.completedStage(signals);
   }
 
-  private Measured measured(
+  private LoadReading measured(
       PlanningContext context,
       Admitted read,
       OverloadSignals slow,
@@ -286,7 +276,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .map(series -> "the series %s is negative".formatted(series.metrics().get(0).key()))
             .or(() -> read.reading().sizeDoubt().filter(why -> sized))
             .or(objectives::doubt);
-    return new Measured(
+    return new LoadReading(
         new CollectedLoad(
             new MeasuredLoad(
                 window.grid(),
@@ -299,16 +289,6 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             read.present(),
             slow,
             objectives),
-        read.next()
-            .with(
-                objectives
-                    .capacity()
-                    .filter(LatencyCapacity::isLimit)
-                    .map(
-                        limit ->
-                            new StateRecord.LatencyLimit(
-                                context.parameters().latency().orElseThrow().seconds(),
-                                context.target(),
-                                limit.requestsPerSecond()))));
+        read.next().with(context.target(), objectives.learned()));
   }
 }

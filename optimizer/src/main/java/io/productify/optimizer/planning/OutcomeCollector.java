@@ -2,8 +2,8 @@ package io.productify.optimizer.planning;
 
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
-import io.productify.optimizer.metrics.Objectives;
-import io.productify.optimizer.metrics.PastCapacity;
+import io.productify.optimizer.objectives.Objectives;
+import io.productify.optimizer.objectives.PastCapacity;
 import io.productify.optimizer.overload.CountedRequests;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;

@@ -43,7 +43,7 @@ public record PlanGuard(SafetyShell shell) {
 
   /** A count comes back in one order, unless the user has limited that. */
   private static int knownGood(PlanningContext context, PlanProblem problem, ExpectedLoad load) {
-    int count = load.overload().measured().map(Overload.Measured::knownGood).orElse(0);
+    int count = load.overload().measured().map(Overload.Findings::knownGood).orElse(0);
     return context.parameters().isScaleUpTyped()
         ? Math.min(count, problem.fleet().highestNext())
         : count;

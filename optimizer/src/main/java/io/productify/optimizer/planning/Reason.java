@@ -10,7 +10,7 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.SloStatus;
-import io.productify.optimizer.metrics.LatencyCapacity;
+import io.productify.optimizer.objectives.LatencyCapacity;
 import io.productify.optimizer.request.SpareReplicas;
 import io.productify.optimizer.request.Stage;
 import io.productify.optimizer.safety.SafePlan;

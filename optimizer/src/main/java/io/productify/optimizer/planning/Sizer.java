@@ -92,7 +92,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
   /** Lowers the headroom to the count of a probe, unless the load is about to rise. */
   private static Headroom probing(
       Headroom needed, ExpectedLoad load, ReplicaProfile replica, PlanningParameters parameters) {
-    int count = load.overload().measured().map(Overload.Measured::probe).orElse(0);
+    int count = load.overload().measured().map(Overload.Findings::probe).orElse(0);
     if (count == 0) {
       return needed;
     }
@@ -196,7 +196,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             parameters.serviceLevelWindowDays(),
             offered(load, context.request().counts().current()),
             collected.load().quality(),
-            load.overload().measured().map(Overload.Measured::measurement));
+            load.overload().measured().map(Overload.Findings::measurement));
     return Optional.of(task);
   }
 

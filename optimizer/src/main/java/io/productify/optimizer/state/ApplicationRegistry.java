@@ -4,10 +4,11 @@ import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.BoundedMap;
-import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.objectives.LearnedLatency;
 import io.productify.optimizer.overload.LatencyBaseline;
 import io.productify.optimizer.overload.OverloadState;
+import io.productify.optimizer.quality.LoadImputation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class ApplicationRegistry {
     Lease lease = Lease.NONE;
     LoadImputation imputation = LoadImputation.NEW;
     Optional<StateRecord.LatencyLimit> latencyLimit = Optional.empty();
+    Optional<LearnedLatency> latency = Optional.empty();
     OverloadState overload = OverloadState.NONE;
     ReactiveState reactive = ReactiveState.NEW;
     OptionalInt answered = OptionalInt.empty();
@@ -93,7 +95,8 @@ public final class ApplicationRegistry {
             entry.imputation,
             Optional.ofNullable(sizes.get(sizeKey(target))),
             Optional.ofNullable(baselines.get(target.app())),
-            entry.latencyLimit),
+            entry.latencyLimit,
+            entry.latency),
         entry.overload,
         entry.reactive,
         new Learners(entry.accuracy, entry.learned.headroom(), dryRun),
@@ -145,6 +148,7 @@ public final class ApplicationRegistry {
         save.accept(new StateRecord.ResponseTime(target.app(), seconds));
       }
     }
+    entry.latency = next.latency();
     if (next.latencyLimit().isPresent() && !next.latencyLimit().equals(entry.latencyLimit)) {
       entry.latencyLimit = next.latencyLimit();
       save.accept(next.latencyLimit().get());

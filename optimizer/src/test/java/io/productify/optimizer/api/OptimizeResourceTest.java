@@ -22,7 +22,7 @@ import io.productify.optimizer.decisions.LogUnavailableException;
 import io.productify.optimizer.demand.InvalidCapacityException;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.metrics.Objectives.MissingHistogramException;
+import io.productify.optimizer.objectives.Objectives.MissingHistogramException;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.planning.OverloadedException;
 import io.productify.optimizer.request.Parameter;

@@ -9,24 +9,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Windows of ten points, 15 seconds apart, that end at {@link #END}. */
-final class WindowFixtures {
+public final class WindowFixtures {
 
-  static final long END = 1_700_000_040;
-  static final int POINTS = 10;
-  static final TimeGrid GRID = new TimeGrid(END - 9 * 15, 15, POINTS);
-  static final ScalingTarget TARGET = new ScalingTarget("web", "shop", "server");
-  static final Allocation SIZE = new Allocation(500, 1024);
+  public static final long END = 1_700_000_040;
+  public static final int POINTS = 10;
+  public static final TimeGrid GRID = new TimeGrid(END - 9 * 15, 15, POINTS);
+  public static final ScalingTarget TARGET = new ScalingTarget("web", "shop", "server");
+  public static final Allocation SIZE = new Allocation(500, 1024);
 
   private final Map<Series, double[]> columns = new EnumMap<>(Series.class);
 
   private WindowFixtures() {}
 
-  static WindowFixtures window() {
+  public static WindowFixtures window() {
     return new WindowFixtures();
   }
 
   /** A series whose last samples are these, all earlier ones missing. */
-  WindowFixtures endingWith(Series series, double... samples) {
+  public WindowFixtures endingWith(Series series, double... samples) {
     double[] column = new double[POINTS];
     Arrays.fill(column, Double.NaN);
     System.arraycopy(samples, 0, column, POINTS - samples.length, samples.length);
@@ -34,19 +34,19 @@ final class WindowFixtures {
     return this;
   }
 
-  MetricsWindow build() {
+  public MetricsWindow build() {
     return new MetricsWindow(GRID, columns);
   }
 
-  MetricsReading with(Allocation allocation) {
+  public MetricsReading with(Allocation allocation) {
     return new MetricsReading(build(), Optional.of(allocation));
   }
 
-  MetricsReading withoutAllocation() {
+  public MetricsReading withoutAllocation() {
     return new MetricsReading(build(), Optional.empty());
   }
 
-  static MetricsQuery query(int replicas, long now) {
+  public static MetricsQuery query(int replicas, long now) {
     return new MetricsQuery(TARGET, replicas, Instant.ofEpochSecond(now));
   }
 }

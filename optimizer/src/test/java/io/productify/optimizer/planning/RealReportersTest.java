@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.metrics.Identity;
-import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
@@ -16,6 +15,7 @@ import io.productify.optimizer.metrics.prometheus.RealPrometheus;
 import io.productify.optimizer.metrics.prometheus.RemoteWrite;
 import io.productify.optimizer.metrics.prometheus.SeriesSettings;
 import io.productify.optimizer.metrics.prometheus.Store;
+import io.productify.optimizer.quality.LoadImputation;
 import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;

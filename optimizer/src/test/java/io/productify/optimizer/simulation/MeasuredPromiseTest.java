@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.productify.optimizer.metrics.Objectives;
+import io.productify.optimizer.objectives.Objectives;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ReplicaKind;

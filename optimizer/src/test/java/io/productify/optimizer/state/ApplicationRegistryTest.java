@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.Allocation;
-import io.productify.optimizer.metrics.LoadImputation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -13,6 +12,7 @@ import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.overload.CountedState;
 import io.productify.optimizer.overload.LatencyBaseline;
+import io.productify.optimizer.quality.LoadImputation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

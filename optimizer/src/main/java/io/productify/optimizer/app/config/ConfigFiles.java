@@ -1,6 +1,6 @@
 package io.productify.optimizer.app.config;
 
-import io.productify.optimizer.metrics.recorded.TextFile;
+import io.productify.optimizer.traces.TextFile;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.PropertiesConfigSource;
 import java.io.IOException;

@@ -124,7 +124,7 @@ final class DecisionTable {
           slo("served_percent", slo -> Cells.finite(slo.served())),
           slo("error_budget_left", slo -> Cells.finite(slo.budgetLeft())),
           slo("service_level_learning", SloStatus::learning),
-          slo("lost_percent", slo -> slo.measured().map(SloStatus.Measured::lost).orElse(null)),
+          slo("lost_percent", slo -> slo.measured().map(SloStatus.Counted::lost).orElse(null)),
           new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
           new Column("stage_millis", d -> Cells.millis(d.method().stageMillis())));
 
@@ -368,7 +368,7 @@ final class DecisionTable {
     OptionalDouble lost = Cells.optionalDouble(row, "lost_percent");
     return Optional.of(
         lost.isPresent()
-            ? slo.measuredAs(new SloStatus.Measured(lost.getAsDouble(), Optional.empty(), 100))
+            ? slo.measuredAs(new SloStatus.Counted(lost.getAsDouble(), Optional.empty(), 100))
             : slo);
   }
 

@@ -2,7 +2,7 @@ package io.productify.optimizer.simulation.service;
 
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.metrics.recorded.Trace;
+import io.productify.optimizer.traces.Trace;
 import java.util.OptionalInt;
 
 /**

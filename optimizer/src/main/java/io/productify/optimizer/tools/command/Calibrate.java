@@ -2,7 +2,6 @@ package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.app.PrometheusWiring;
 import io.productify.optimizer.app.config.OptimizerConfig;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
@@ -11,6 +10,7 @@ import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
+import io.productify.optimizer.objectives.LatencyCapacity;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.calibration.Calibration;
 import io.productify.optimizer.tools.calibration.TargetLoad;

@@ -3,10 +3,10 @@ package io.productify.optimizer.tools.command;
 import static io.productify.optimizer.tools.command.TextTable.four;
 
 import io.productify.optimizer.api.PolicyBlock;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.objectives.LatencyCapacity;
 import io.productify.optimizer.tools.calibration.Calibration;
 import io.productify.optimizer.tools.calibration.Estimate;
 import io.productify.optimizer.tools.calibration.ReplicaLoad;

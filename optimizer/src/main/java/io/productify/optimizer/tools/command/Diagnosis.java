@@ -1,7 +1,6 @@
 package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.metrics.Identity;
-import io.productify.optimizer.metrics.LatencyCapacity;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsSource.Search;
 import io.productify.optimizer.metrics.MetricsWindow;
@@ -14,6 +13,7 @@ import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
+import io.productify.optimizer.objectives.LatencyCapacity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.productify.optimizer.forecast.sarimax.InformationCriteria;
 import io.productify.optimizer.forecast.sarimax.OrderScore;
 import io.productify.optimizer.forecast.sarimax.OrderTrial;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
-import io.productify.optimizer.metrics.recorded.Trace;
+import io.productify.optimizer.traces.Trace;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

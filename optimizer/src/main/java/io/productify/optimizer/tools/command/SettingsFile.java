@@ -1,7 +1,7 @@
 package io.productify.optimizer.tools.command;
 
-import io.productify.optimizer.metrics.recorded.TextFile;
 import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.traces.TextFile;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;

@@ -1,12 +1,12 @@
 package io.productify.optimizer.tools.command;
 
-import io.productify.optimizer.metrics.recorded.Trace;
-import io.productify.optimizer.metrics.recorded.TraceFile;
-import io.productify.optimizer.metrics.recorded.TraceOptions;
-import io.productify.optimizer.metrics.recorded.TraceOptions.Values;
-import io.productify.optimizer.metrics.recorded.UnreadableTraceException;
 import io.productify.optimizer.request.WeekTime;
 import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.traces.Trace;
+import io.productify.optimizer.traces.TraceFile;
+import io.productify.optimizer.traces.TraceOptions;
+import io.productify.optimizer.traces.TraceOptions.Values;
+import io.productify.optimizer.traces.UnreadableTraceException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -11,6 +11,7 @@ import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.NamedLoad;
+import io.productify.optimizer.objectives.ObjectivesCache;
 import io.productify.optimizer.simulation.VirtualScheduler;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
@@ -225,10 +226,11 @@ class RealSimulatedAnswersTest {
                   Optional.of(outcomes))));
     }
     scheduler.await(source.rates(SHOP, new TimeGrid(BEGIN, 300, 9)));
-    PrometheusObjectives histories =
-        new PrometheusObjectives(
-            new PrometheusSignals(connector, settings, SignalSettings.defaults()),
-            SignalSettings.defaults(),
+    ObjectivesCache histories =
+        new ObjectivesCache(
+            new PrometheusObjectives(
+                new PrometheusSignals(connector, settings, SignalSettings.defaults()),
+                SignalSettings.defaults()),
             2);
     Stream.of(Optional.<LatencyObjective>empty(), Optional.of(new LatencyObjective(0.5, 95)))
         .forEach(

@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.metrics.recorded.Trace;
 import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.traces.Trace;
 import java.util.Random;
 
 /** Recorded loads, made by hand; one replica serves one request a second. */

@@ -9,7 +9,7 @@ import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.metrics.recorded.Trace;
+import io.productify.optimizer.traces.Trace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,7 +3,7 @@ package io.productify.optimizer.tools.exporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.metrics.Series;
-import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
+import io.productify.optimizer.recorded.RecordedMetricsSource;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

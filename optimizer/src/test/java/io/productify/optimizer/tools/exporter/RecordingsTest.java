@@ -3,7 +3,7 @@ package io.productify.optimizer.tools.exporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.optimizer.metrics.recorded.RecordedMetricsSource;
+import io.productify.optimizer.recorded.RecordedMetricsSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
