@@ -19,9 +19,10 @@
   </licenses>
 
   <modules>
+    <module>control</module>
+    <module>client</module>
     <module>optimizer</module>
     <module>strategy-plugin</module>
-    <module>client</module>
     <module>swarm</module>
     <module>kubernetes</module>
     <module>bench</module>
@@ -35,6 +36,7 @@
 
     <!-- Libraries that more than one module uses; the Quarkus platform is imported by optimizer alone,
          because its gRPC and Netty are older than those of strategy-plugin. -->
+    <quarkus.version>3.33.2</quarkus.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.0.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -120,6 +122,12 @@
   <build>
     <pluginManagement>
       <plugins>
+        <plugin>
+          <!-- Only optimizer uses it, but its goals are also asked of the modules that are built along. -->
+          <groupId>io.quarkus</groupId>
+          <artifactId>quarkus-maven-plugin</artifactId>
+          <version>${quarkus.version}</version>
+        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
@@ -229,6 +237,40 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Runs tests on the classes that another build has compiled, and leaves those alone: see .ci/test. -->
+      <id>compiled</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <control.tests.skip>true</control.tests.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testResources</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-testCompile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>linux-aarch64</id>
       <activation>

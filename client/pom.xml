@@ -15,6 +15,11 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>control</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
       <version>${gson.version}</version>
@@ -54,18 +59,14 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.sourceDirectory}</root>
-                <!-- The plugin's stabilizer. As a source it needs neither the plugin's build nor its libraries. -->
-                <root>${project.basedir}/../strategy-plugin/src/main/java/io/productify/strategy/stabilizer</root>
-              </compileSourceRoots>
-            </configuration>
-          </execution>
-        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- It is built along with the module whose test is named by -Dtest. -->
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -12,7 +12,6 @@
   <name>Productify Optimizer</name>
 
   <properties>
-    <quarkus.version>3.33.2</quarkus.version>
     <classgraph.version>4.8.200</classgraph.version>
     <uplot.version>1.6.30</uplot.version>
     <sqlite-jdbc.version>3.53.0.0</sqlite-jdbc.version>
@@ -37,6 +36,11 @@
   </dependencyManagement>
 
   <dependencies>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>control</artifactId>
+      <version>${project.version}</version>
+    </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-arc</artifactId>
@@ -158,7 +162,6 @@
       <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
-        <version>${quarkus.version}</version>
         <extensions>true</extensions>
         <executions>
           <execution>
@@ -229,6 +232,7 @@
               <execution>
                 <id>default-test</id>
                 <configuration>
+                  <skip>${unit.tests.skip}</skip>
                   <forkCount>${test.forks}</forkCount>
                   <excludes>
                     <exclude>**/api/*Test.java</exclude>
@@ -243,6 +247,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
+                  <skip>${api.tests.skip}</skip>
                   <includes>
                     <include>**/api/*Test.java</include>
                   </includes>

@@ -23,6 +23,18 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>client</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <!-- The plugin has no command line. -->
+        <exclusion>
+          <groupId>info.picocli</groupId>
+          <artifactId>picocli</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty</artifactId>
       <version>${grpc.version}</version>

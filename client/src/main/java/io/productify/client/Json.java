@@ -9,6 +9,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -28,6 +33,18 @@ public record Json(JsonElement tree) {
     try {
       return new Json(JsonParser.parseString(text));
     } catch (JsonParseException e) {
+      return new Json(JsonNull.INSTANCE);
+    }
+  }
+
+  /** Reads a text that must be nothing but standard JSON; any other reads as missing. */
+  static Json parseStrictly(String text) {
+    JsonReader reader = new JsonReader(new StringReader(text));
+    reader.setStrictness(Strictness.STRICT);
+    try {
+      JsonElement tree = JsonParser.parseReader(reader);
+      return new Json(reader.peek() == JsonToken.END_DOCUMENT ? tree : JsonNull.INSTANCE);
+    } catch (JsonParseException | IOException e) {
       return new Json(JsonNull.INSTANCE);
     }
   }
@@ -58,6 +75,13 @@ public record Json(JsonElement tree) {
 
   public String text(String path) {
     return at(path).text();
+  }
+
+  /** Returns a part only if it is a string, and else an empty text. */
+  String string(String path) {
+    return at(path).tree instanceof JsonPrimitive value && value.isString()
+        ? value.getAsString()
+        : "";
   }
 
   /** Returns a whole number; 0 if it is missing, because Docker and Kubernetes leave out zeros. */

@@ -1,22 +1,29 @@
 package io.productify.client;
 
-import java.io.IOException;
+import io.productify.control.Plan;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The optimizer's API. Every call has a time limit, and fails with {@link Failure}: with a {@link
- * Refusal} if the optimizer has answered. Thread-safe.
- *
- * @param token is read for each request, so that it can be renewed
+ * The optimizer's API, for callers that wait for the answer. Every call fails with {@link Failure}.
+ * Thread-safe.
  */
-public record OptimizerClient(URI url, Supplier<String> token) {
+public record OptimizerClient(Transport transport) {
 
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  /** Sends a call, and returns the body of its answer. */
+  @FunctionalInterface
+  public interface Transport {
+    Json post(String path, String application, Json body);
+  }
 
   /**
    * The result of a scale.
@@ -27,22 +34,61 @@ public record OptimizerClient(URI url, Supplier<String> token) {
   public record Outcome(int before, int asked, int after, String error) {}
 
   /**
-   * Asks for a count.
+   * Returns a client over HTTP, which opens no connection yet.
    *
+   * @param token is read for each call, so that it can be renewed
+   * @param warn hears of renewed certificates that cannot be used
+   */
+  public static OptimizerClient at(
+      URI url, Supplier<String> token, Tls tls, Consumer<String> warn) {
+    Executor threads =
+        Executors.newCachedThreadPool(
+            work -> {
+              Thread thread = new Thread(work, "optimizer-client");
+              thread.setDaemon(true);
+              return thread;
+            });
+    OptimizerConnection connection =
+        new OptimizerConnection(
+            new RenewedHttpClient(tls, threads, warn), OptimizerConnection.Timeouts.DEFAULT);
+    return new OptimizerClient(
+        (path, application, body) -> {
+          Optional<String> secret = Optional.of(token.get());
+          OptimizerConnection.Call call =
+              new OptimizerConnection.Call(
+                  URI.create(url + path), application, () -> secret, body::toString);
+          try {
+            return connection.post(call, threads).join();
+          } catch (CompletionException e) {
+            CallFailure failure = CallFailure.of(e);
+            throw failure.isUnanswered()
+                ? failure.worded(
+                    "the optimizer at " + url + " does not answer: " + failure.getMessage())
+                : failure;
+          }
+        });
+  }
+
+  /**
+   * Asks for the count until the next request.
+   *
+   * @param interval the time until then, as the request names it
    * @param dryRun whether the optimizer must not record it
    */
-  public Decision plan(Json request, boolean dryRun) {
-    return Decision.of(
-        post("/optimize?dry_run=" + dryRun, request),
-        Math.toIntExact(request.number("current_replicas") + request.number("pending_replicas")),
-        request.number("min_replicas") == 0);
+  public Decision plan(Json request, Duration interval, boolean dryRun) {
+    String application = application(request);
+    Json answer = transport.post("/optimize?dry_run=" + dryRun, application, request);
+    Plan plan = PlanJson.read(answer, interval.toSeconds()).firstStepFor(interval);
+    if (!plan.noChange() && plan.desired().get(0) == 0 && request.number("min_replicas") > 0) {
+      throw PlanJson.unusable("has no count above 0");
+    }
+    return new Decision(plan, answer, application);
   }
 
   /** Adds the outcome of a decision to the log. */
   public void report(Decision decision, Outcome outcome) {
-    post(
-        "/decisions/" + URLEncoder.encode(decision.id(), StandardCharsets.UTF_8) + "/outcome",
-        Json.of(outcome));
+    String id = URLEncoder.encode(decision.plan().origin().decisionId(), StandardCharsets.UTF_8);
+    transport.post("/decisions/" + id + "/outcome", decision.application(), Json.of(outcome));
   }
 
   /**
@@ -52,32 +98,21 @@ public record OptimizerClient(URI url, Supplier<String> token) {
    */
   public void record(Map<String, String> check, int running, String text) {
     String reason = check.get("name") + ": " + text;
-    post("/events", Json.of(Map.of("check", check, "current_replicas", running, "reason", reason)));
+    Json event = Json.of(Map.of("check", check, "current_replicas", running, "reason", reason));
+    transport.post("/events", application(event), event);
   }
 
   /** Asks whether a node may leave its pool, and fails with the reason if it may not. */
   public void requireScaleIn(Json question) {
-    Json answer = post("/hosts/scale-in-request", question);
+    Json answer = transport.post("/hosts/scale-in-request", "", question);
     if (!answer.is("approved")) {
       throw new Failure(answer.text("reason"));
     }
   }
 
-  private Json post(String path, Json body) {
-    Http.Answer answer;
-    try {
-      answer =
-          Http.post(
-              URI.create(url + path),
-              Map.of("Authorization", "Bearer " + token.get()),
-              body.toString(),
-              LIMIT);
-    } catch (IOException e) {
-      throw new Failure("the optimizer at " + url + " does not answer", e);
-    }
-    if (!answer.succeeded()) {
-      throw new Refusal(answer);
-    }
-    return answer.body();
+  private static String application(Json request) {
+    Json check = request.at("check");
+    return OptimizerConnection.application(
+        check.text("group"), check.text(check.has("app") ? "app" : "metric_app_name"));
   }
 }

@@ -1,12 +1,21 @@
 package io.productify.client;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that name the optimizer and its token. Their defaults come from the environment. */
+/**
+ * The options that name the optimizer, its token and the certificates. Their defaults come from the
+ * environment.
+ */
 public final class OptimizerOptions {
+
+  private static final String CA_FILE = "--optimizer-ca-file";
+  private static final String CLIENT_CERT = "--optimizer-client-cert";
+  private static final String CLIENT_KEY = "--optimizer-client-key";
 
   @Option(
       names = "--optimizer",
@@ -19,6 +28,31 @@ public final class OptimizerOptions {
       paramLabel = "FILE",
       description = "Its token (OPTIMIZER_TOKEN_FILE, else the value of OPTIMIZER_TOKEN).")
   String tokenFile = env("OPTIMIZER_TOKEN_FILE", "");
+
+  @Option(
+      names = CA_FILE,
+      paramLabel = "FILE",
+      description = "The only certificates to trust over https, in PEM (OPTIMIZER_CA_FILE).")
+  String caFile = env("OPTIMIZER_CA_FILE", "");
+
+  @Option(
+      names = CLIENT_CERT,
+      paramLabel = "FILE",
+      description = "The certificate to present, in PEM (OPTIMIZER_CLIENT_CERT).")
+  String clientCert = env("OPTIMIZER_CLIENT_CERT", "");
+
+  @Option(
+      names = CLIENT_KEY,
+      paramLabel = "FILE",
+      description = "Its key, in PKCS #8 without a password (OPTIMIZER_CLIENT_KEY).")
+  String clientKey = env("OPTIMIZER_CLIENT_KEY", "");
+
+  @Option(
+      names = "--optimizer-allow-insecure",
+      arity = "0..1",
+      description =
+          "Send the token over plain http to another machine without a warning (OPTIMIZER_ALLOW_INSECURE=true).")
+  boolean allowsInsecure = Boolean.parseBoolean(env("OPTIMIZER_ALLOW_INSECURE", ""));
 
   public static String env(String name, String otherwise) {
     return System.getenv().getOrDefault(name, otherwise);
@@ -43,7 +77,34 @@ public final class OptimizerOptions {
   }
 
   /** Returns a client, which opens no connection yet. */
-  public OptimizerClient client() {
-    return new OptimizerClient(Http.url("--optimizer", url.replaceAll("/+$", "")), this::token);
+  public OptimizerClient client(Log log) {
+    URI address = Http.url("--optimizer", url.replaceAll("/+$", ""));
+    if (!HostNames.hasHost(address)) {
+      throw new Failure("--optimizer must name a host; over https, one without an underscore");
+    }
+    Tls tls = tls();
+    if (!tls.files().isEmpty() && !address.getScheme().equals("https")) {
+      throw new Failure("certificates have no effect over http: begin --optimizer with https://");
+    }
+    if (!allowsInsecure && !HostNames.isPrivate(address)) {
+      log.warn(
+          "--optimizer",
+          "the token is sent unencrypted to another machine: use https, or set --optimizer-allow-insecure");
+    }
+    return OptimizerClient.at(address, this::token, tls, words -> log.warn("TLS", words));
+  }
+
+  private Tls tls() {
+    if (clientCert.isEmpty() != clientKey.isEmpty()) {
+      throw new Failure(CLIENT_CERT + " and " + CLIENT_KEY + " must be set together");
+    }
+    return new Tls(
+        file(caFile),
+        file(clientCert).map(cert -> new Tls.Client(cert, Path.of(clientKey))),
+        new Tls.Names(CA_FILE, CLIENT_CERT, CLIENT_KEY));
+  }
+
+  private static Optional<Path> file(String name) {
+    return Optional.of(name).filter(given -> !given.isEmpty()).map(Path::of);
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What swarmctl and the controller for Kubernetes share: the client of the optimizer, its options
- * and the log. Start at {@code OptimizerClient}.
+ * The one client of the optimizer: start at {@code OptimizerConnection}. swarmctl and the
+ * controller for Kubernetes also share its options and the log.
  */
 @NullMarked
 package io.productify.client;

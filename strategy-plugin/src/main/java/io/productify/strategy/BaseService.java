@@ -2,21 +2,23 @@ package io.productify.strategy;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.productify.client.OptimizerConnection;
+import io.productify.client.RenewedHttpClient;
+import io.productify.client.TlsFiles;
 import io.productify.strategy.goplugin.RestartMemory;
+import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.Optimizer;
-import io.productify.strategy.optimizer.OptimizerClient;
 import io.productify.strategy.optimizer.OptimizerLanes;
-import io.productify.strategy.optimizer.RenewedHttpClient;
 import io.productify.strategy.policy.AgentConfig;
 import io.productify.strategy.policy.AgentConfigParser;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfigParser;
 import io.productify.strategy.telemetry.AgentLog;
+import io.productify.strategy.telemetry.AgentText;
 import io.productify.strategy.telemetry.Level;
 import io.productify.strategy.telemetry.Meter;
 import io.productify.strategy.telemetry.MetricsEndpoint;
-import io.productify.strategy.telemetry.PlainText;
 import io.productify.strategy.wire.BasePluginServiceGrpc;
 import io.productify.strategy.wire.PluginInfoRequest;
 import io.productify.strategy.wire.PluginInfoResponse;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase {
 
   /** Enough for about thirty mistakes. The agent accepts much longer errors. */
-  static final int LONGEST_MISTAKES = 6_000;
+  static final int MAX_MISTAKES_LENGTH = 6_000;
 
   private final String driver;
   private final AgentConfigParser parser;
@@ -104,7 +106,7 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
       metrics.meter().misconfigured("agent");
       responseObserver.onError(
           Status.INVALID_ARGUMENT
-              .withDescription(PlainText.forAgent(e.words(), LONGEST_MISTAKES))
+              .withDescription(AgentText.of(e.words(), MAX_MISTAKES_LENGTH))
               .asRuntimeException());
     }
   }
@@ -141,8 +143,14 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
 
   private Settings settingsFor(AgentConfig config) throws InvalidConfigException {
     Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
-    RenewedHttpClient http = new RenewedHttpClient(config.tls(), httpThreads, warn);
-    return new Settings(config, new OptimizerClient(lanes, http, warn).countedBy(meter()));
+    try {
+      OptimizerConnection connection =
+          new OptimizerConnection(
+              new RenewedHttpClient(config.tls(), httpThreads, warn), HttpOptimizer.TIMEOUTS);
+      return new Settings(config, new HttpOptimizer(lanes, connection, warn).countedBy(meter()));
+    } catch (TlsFiles.InvalidException e) {
+      throw new InvalidConfigException(AgentConfigParser.WHERE, e.mistakes());
+    }
   }
 
   /**
@@ -151,7 +159,7 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
    */
   static final class Settings {
 
-    private static final int MOST_BLOCKS = 10_000;
+    private static final int MAX_BLOCKS = 10_000;
 
     private final AgentConfig agent;
     private final StrategyConfigParser parser;
@@ -210,7 +218,7 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
     private boolean isNew(Map<String, String> block, StrategyConfig config) {
       synchronized (blocks) {
         boolean isNew = blocks.put(block, config) == null;
-        if (blocks.size() > MOST_BLOCKS) {
+        if (blocks.size() > MAX_BLOCKS) {
           blocks.remove(blocks.keySet().iterator().next());
         }
         return isNew;

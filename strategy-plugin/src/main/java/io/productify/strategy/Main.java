@@ -1,6 +1,7 @@
 package io.productify.strategy;
 
 import io.grpc.BindableService;
+import io.productify.client.TlsFiles;
 import io.productify.strategy.goplugin.HandshakeException;
 import io.productify.strategy.goplugin.HostOffer;
 import io.productify.strategy.goplugin.ParentWatch;
@@ -8,7 +9,6 @@ import io.productify.strategy.goplugin.PluginServer;
 import io.productify.strategy.goplugin.PluginSocket;
 import io.productify.strategy.goplugin.Pulse;
 import io.productify.strategy.goplugin.RestartMemory;
-import io.productify.strategy.optimizer.TlsFiles;
 import io.productify.strategy.policy.AgentConfigParser;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.source.SourceServices;
@@ -133,8 +133,7 @@ public final class Main {
     base.continueFrom(memory);
     EvaluationLog evaluations = new EvaluationLog(log, base.meter());
     PredictiveStrategy strategy =
-        new PredictiveStrategy(
-            base.settings(), PredictiveStrategy.Memory.ofThisMachine(), evaluations);
+        new PredictiveStrategy(base.settings(), PredictiveStrategy::now, evaluations);
     return List.of(base, new StrategyService(strategy, calls, evaluations));
   }
 

@@ -1,23 +1,24 @@
 package io.productify.strategy;
 
+import io.productify.client.CallFailure.Kind;
+import io.productify.control.Follower;
+import io.productify.control.Moment;
+import io.productify.control.Plan;
+import io.productify.control.Result;
+import io.productify.control.State;
+import io.productify.control.Workload;
+import io.productify.control.Workload.Condition;
 import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.optimizer.CheckStates;
+import io.productify.strategy.optimizer.CheckStates.Changed;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.optimizer.Optimizer;
-import io.productify.strategy.optimizer.PlanCache;
 import io.productify.strategy.optimizer.PlanReply;
 import io.productify.strategy.optimizer.PlanReply.Failed;
-import io.productify.strategy.optimizer.PlanReply.Kind;
-import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.plan.Answer;
+import io.productify.strategy.plan.Answer.Source;
 import io.productify.strategy.plan.Evaluation;
-import io.productify.strategy.plan.Evaluation.Moment;
-import io.productify.strategy.plan.Evaluation.Situation;
-import io.productify.strategy.plan.Histories;
-import io.productify.strategy.plan.Histories.History;
-import io.productify.strategy.plan.Proposal.Candidate;
-import io.productify.strategy.plan.Proposal.Source;
-import io.productify.strategy.plan.StepPlan.PlanStep;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
@@ -27,39 +28,33 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * START HERE: answers one evaluation. The count comes from the plan in force, else from a new plan
- * of the optimizer, else from the fallback rule. The check's limits apply to all three.
+ * START HERE: answers one evaluation. It asks the optimizer when the check needs a plan, and lets
+ * the {@link Follower} find the count.
  */
 final class PredictiveStrategy {
 
-  /** The plans and histories of all checks, and their clock. */
-  record Memory(PlanCache plans, Histories<CheckIdentity> histories, Supplier<Moment> clock) {
-
-    private static final int MOST_HISTORIES = 10_000;
-
-    Memory(Supplier<Moment> clock) {
-      this(new PlanCache(() -> clock.get().nanos()), new Histories<>(MOST_HISTORIES), clock);
-    }
-
-    /** Returns an empty memory with the machine's clocks. */
-    static Memory ofThisMachine() {
-      return new Memory(() -> new Moment(System.nanoTime(), Instant.now()));
-    }
-  }
+  private static final Failed LATE =
+      new Failed(Kind.RUN_DEADLINE, "optimizer timed out (run_deadline)");
 
   private final Supplier<Settings> settings;
-  private final Memory memory;
+  private final CheckStates states;
   private final EvaluationLog log;
 
-  PredictiveStrategy(Supplier<Settings> settings, Memory memory, EvaluationLog log) {
+  PredictiveStrategy(Supplier<Settings> settings, Supplier<Moment> clock, EvaluationLog log) {
     this.settings = settings;
-    this.memory = memory;
+    this.states = new CheckStates(clock);
     this.log = log;
+  }
+
+  /** Returns the present on the machine's clocks. */
+  static Moment now() {
+    return new Moment(System.nanoTime(), Instant.now());
   }
 
   /** Returns whether the check's block is parsed already. If so, an evaluation never blocks. */
@@ -81,89 +76,99 @@ final class PredictiveStrategy {
       log.answered(none);
       return CompletableFuture.completedFuture(none);
     }
-    boolean demandPresent = evaluation.demandPresent();
-    observe(identity, config, evaluation);
-    return candidate(requestOf(identity, config, evaluation), now.optimizer())
-        .thenApply(
-            candidate -> {
-              Situation situation =
-                  new Situation(evaluation.current(), demandPresent, memory.clock().get());
-              return memory
-                  .histories()
-                  .decide(identity, past -> config.rules().decide(past, candidate, situation));
-            })
-        .thenApply(
-            answer -> {
-              Answer named = answer.about(namesOf(identity));
-              log.answered(named);
-              return named;
-            });
+    Workload workload =
+        Workload.running(evaluation.current())
+            .with(Condition.HAS_DEMAND, evaluation.demandPresent())
+            .with(
+                Condition.PAUSED,
+                Boolean.FALSE.equals(config.planning().overrides().get("enabled")));
+    Moment seenAt = states.now();
+    State state = observe(identity, config.follower(), workload, seenAt);
+    OptimizeRequest request =
+        new OptimizeRequest(
+            identity, config, evaluation.samples(), replicas(config.follower(), state, workload));
+    if (!state.needsPlan(seenAt)) {
+      return CompletableFuture.completedFuture(answer(request, workload, Optional.empty(), seenAt));
+    }
+    return ask(request, now.optimizer())
+        .thenApply(reply -> answer(request, workload, Optional.of(reply), states.now()));
   }
 
-  /** Notices a refused order or a reset count, and lets the optimizer hear of it at once. */
-  private void observe(CheckIdentity identity, StrategyConfig config, Evaluation evaluation) {
-    Situation situation =
-        new Situation(evaluation.current(), evaluation.demandPresent(), memory.clock().get());
-    History before =
-        memory.histories().update(identity, past -> config.rules().observe(past, situation));
-    History after = memory.histories().of(identity);
+  private State observe(CheckIdentity identity, Follower follower, Workload workload, Moment now) {
+    State before = states.update(identity, past -> follower.observe(past, workload, now));
+    State after = states.of(identity);
     if (after.orderRefused() && !before.orderRefused()) {
-      log.orderRefused(identity, evaluation.current());
-      memory.plans().outdate(identity);
+      log.orderRefused(identity, workload.running());
     }
-    if (after.resetFrom().isPresent() && before.resetFrom().isEmpty()) {
-      log.countReset(identity, after.resetFrom().get(), evaluation.current());
-      memory.plans().outdate(identity);
+    if (follower.resetFrom(before, workload).isEmpty()) {
+      follower
+          .resetFrom(after, workload)
+          .ifPresent(from -> log.countReset(identity, from, workload.running()));
     }
+    return after;
   }
 
-  private OptimizeRequest requestOf(
-      CheckIdentity identity, StrategyConfig config, Evaluation evaluation) {
-    int running = evaluation.current();
-    History history = memory.histories().of(identity);
-    boolean reset = history.resetFrom().isPresent();
-    // The replicas that a reset took are not on their way.
-    int pending =
-        config
-            .rules()
-            .onItsWay(history, running, memory.clock().get())
-            .filter(asked -> !reset)
-            .map(asked -> asked.pending(running))
-            .orElse(0);
-    Replicas replicas = new Replicas(running, pending, history.orderRefused(), reset);
-    return new OptimizeRequest(identity, config, evaluation.samples(), replicas);
+  private static Replicas replicas(Follower follower, State state, Workload workload) {
+    int running = workload.running();
+    boolean reset = follower.resetFrom(state, workload).isPresent();
+    return new Replicas(running, state.pending(running), state.orderRefused(), reset);
   }
 
-  private CompletableFuture<Candidate> candidate(OptimizeRequest request, Optimizer optimizer) {
-    CheckIdentity identity = request.identity();
-    Optional<PlanStep> covered = memory.plans().upToDate(identity);
-    if (covered.isPresent()) {
-      log.servedFromCache(memory.plans().ageNow(identity));
-      return CompletableFuture.completedFuture(new Candidate.Planned(Source.CACHED, covered.get()));
-    }
+  private CompletableFuture<PlanReply> ask(OptimizeRequest request, Optimizer optimizer) {
     Duration deadline = request.config().planning().runDeadline();
-    Failed late = new Failed(Kind.RUN_DEADLINE, "optimizer timed out (run_deadline)");
-    return memory
-        .plans()
+    return states
         .ask(request, optimizer)
-        .completeOnTimeout(late, deadline.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(reply -> weigh(reply, identity));
+        .completeOnTimeout(LATE, deadline.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private Candidate weigh(PlanReply reply, CheckIdentity identity) {
-    Optional<PlanStep> covered = memory.plans().stepNow(identity);
-    if (reply instanceof Planned planned) {
-      PlanStep first = new PlanStep(planned.plan(), 0);
-      return new Candidate.Planned(Source.FRESH, covered.orElse(first));
+  /**
+   * @param reply empty if the optimizer was not asked
+   */
+  private Answer answer(
+      OptimizeRequest request, Workload workload, Optional<PlanReply> reply, Moment now) {
+    CheckIdentity identity = request.identity();
+    Follower follower = request.config().follower();
+    Optional<Failed> failed = reply.filter(Failed.class::isInstance).map(Failed.class::cast);
+    failed.ifPresent(failure -> log.failed(identity, failure.words()));
+    Source source = reply.isPresent() && failed.isEmpty() ? Source.FRESH : Source.CACHED;
+    Answer answer =
+        states.change(
+            identity,
+            state -> {
+              Failed failure = failed.orElse(LATE);
+              Result result = follower.follow(state, workload, failure.words(), now);
+              Optional<Plan.Step> step = state.step(now);
+              if (step.isEmpty()) {
+                log.fellBack(failure.kind().label());
+              } else if (source == Source.CACHED) {
+                log.servedFromCache(state.planAge(now));
+              }
+              Answer given =
+                  step.map(inForce -> Answer.planned(result, inForce, source, workload.running()))
+                      .orElseGet(
+                          () -> Answer.unplanned(result, failure.words(), workload.running()));
+              return new Changed<>(
+                  withCause(given, follower.resetFrom(state, workload), state), result.next());
+            });
+    Answer named = answer.about(namesOf(identity));
+    log.answered(named);
+    return named;
+  }
+
+  /** Says why a scale-up is needed again. */
+  private static Answer withCause(Answer answer, OptionalInt resetFrom, State state) {
+    if (answer.direction() != Answer.Direction.UP) {
+      return answer;
     }
-    Failed failed = (Failed) reply;
-    log.failed(identity, failed.words());
-    if (covered.isPresent()) {
-      log.servedFromCache(memory.plans().ageNow(identity));
-      return new Candidate.Planned(Source.CACHED, covered.get());
-    }
-    log.fellBack(failed.kind().label());
-    return new Candidate.Unplanned(failed.words());
+    Answer restoring =
+        resetFrom.isPresent()
+            ? answer.noting("the count fell from " + resetFrom.getAsInt() + " without an order")
+            : answer;
+    return state.orderRefused()
+        ? restoring.noting(
+            "Nomad starts no replica for this order: a deployment, a cooldown or the policy's max"
+                + " may hold it back")
+        : restoring;
   }
 
   // The agent drops its own policy id from an external plugin's answer.

@@ -8,13 +8,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.productify.client.PlainText;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Answer.Direction;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.plan.Evaluation.Check;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.InvalidConfigException;
-import io.productify.strategy.telemetry.PlainText;
+import io.productify.strategy.telemetry.AgentText;
 import io.productify.strategy.wire.RunRequest;
 import io.productify.strategy.wire.RunResponse;
 import io.productify.strategy.wire.ScalingAction;
@@ -34,9 +35,9 @@ import java.util.concurrent.Executor;
  */
 final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServiceImplBase {
 
-  private static final int LONGEST_NAME = 256;
-  private static final int LONGEST_REASON = 1_000;
-  private static final int LONGEST_META = 300;
+  private static final int MAX_NAME_LENGTH = 256;
+  private static final int MAX_REASON_LENGTH = 1_000;
+  private static final int MAX_META_LENGTH = 300;
 
   // A protobuf timestamp may have the years 0001 to 9999.
   private static final long FIRST_SECOND = -62_135_596_800L;
@@ -78,12 +79,12 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
       log.misconfigured();
       String words =
           "check \""
-              + PlainText.shortened(evaluation.check().name(), LONGEST_NAME)
+              + PlainText.shortened(evaluation.check().name(), MAX_NAME_LENGTH)
               + "\": "
               + e.words();
       responseObserver.onError(
           Status.INVALID_ARGUMENT
-              .withDescription(PlainText.forAgent(words, BaseService.LONGEST_MISTAKES))
+              .withDescription(AgentText.of(words, BaseService.MAX_MISTAKES_LENGTH))
               .asRuntimeException());
     } catch (Throwable fault) {
       // The agent drops an evaluation that fails, so a bug is answered with "no change" as well.
@@ -133,7 +134,7 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
         ScalingAction.newBuilder()
             .setCount(answer.count())
             .setDirection(direction(answer.direction()))
-            .setReason(PlainText.forAgent(answer.reason(), LONGEST_REASON))
+            .setReason(AgentText.of(answer.reason(), MAX_REASON_LENGTH))
             .setMeta(Any.newBuilder().setValue(ByteString.copyFromUtf8(json(answer.meta()))))
             .build();
     return RunResponse.newBuilder().setAction(action).build();
@@ -159,6 +160,6 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
     }
     return value instanceof Boolean truth
         ? new JsonPrimitive(truth)
-        : new JsonPrimitive(PlainText.forAgent(String.valueOf(value), LONGEST_META));
+        : new JsonPrimitive(AgentText.of(String.valueOf(value), MAX_META_LENGTH));
   }
 }

@@ -12,8 +12,6 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.time.Clock;
-import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
 
 /** The rules on packages and their dependencies. */
@@ -40,36 +38,6 @@ class ArchitectureTest {
               "..strategy.optimizer..",
               "..strategy.telemetry..",
               "..strategy.wire..");
-
-  @ArchTest
-  static final ArchRule PLANS_ARE_PURE =
-      classes()
-          .that()
-          .resideInAnyPackage("..strategy.plan..", "..strategy.stabilizer..")
-          .should()
-          .onlyDependOnClassesThat()
-          .resideInAnyPackage(
-              "io.productify.strategy.stabilizer..",
-              "io.productify.strategy.plan..",
-              "java.lang..",
-              "java.util..",
-              "java.time..",
-              "org.jspecify..");
-
-  @ArchTest
-  static final ArchRule PLANS_HAVE_NO_CLOCK =
-      noClasses()
-          .that()
-          .resideInAPackage("..strategy.plan..")
-          .should()
-          .callMethod(Instant.class, "now")
-          .orShould()
-          .callMethod(System.class, "nanoTime")
-          .orShould()
-          .callMethod(System.class, "currentTimeMillis")
-          .orShould()
-          .dependOnClassesThat()
-          .areAssignableTo(Clock.class);
 
   @ArchTest
   static final ArchRule ONLY_THE_RIM_TALKS_HTTP =

@@ -5,15 +5,15 @@ import static io.productify.strategy.testing.Checks.check;
 import static io.productify.strategy.testing.Checks.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.client.OptimizerConnection;
+import io.productify.client.RenewedHttpClient;
+import io.productify.client.Tls;
 import io.productify.strategy.BaseService.Settings;
-import io.productify.strategy.optimizer.OptimizerClient;
+import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.OptimizerLanes;
-import io.productify.strategy.optimizer.RenewedHttpClient;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.policy.AgentConfig;
-import io.productify.strategy.policy.InvalidConfigException;
-import io.productify.strategy.policy.Tls;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.Meter;
 import io.productify.strategy.testing.Contract;
@@ -49,7 +49,7 @@ class HangingOptimizerTest {
   private final PredictiveStrategy strategy =
       new PredictiveStrategy(
           () -> settings,
-          PredictiveStrategy.Memory.ofThisMachine(),
+          PredictiveStrategy::now,
           new EvaluationLog(
               new AgentLog(
                   new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
@@ -57,13 +57,10 @@ class HangingOptimizerTest {
               () -> Meter.NONE));
 
   private Settings settings() {
-    try {
-      RenewedHttpClient http = new RenewedHttpClient(Tls.DEFAULT, httpThreads, warning -> {});
-      return new Settings(
-          AgentConfig.NONE, new OptimizerClient(new OptimizerLanes(), http, warning -> {}));
-    } catch (InvalidConfigException e) {
-      throw new IllegalStateException(e);
-    }
+    RenewedHttpClient http = new RenewedHttpClient(Tls.DEFAULT, httpThreads, warning -> {});
+    OptimizerConnection connection = new OptimizerConnection(http, HttpOptimizer.TIMEOUTS);
+    return new Settings(
+        AgentConfig.NONE, new HttpOptimizer(new OptimizerLanes(), connection, warning -> {}));
   }
 
   @AfterEach
@@ -137,7 +134,7 @@ class HangingOptimizerTest {
 
       assertThat(answer.meta())
           .containsEntry(
-              "failure", "optimizer did not accept the plugin's TLS certificate or protocol");
+              "failure", "optimizer did not accept the client's TLS certificate or protocol");
       assertThat(server.accepted().availablePermits()).isEqualTo(1);
     }
   }

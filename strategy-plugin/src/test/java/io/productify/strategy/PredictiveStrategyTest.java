@@ -7,19 +7,20 @@ import static io.productify.strategy.testing.Checks.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.client.CallFailure.Kind;
+import io.productify.control.Floors;
+import io.productify.control.Moment;
+import io.productify.control.Plan;
 import io.productify.strategy.BaseService.Settings;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.optimizer.PlanReply;
 import io.productify.strategy.optimizer.PlanReply.Failed;
-import io.productify.strategy.optimizer.PlanReply.Kind;
 import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Answer.Direction;
 import io.productify.strategy.plan.Evaluation;
-import io.productify.strategy.plan.Evaluation.Moment;
 import io.productify.strategy.plan.Evaluation.Sample;
-import io.productify.strategy.plan.StepPlan;
 import io.productify.strategy.policy.AgentConfig;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.telemetry.AgentLog;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
@@ -44,6 +46,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PredictiveStrategyTest {
 
@@ -58,7 +62,7 @@ class PredictiveStrategyTest {
   private final PredictiveStrategy strategy =
       new PredictiveStrategy(
           () -> settings,
-          new PredictiveStrategy.Memory(() -> new Moment(now.get(), Instant.EPOCH)),
+          () -> new Moment(now.get(), Instant.EPOCH.plusNanos(now.get())),
           new EvaluationLog(
               new AgentLog(
                   new PrintStream(written, true, StandardCharsets.UTF_8), () -> Instant.EPOCH),
@@ -115,7 +119,7 @@ class PredictiveStrategyTest {
   }
 
   @Test
-  void clampsWhateverTheSource() throws Exception {
+  void theMaximumBoundsAPlanAndRemovesNothingWithoutOne() throws Exception {
     CompletableFuture<Answer> fresh = evaluate(3);
     sent.get(0).complete(new Planned(plan(15, 500)));
     CompletableFuture<Answer> cached = evaluate(3);
@@ -123,10 +127,60 @@ class PredictiveStrategyTest {
     CompletableFuture<Answer> fallback = evaluate(12);
     sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
 
-    assertThat(List.of(fresh.join(), cached.join(), fallback.join()))
+    assertThat(List.of(fresh.join(), cached.join()))
         .allMatch(answer -> answer.count() == 10)
         .allMatch(answer -> "max".equals(answer.meta().get("corrected_by")));
-    assertThat(fallback.join().direction()).isEqualTo(Direction.DOWN);
+    assertThat(fallback.join().direction()).isEqualTo(Direction.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"max, 10, 9", "max, 6, 6", "enabled, false, 3"})
+  void risesToTheFloorsOfItsLastPlanAsFarAsTheBlockAllows(String key, String value, int count)
+      throws Exception {
+    Floors floors = new Floors(Instant.EPOCH, 3600, List.of(3, 9));
+    var unused = evaluate(3);
+    sent.get(0)
+        .complete(
+            new Planned(
+                new Plan(
+                    List.of(3), 15, false, false, Optional.of(floors), new Plan.Origin("", ""))));
+    now.addAndGet(TimeUnit.HOURS.toNanos(1));
+    Map<String, String> changed = new TreeMap<>(BLOCK);
+    changed.put(key, value);
+
+    CompletableFuture<Answer> blind = evaluate(changed, 3, samples(42));
+    sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
+
+    assertThat(blind.join().count()).isEqualTo(count);
+    assertThat(blind.join().correctedBy().contains("floor")).isEqualTo(count > 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"restore_count,true,7", "restore_count,false,2", "startup_grace,0s,2", "max,5,5"})
+  void theBlockLimitsWhatIsRestored(String key, String value, int restored) throws Exception {
+    Map<String, String> block = new TreeMap<>(BLOCK);
+    block.put(key, value);
+    var unused = evaluate(block, 7, samples(42));
+    sent.get(0).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
+
+    CompletableFuture<Answer> answer = evaluate(block, 2, samples(42));
+    sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
+
+    assertThat(answer.join().count()).isEqualTo(restored);
+    assertThat(answer.join().reason().contains("without an order")).isEqualTo(restored > 2);
+  }
+
+  @Test
+  void saysThatNomadStartsNoReplicaForAnOrder() throws Exception {
+    var unused = evaluate(3);
+    sent.get(0).complete(new Planned(plan(60, 6)));
+    now.addAndGet(TimeUnit.SECONDS.toNanos(30));
+
+    CompletableFuture<Answer> answer = evaluate(3);
+    sent.get(1).complete(new Planned(plan(60, 6)));
+
+    assertThat(requests.get(1).replicas()).isEqualTo(new Replicas(3, 3, true, false));
+    assertThat(answer.join().reason()).contains("Nomad starts no replica for this order");
   }
 
   @Test
@@ -232,16 +286,14 @@ class PredictiveStrategyTest {
     sent.get(0)
         .complete(
             new Planned(
-                new StepPlan(
-                    "milp",
+                new Plan(
                     List.of(12),
                     15,
-                    "demand is 4.2",
                     false,
-                    "01J",
                     true,
-                    "steady",
-                    OptionalDouble.of(0.5))));
+                    Optional.of(new Floors(Instant.EPOCH, 60, List.of(1))),
+                    new Plan.Origin(
+                        "milp", "demand is 4.2", "01J", "steady", OptionalDouble.of(0.5)))));
     answers.add(evaluate(steady, 20, samples(42)));
     now.addAndGet(TimeUnit.SECONDS.toNanos(15));
     answers.add(evaluate(steady, 0, samples(42)));

@@ -8,10 +8,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.productify.control.Moment;
 import io.productify.strategy.BaseService.Settings;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Answer.Direction;
-import io.productify.strategy.plan.Evaluation.Moment;
 import io.productify.strategy.policy.AgentConfig;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.Meter;
@@ -41,10 +41,7 @@ class StrategyServiceTest {
       new Settings(AgentConfig.NONE, request -> new CompletableFuture<>());
   private final StrategyService service =
       new StrategyService(
-          new PredictiveStrategy(
-              () -> settings,
-              new PredictiveStrategy.Memory(() -> new Moment(0, Instant.EPOCH)),
-              log),
+          new PredictiveStrategy(() -> settings, () -> new Moment(0, Instant.EPOCH), log),
           Runnable::run,
           log);
   private final List<Status> errors = new ArrayList<>();

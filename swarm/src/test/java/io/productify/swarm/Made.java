@@ -1,6 +1,8 @@
 package io.productify.swarm;
 
+import io.productify.client.Decision;
 import io.productify.client.Json;
+import io.productify.client.PlanJson;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
@@ -67,5 +69,11 @@ public final class Made {
         List.of(Service.of(service)),
         tasks.stream().map(Task::of).toList(),
         Stream.of(nodes).map(Node::of).toList());
+  }
+
+  /** Returns a decision for one replica, with further fields. */
+  public static Decision decision(Json fields) {
+    Json answer = fields.with("desired", List.of(1)).with("step_seconds", 15);
+    return new Decision(PlanJson.read(answer, 15), answer, "");
   }
 }

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.productify.client.Json;
 import io.productify.client.Log;
 import io.productify.client.OptimizerClient;
+import io.productify.client.Tls;
 import io.productify.swarm.optimizer.Optimizer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +45,10 @@ public final class ScriptedOptimizer implements AutoCloseable {
                     Json.parse(
                         new String(
                             exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8))));
-            byte[] answer = answers.getOrDefault(path, "{}").getBytes(StandardCharsets.UTF_8);
+            byte[] answer =
+                Json.parse(answers.getOrDefault(path, "{}"))
+                    .toString()
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Connection", "close");
             exchange.sendResponseHeaders(statuses.getOrDefault(path, 200), answer.length);
             exchange.getResponseBody().write(answer);
@@ -58,7 +62,7 @@ public final class ScriptedOptimizer implements AutoCloseable {
   }
 
   public Optimizer client() {
-    return new Optimizer(new OptimizerClient(url(""), () -> "token"), log);
+    return new Optimizer(OptimizerClient.at(url(""), () -> "token", Tls.DEFAULT, lines::add), log);
   }
 
   /** Returns the bodies that were sent to a path. */

@@ -5,10 +5,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.productify.client.Failure;
 import io.productify.client.Log;
-import io.productify.kubernetes.cluster.Cluster;
+import io.productify.control.Stabilizer;
+import io.productify.kubernetes.cluster.WatchedCluster;
 import io.productify.kubernetes.reconcile.Controller;
 import io.productify.kubernetes.reconcile.Planner;
-import io.productify.strategy.stabilizer.Stabilizer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +34,6 @@ public final class Main implements Runnable {
           text -> System.err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + text));
 
   public static void main(String[] arguments) {
-    System.setProperty("http.maxConnections", "8");
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
     // It warns of the version of our own resource.
     System.setProperty(
@@ -70,7 +69,7 @@ public final class Main implements Runnable {
     Controller controller =
         new Controller(
             new Controller.Setup(
-                new Cluster(client), planner, stabilization, settings.clock(), log));
+                new WatchedCluster(client), planner, stabilization, settings.clock(), log));
     Probes.listen(settings.socket(), controller::metrics);
     Election election = new Election(client, settings.leaseSeconds(), log);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(controller, election)));

@@ -4,8 +4,8 @@ import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.client.OptimizerOptions;
 import io.productify.client.Seconds;
+import io.productify.control.Stabilizer;
 import io.productify.kubernetes.reconcile.Planner;
-import io.productify.strategy.stabilizer.Stabilizer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** The options of the controller. Each method fails if one of its options is out of range. */
 final class Settings {
 
-  private static final int LONGEST_WINDOW_SECONDS = 86_400;
+  private static final int MAX_WINDOW_SECONDS = 86_400;
 
   @Mixin OptimizerOptions optimizer = new OptimizerOptions();
 
@@ -82,7 +82,7 @@ final class Settings {
   Planner planner(Log log) {
     optimizer.token();
     Duration interval = Duration.ofSeconds(within("--interval", intervalSeconds, 1, 3600));
-    return new Planner(optimizer.client(), interval, allowsQueries, log);
+    return new Planner(optimizer.client(log), interval, allowsQueries, log);
   }
 
   Stabilizer.Stabilization stabilization() {
@@ -94,7 +94,7 @@ final class Settings {
     String option = "--scale-" + direction;
     return new Stabilizer.Side(
         within(option + "-tolerance-percent", percent, 0, 100),
-        Duration.ofSeconds(within(option + "-stabilization", seconds, 0, LONGEST_WINDOW_SECONDS)));
+        Duration.ofSeconds(within(option + "-stabilization", seconds, 0, MAX_WINDOW_SECONDS)));
   }
 
   int leaseSeconds() {

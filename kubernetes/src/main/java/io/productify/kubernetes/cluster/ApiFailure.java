@@ -7,7 +7,7 @@ public final class ApiFailure extends Failure {
 
   private final int status;
 
-  ApiFailure(int status, String message) {
+  public ApiFailure(int status, String message) {
     super(message);
     this.status = status;
   }

@@ -1,74 +1,17 @@
 package io.productify.kubernetes.cluster;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.productify.client.Json;
-import io.productify.client.Log;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** The objects that the controller watches, and its writes other than a scale. Thread-safe. */
-public final class Cluster {
-
-  /** The API server refuses a longer message of an event. */
-  private static final int LONGEST_MESSAGE = 1000;
-
-  private final Api api;
-  private final Cache<Autoscaler> autoscalers;
-  private final Cache<PodAutoscaler> podAutoscalers;
-  private final Cache<Node> nodes;
-  private final Map<String, Cache<Version>> versions;
-  private final Workloads workloads;
-
-  private record PodAutoscaler(String name, Target target) {}
-
-  private record Version(Target target, String version) {}
+/** The port to the API server. Its calls fail with {@code Failure}. Thread-safe. */
+public interface Cluster {
 
   /** An event of a resource; a warning unless it is normal. */
-  public record Event(boolean normal, String reason, String message) {}
-
-  public Cluster(KubernetesClient client) {
-    api = new Api(client);
-    autoscalers = new Cache<>(client, Autoscaler::of, Autoscaler::target);
-    podAutoscalers =
-        new Cache<>(
-            client,
-            object -> new PodAutoscaler(object.text("metadata/name"), Target.of(object)),
-            PodAutoscaler::target);
-    nodes = new Cache<>(client, Node::of, Node::name);
-    versions =
-        Map.of(
-            "Deployment",
-            versions(client, "Deployment"),
-            "StatefulSet",
-            versions(client, "StatefulSet"));
-    workloads = new Workloads(api, this::watchedVersion);
-  }
-
-  private static Cache<Version> versions(KubernetesClient client, String kind) {
-    return new Cache<>(
-        client,
-        object ->
-            new Version(
-                new Target(
-                    object.text("metadata/namespace"), "apps", kind, object.text("metadata/name")),
-                object.text("metadata/resourceVersion")),
-        Version::target);
-  }
-
-  private Optional<String> watchedVersion(Target target) {
-    return Optional.ofNullable(versions.get(target.kind()))
-        .flatMap(cache -> cache.indexedBy(target).stream().findAny())
-        .map(Version::version);
-  }
+  record Event(boolean normal, String reason, String message) {}
 
   /**
    * Reads the cluster, and then names each resource: once at the start, and after every change that
@@ -76,94 +19,28 @@ public final class Cluster {
    *
    * @return completes if a watch ends for good
    */
-  public CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed) {
-    List<CompletionStage<Void>> watches = new ArrayList<>();
-    watches.add(autoscalers.start(Autoscaler.API_VERSION + "/" + Autoscaler.PLURAL));
-    watches.add(podAutoscalers.start("autoscaling/v2/horizontalpodautoscalers"));
-    watches.add(nodes.start("v1/nodes"));
-    versions.forEach(
-        (kind, cache) ->
-            watches.add(cache.start("apps/v1/" + kind.toLowerCase(Locale.ROOT) + "s")));
-    Consumer<Autoscaler> enqueue = resource -> changed.accept(resource.name());
-    Consumer<Target> ofTarget = target -> autoscalers.indexedBy(target).forEach(enqueue);
-    autoscalers.onChange(enqueue.andThen(resource -> ofTarget.accept(resource.target())));
-    podAutoscalers.onChange(other -> ofTarget.accept(other.target()));
-    versions.values().forEach(cache -> cache.onChange(one -> ofTarget.accept(one.target())));
-    nodes.onChange(
-        node -> autoscalers.all().stream().filter(one -> one.counts(node)).forEach(enqueue));
-    autoscalers.all().forEach(enqueue);
-    return CompletableFuture.anyOf(
-        watches.stream()
-            .map(CompletionStage::toCompletableFuture)
-            .toArray(CompletableFuture<?>[]::new));
-  }
+  CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed);
 
-  public Optional<Autoscaler> autoscaler(Autoscaler.Name name) {
-    return autoscalers.find(name.namespace(), name.name());
-  }
+  Optional<Autoscaler> autoscaler(Autoscaler.Name name);
 
-  public List<Node> nodes() {
-    return nodes.all();
-  }
-
-  public Workloads workloads() {
-    return workloads;
-  }
+  List<Node> nodes();
 
   /**
    * Names an HPA with the same target as a resource, or else the oldest such resource before it.
    */
-  public Optional<String> rival(Autoscaler resource) {
-    return podAutoscalers.indexedBy(resource.target()).stream()
-        .map(other -> "HorizontalPodAutoscaler " + other.name())
-        .min(Comparator.naturalOrder())
-        .or(
-            () ->
-                autoscalers.indexedBy(resource.target()).stream()
-                    .min(
-                        Comparator.comparing(Autoscaler::created)
-                            .thenComparing(one -> one.name().name()))
-                    .filter(oldest -> !oldest.name().equals(resource.name()))
-                    .map(oldest -> "ProductifyAutoscaler " + oldest.name().name()));
-  }
+  Optional<String> rival(Autoscaler resource);
+
+  /** Returns the target of a resource. One that a watch shows to be unchanged is not read again. */
+  Workload workload(Autoscaler resource, Optional<Workload> known);
+
+  /** Sets the count. Fails with a conflict if the workload has changed since it was read. */
+  void scale(Workload workload, int replicas);
 
   /** Reads the status of a resource from the API server. */
-  public Json status(Autoscaler resource) {
-    return api.get(resource.name().path()).at("status");
-  }
+  Json status(Autoscaler resource);
 
   /** Replaces the status of a resource, unless another one has taken its name. */
-  public void writeStatus(Autoscaler resource, Json status) {
-    api.patch(
-        resource.name().path() + "/status",
-        Json.of(
-            List.of(
-                Map.of("op", "test", "path", "/metadata/uid", "value", resource.uid()),
-                Map.of("op", "add", "path", "/status", "value", status.tree()))));
-  }
+  void writeStatus(Autoscaler resource, Json status);
 
-  public void record(Autoscaler resource, Event event, Instant now) {
-    Autoscaler.Name name = resource.name();
-    String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-    String message = Log.plain(event.message());
-    api.create(
-        "/api/v1/namespaces/" + name.namespace() + "/events",
-        Json.of(
-            Map.of(
-                "metadata", Map.of("generateName", "productify-"),
-                "involvedObject",
-                    Map.of(
-                        "apiVersion", Autoscaler.API_VERSION,
-                        "kind", "ProductifyAutoscaler",
-                        "namespace", name.namespace(),
-                        "name", name.name(),
-                        "uid", resource.uid()),
-                "type", event.normal() ? "Normal" : "Warning",
-                "reason", event.reason(),
-                "message", message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)),
-                "source", Map.of("component", "productify-controller"),
-                "firstTimestamp", time,
-                "lastTimestamp", time,
-                "count", 1)));
-  }
+  void record(Autoscaler resource, Event event, Instant now);
 }

@@ -12,10 +12,17 @@ import java.util.Set;
  * @param version its {@code resourceVersion}
  * @param replicas the count that it is set to
  * @param rollingOut whether its pods are being replaced
+ * @param paused whether its owner has paused its rollouts
  * @param size the requests of one pod
  */
 public record Workload(
-    String path, String version, int replicas, Pods pods, boolean rollingOut, Size size) {
+    String path,
+    String version,
+    int replicas,
+    Pods pods,
+    boolean rollingOut,
+    boolean paused,
+    Size size) {
 
   /** Past its deadline, a rollout counts only while it has old pods. */
   private static final Set<String> PROGRESSING =
@@ -38,6 +45,7 @@ public record Workload(
         replicas,
         pods,
         isRollingOut(object),
+        object.is("spec/paused"),
         new Size(requested(object, "cpu"), (long) requested(object, "memory")));
   }
 

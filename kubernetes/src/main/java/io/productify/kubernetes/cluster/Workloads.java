@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Reads and scales anything that has the subresource {@code scale}. Thread-safe. */
-public final class Workloads {
+final class Workloads {
 
   private static final int PAGE = 100;
 
@@ -23,8 +23,7 @@ public final class Workloads {
     this.watchedVersion = watchedVersion;
   }
 
-  /** Returns the target of a resource. One that a watch shows to be unchanged is not read again. */
-  public Workload read(Autoscaler resource, Optional<Workload> known) {
+  Workload read(Autoscaler resource, Optional<Workload> known) {
     return known
         .filter(last -> last.running() == last.replicas())
         .filter(last -> watchedVersion.apply(resource.target()).equals(Optional.of(last.version())))
@@ -111,8 +110,7 @@ public final class Workloads {
     return new Workload.Pods(ready, unschedulable);
   }
 
-  /** Sets the count. Fails with a conflict if the workload has changed since it was read. */
-  public void scale(Workload workload, int replicas) {
+  void scale(Workload workload, int replicas) {
     api.patch(
         workload.path() + "/scale",
         Json.of(

@@ -2,9 +2,9 @@ package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Failure;
 import io.productify.client.Log;
+import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
-import io.productify.strategy.stabilizer.Stabilizer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.productify.kubernetes.reconcile;
 
+import io.productify.client.CallFailure;
 import io.productify.client.Decision;
 import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.client.Log;
 import io.productify.client.OptimizerClient;
-import io.productify.client.Refusal;
+import io.productify.control.Plan;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Node;
 import io.productify.kubernetes.cluster.Workload;
 import io.productify.kubernetes.reconcile.NotReady.Reason;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,13 +71,14 @@ public final class Planner {
           Reason.INVALID_SPEC, "set load.serviceLevel, not load.parameters.service_level");
     }
     Decision decision = ask(new PlanRequest(resource, workload, interval).body(nodes));
-    boolean keeps = decision.count() == workload.replicas();
-    if (keeps ? decision.answer().is("fallback") : !resource.allows(decision.count())) {
+    Plan plan = decision.plan();
+    int count = plan.desired().get(0);
+    if (!plan.noChange()
+        && !plan.isBlind()
+        && count != workload.replicas()
+        && !resource.allows(count)) {
       throw new NotReady(
-          Reason.NO_PLAN,
-          keeps
-              ? decision.reason()
-              : "the optimizer's count " + decision.count() + " is outside the limits");
+          Reason.NO_PLAN, "the optimizer's count " + count + " is outside the limits");
     }
     return decision;
   }
@@ -88,13 +89,13 @@ public final class Planner {
       throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, recent.get().message());
     }
     try {
-      return client.plan(request, false);
-    } catch (Refusal refusal) {
-      throw explained(refusal);
-    } catch (Failure failure) {
-      if (failure.getCause() instanceof IOException) {
+      return client.plan(request, interval, false);
+    } catch (CallFailure failure) {
+      if (failure.isUnanswered()) {
         outage = Optional.of(new Outage(System.nanoTime(), Failure.explain(failure)));
       }
+      throw explained(failure);
+    } catch (Failure failure) {
       throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(failure));
     }
   }
@@ -104,7 +105,10 @@ public final class Planner {
   }
 
   /** Names wrong fields as the spec does. */
-  static NotReady explained(Refusal refusal) {
+  static NotReady explained(CallFailure refusal) {
+    if (refusal.isUnanswered() || refusal.kind() == CallFailure.Kind.UNUSABLE_ANSWER) {
+      return new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(refusal));
+    }
     if (refusal.violations().isEmpty()) {
       return refusal.error().has("message")
           ? new NotReady(Reason.NO_PLAN, refusal.error().text("message"))

@@ -3,6 +3,11 @@ package io.productify.kubernetes.reconcile;
 import io.productify.client.Decision;
 import io.productify.client.Failure;
 import io.productify.client.Json;
+import io.productify.control.Follower;
+import io.productify.control.Moment;
+import io.productify.control.Plan;
+import io.productify.control.Result;
+import io.productify.control.State;
 import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Workload;
@@ -16,41 +21,46 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * START HERE. Brings the workload of one resource to the optimizer's count, if that is safe. One
- * thread uses it at a time.
+ * START HERE. Reads the workload of one resource, lets the {@link Follower} find its count, and
+ * writes that. One thread uses it at a time.
  */
 final class Reconciler {
 
   /** The wait after a write has met a newer version of the workload. */
   private static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
 
-  private static final String LIMITED = "ScalingLimited";
-
   private final String uid;
   private final Controller.Setup setup;
-  private final Stabilization stabilization;
   private final Reporter reporter;
 
-  /** The count that this controller or the one before it has set or accepted. */
-  private OptionalInt desired;
-
+  private State state = State.NONE;
   private Optional<Workload> lastRead = Optional.empty();
-  private Optional<Plan> plan = Optional.empty();
+  private Optional<Answer> answer = Optional.empty();
   private Optional<Instant> restoredAt = Optional.empty();
 
-  /** A decision for a generation of the spec, and for a workload with a count. */
-  private record Plan(Decision decision, long generation, int replicas, Instant madeAt) {}
+  /** The decision behind the follower's plan, for a generation of the spec. */
+  private record Answer(Decision decision, long generation, Instant madeAt) {}
+
+  /** The inputs of one reconciliation. */
+  private record Pass(Autoscaler resource, Follower follower, Workload workload, Moment now) {
+
+    io.productify.control.Workload seen() {
+      return FollowerInput.workload(resource, workload);
+    }
+  }
 
   Reconciler(Autoscaler resource, Controller.Setup setup, Counters counters) {
     Json status = setup.cluster().status(resource);
     this.uid = resource.uid();
     this.setup = setup;
     this.reporter = new Reporter(status, setup, counters);
-    this.stabilization = new Stabilization(setup.stabilization());
-    this.desired =
-        status.decimal("desiredReplicas").stream().mapToInt(count -> (int) count).findAny();
-    if (desired.isPresent() && status.number("observedGeneration") == resource.generation()) {
-      stabilization.resume(resource, setup.clock().instant());
+    if (status.has("desiredReplicas")) {
+      state =
+          FollowerInput.follower(resource, setup.stabilization())
+              .resume(
+                  (int) status.number("desiredReplicas"),
+                  status.number("observedGeneration") == resource.generation(),
+                  Moment.of(setup.clock().instant()));
     }
   }
 
@@ -64,24 +74,30 @@ final class Reconciler {
 
   /** Returns the time until it must run again. Fails if the status cannot be written. */
   Duration reconcile(Autoscaler resource) {
-    Instant now = setup.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    Moment now = Moment.of(setup.clock().instant().truncatedTo(ChronoUnit.MILLIS));
     Optional<Workload> workload = Optional.empty();
     Status status;
     try {
       requireNoRival(resource);
       workload = Optional.of(read(resource));
-      if (restore(resource, workload.get(), now)) {
+      Follower follower = FollowerInput.follower(resource, setup.stabilization());
+      Pass pass = new Pass(resource, follower, workload.get(), now);
+      observe(pass);
+      if (restore(pass)) {
         return setup.planner().interval();
       }
-      status = scale(resource, workload.get(), now);
+      status = scale(pass);
     } catch (Failure failure) {
       if (failure instanceof ApiFailure refusal && refusal.isConflict()) {
         return AFTER_CONFLICT;
       }
-      status = refused(resource, workload, NotReady.of(failure), now);
+      NotReady cause = NotReady.of(failure);
+      answer = Optional.empty();
+      state = (cause.reason().yields() ? state.released() : state).withoutPlan().unplanned(now);
+      status = Statuses.notReady(resource, workload, state.desired(), cause);
     }
-    reporter.publish(resource, status, now);
-    return untilNext(status, now);
+    reporter.publish(resource, status, now.time());
+    return untilNext(status, now.time());
   }
 
   private void requireNoRival(Autoscaler resource) {
@@ -94,98 +110,106 @@ final class Reconciler {
   }
 
   private Workload read(Autoscaler resource) {
-    Workload workload = setup.cluster().workloads().read(resource, lastRead);
+    Workload workload = setup.cluster().workload(resource, lastRead);
     lastRead = Optional.of(workload);
     reporter.follow(workload);
-    if (workload.replicas() == 0 && desired.orElse(-1) != 0) {
-      throw new NotReady(
-          Reason.SCALED_TO_ZERO,
-          resource.target()
-              + " was set to 0 by something else: scale it to 1, and scaling goes on");
-    }
     return workload;
   }
 
-  /** Undoes a lower count, such as that of a manifest. This needs no optimizer. */
-  private boolean restore(Autoscaler resource, Workload workload, Instant now) {
-    int count = Math.min(desired.orElse(0), resource.max());
-    if (workload.replicas() >= count) {
+  private void observe(Pass pass) {
+    state = pass.follower().observe(state, pass.seen(), pass.now());
+    if (pass.follower().suspension(state, pass.seen()).isPresent()) {
+      throw new NotReady(
+          Reason.SCALED_TO_ZERO,
+          pass.resource().target()
+              + " was set to 0 by something else: scale it to 1, and scaling goes on");
+    }
+  }
+
+  /**
+   * Undoes a lower count, such as that of a manifest, without waiting for the optimizer. Each write
+   * causes an event, so a fight with another tool is slowed to one write in an interval.
+   */
+  private boolean restore(Pass pass) {
+    OptionalInt count = pass.follower().resetFrom(state, pass.seen());
+    if (count.isEmpty()) {
       return false;
     }
-    if (restoredAt.filter(time -> isRecent(time, now)).isPresent()) {
+    if (restoredAt.filter(time -> isRecent(time, pass.now().time())).isPresent()) {
       throw new NotReady(
           Reason.COUNT_CONTESTED,
           "something keeps lowering the count of %s: make it leave replicas alone"
-              .formatted(resource.target()));
+              .formatted(pass.resource().target()));
     }
-    write(workload, count);
-    restoredAt = Optional.of(now);
-    reporter.restored(resource, workload, count);
+    write(pass, count.getAsInt());
+    restoredAt = Optional.of(pass.now().time());
+    reporter.restored(pass.resource(), pass.workload(), count.getAsInt());
     return true;
   }
 
-  private Status scale(Autoscaler resource, Workload workload, Instant now) {
-    Decision decision = decision(resource, workload, now);
-    int replicas = workload.replicas();
-    Stabilization.Verdict verdict =
-        stabilization.observe(resource, decision.count(), replicas, now);
-    boolean waits = verdict.count() < replicas && workload.rollingOut();
-    int count = waits ? replicas : verdict.count();
-    Status status =
-        new Status(
-            resource.generation(),
-            OptionalInt.of(workload.running()),
-            desired(decision, count),
-            decision.reason(),
-            Status.Figures.of(decision.answer()),
-            Optional.of(
-                    waits
-                        ? Status.Scaling.at(verdict.count(), "the rollout holds the count")
-                        : verdict.scaling())
-                .filter(any -> !resource.isStatic()),
-            List.of(
-                new Status.Condition(
-                    Status.READY, true, "Planned", "the optimizer plans the count"),
-                limit(resource, workload, waits)));
-    if (count != replicas) {
-      if (count < replicas) {
-        // If this controller dies or the answer is lost, the lower count must be known as ours.
-        reporter.publish(resource, status, now);
-        desired = status.desired();
+  private Status scale(Pass pass) {
+    Optional<NotReady> failure = plan(pass);
+    Result result =
+        pass.follower()
+            .follow(state, pass.seen(), failure.map(Failure::explain).orElse(""), pass.now());
+    state = result.next();
+    if (result.count() < pass.workload().replicas()) {
+      // If this controller dies or the answer is lost, the lower count must be known as ours.
+      reporter.publish(pass.resource(), status(pass, result, failure), pass.now().time());
+    }
+    if (result.count() != pass.workload().replicas()) {
+      write(pass, result.count());
+      reporter.scaled(pass.resource(), pass.workload(), result, answer.map(Answer::decision));
+    }
+    return status(pass, result, failure);
+  }
+
+  /**
+   * Gives the follower a plan, or returns why there is none. A plan from the load lasts for the
+   * interval. With a new one after each event, a scale would cause the next, and the ramp would not
+   * hold.
+   */
+  private Optional<NotReady> plan(Pass pass) {
+    Autoscaler resource = pass.resource();
+    Moment now = pass.now();
+    answer =
+        answer
+            .filter(last -> resource.followsLoad() && last.generation() == resource.generation())
+            .filter(last -> isRecent(last.madeAt(), now.time()) && !state.needsPlan(now));
+    try {
+      if (answer.isEmpty()) {
+        state = state.withoutPlan();
+        Decision decision = setup.planner().plan(resource, pass.workload(), setup.cluster()::nodes);
+        answer = Optional.of(new Answer(decision, resource.generation(), now.time()));
+        state = state.keeping(decision.plan(), now);
       }
-      write(workload, count);
-      plan = plan.map(made -> new Plan(decision, made.generation(), count, made.madeAt()));
-      stabilization.observe(resource, count, count, now);
-      reporter.scaled(resource, workload, decision);
+    } catch (NotReady cause) {
+      return Optional.of(cause);
     }
-    desired = status.desired();
-    return status;
+    return Optional.of(answer.get().decision().plan())
+        .filter(Plan::isBlind)
+        .map(plan -> new NotReady(Reason.NO_PLAN, plan.origin().reason()));
   }
 
-  /**
-   * Returns the count to restore from now on. Replicas that others have added beyond the plan are
-   * no part of it, and an optimizer that only observes leaves the count to others.
-   */
-  private OptionalInt desired(Decision decision, int count) {
-    return decision.answer().is("no_change") && count > 0
-        ? OptionalInt.empty()
-        : OptionalInt.of(Math.min(count, Math.max(desired.orElse(count), decision.count())));
+  private Status status(Pass pass, Result result, Optional<NotReady> failure) {
+    return failure
+        .map(
+            cause ->
+                Statuses.notReady(
+                    pass.resource(), Optional.of(pass.workload()), state.desired(), cause))
+        .orElseGet(
+            () ->
+                Statuses.planned(
+                    pass.resource(),
+                    pass.workload(),
+                    result.with(state),
+                    answer.orElseThrow().decision()));
   }
 
-  /**
-   * A plan from the load lasts for the interval. With a new one after each event, a scale would
-   * cause the next, and the ramp would not hold.
-   */
-  private Decision decision(Autoscaler resource, Workload workload, Instant now) {
-    plan =
-        plan.filter(made -> resource.followsLoad() && made.generation() == resource.generation())
-            .filter(made -> made.replicas() == workload.replicas())
-            .filter(made -> isRecent(made.madeAt(), now));
-    if (plan.isEmpty()) {
-      Decision decision = setup.planner().plan(resource, workload, setup.cluster()::nodes);
-      plan = Optional.of(new Plan(decision, resource.generation(), workload.replicas(), now));
-    }
-    return plan.get().decision();
+  private void write(Pass pass, int count) {
+    lastRead = Optional.empty();
+    setup.cluster().scale(pass.workload(), count);
+    state = pass.follower().applied(state, count, pass.now());
   }
 
   private boolean isRecent(Instant time, Instant now) {
@@ -196,53 +220,9 @@ final class Reconciler {
     return madeAt.plus(setup.planner().interval());
   }
 
-  private void write(Workload workload, int count) {
-    lastRead = Optional.empty();
-    setup.cluster().workloads().scale(workload, count);
-    desired = OptionalInt.of(count);
-  }
-
-  private static Status.Condition limit(Autoscaler resource, Workload workload, boolean waits) {
-    if (waits) {
-      return new Status.Condition(
-          LIMITED,
-          true,
-          "Rollout",
-          "no replica is removed until the rollout of " + resource.target() + " has ended");
-    }
-    return workload
-        .pods()
-        .unschedulable()
-        .map(
-            why ->
-                new Status.Condition(LIMITED, true, "Unschedulable", "a pod finds no node: " + why))
-        .orElseGet(
-            () ->
-                new Status.Condition(
-                    LIMITED, false, "NotLimited", "nothing in the cluster holds the count back"));
-  }
-
-  private Status refused(
-      Autoscaler resource, Optional<Workload> workload, NotReady cause, Instant now) {
-    plan = Optional.empty();
-    stabilization.unseen(now);
-    if (cause.reason().yields() && desired.orElse(0) > 0) {
-      desired = OptionalInt.empty();
-    }
-    String message = Failure.explain(cause);
-    return new Status(
-        resource.generation(),
-        workload.stream().mapToInt(Workload::running).findAny(),
-        desired,
-        "",
-        Status.Figures.UNKNOWN,
-        Optional.of(Status.Scaling.failed(message)).filter(any -> !resource.isStatic()),
-        List.of(new Status.Condition(Status.READY, false, cause.reason().label, message)));
-  }
-
   /** It runs again when the plan expires, or earlier at the end of a stabilization window. */
   private Duration untilNext(Status status, Instant now) {
-    Instant expiry = expiry(plan.map(Plan::madeAt).orElse(now));
+    Instant expiry = expiry(answer.map(Answer::madeAt).orElse(now));
     Instant due =
         status.scaling().flatMap(Status.Scaling::ends).filter(expiry::isAfter).orElse(expiry);
     Duration wait = Duration.between(setup.clock().instant(), due);

@@ -4,6 +4,7 @@ import io.productify.client.Decision;
 import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.client.OptimizerClient;
+import io.productify.control.Result;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
 import io.productify.kubernetes.cluster.Workload;
@@ -23,7 +24,7 @@ final class Reporter {
   private Optional<Order> open = Optional.empty();
 
   /** A scale whose outcome is not known yet. */
-  private record Order(Decision decision, int before) {}
+  private record Order(Decision decision, int before, int asked) {}
 
   Reporter(Json written, Controller.Setup setup, Counters counters) {
     this.written = written;
@@ -56,12 +57,18 @@ final class Reporter {
     }
   }
 
-  void scaled(Autoscaler resource, Workload from, Decision decision) {
+  /**
+   * @param decision empty if the follower has raised the count without a plan
+   */
+  void scaled(Autoscaler resource, Workload from, Result result, Optional<Decision> decision) {
     counters.scales().increment();
-    String change = from.replicas() + " -> " + decision.count();
-    tell(resource, new Cluster.Event(true, "Scaled", change + ": " + decision.reason()));
+    String change = from.replicas() + " -> " + result.count() + ": " + result.reason();
+    tell(resource, new Cluster.Event(true, "Scaled", change));
     open.ifPresent(order -> close(order, from, "the count was changed again"));
-    open = Optional.of(new Order(decision, from.replicas()));
+    open = decision.map(made -> new Order(made, from.replicas(), result.count()));
+    if (decision.isEmpty()) {
+      record(resource, "floor", from.running(), change);
+    }
   }
 
   void restored(Autoscaler resource, Workload from, int count) {
@@ -77,7 +84,7 @@ final class Reporter {
   void follow(Workload workload) {
     open.ifPresent(
         order -> {
-          if (workload.replicas() != order.decision().count()) {
+          if (workload.replicas() != order.asked()) {
             close(order, workload, "the count was changed again");
           } else if (workload.running() == workload.replicas()) {
             close(order, workload, "");
@@ -90,8 +97,7 @@ final class Reporter {
   private void close(Order order, Workload workload, String error) {
     open = Optional.empty();
     OptimizerClient.Outcome outcome =
-        new OptimizerClient.Outcome(
-            order.before(), order.decision().count(), workload.running(), error);
+        new OptimizerClient.Outcome(order.before(), order.asked(), workload.running(), error);
     setup.planner().note(client -> client.report(order.decision(), outcome));
   }
 

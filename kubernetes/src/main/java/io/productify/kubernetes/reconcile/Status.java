@@ -1,6 +1,7 @@
 package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Json;
+import io.productify.control.Follower;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -89,21 +90,17 @@ record Status(
           OptionalInt.of(target),
           Optional.of(ends),
           "the stabilization window holds the count: %s after %s"
-              .formatted(target, roundedUp(ends)));
+              .formatted(target, Follower.roundedUp(ends)));
     }
 
     static Scaling failed(String message) {
       return new Scaling(OptionalInt.empty(), Optional.empty(), message);
     }
 
-    private static Instant roundedUp(Instant time) {
-      return time.plusMillis(999).truncatedTo(ChronoUnit.SECONDS);
-    }
-
     private Map<String, Object> body() {
       Map<String, Object> body = new TreeMap<>(Map.of("message", message));
       target.ifPresent(count -> body.put("targetServers", count));
-      ends.ifPresent(time -> body.put("stabilizationEnds", roundedUp(time).toString()));
+      ends.ifPresent(time -> body.put("stabilizationEnds", Follower.roundedUp(time).toString()));
       return body;
     }
   }

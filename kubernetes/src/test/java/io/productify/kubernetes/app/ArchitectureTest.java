@@ -7,8 +7,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.productify.kubernetes.cluster.Cluster;
 import io.productify.kubernetes.cluster.Workload;
-import io.productify.kubernetes.cluster.Workloads;
 
 @AnalyzeClasses(
     packages = "io.productify.kubernetes",
@@ -34,5 +34,5 @@ class ArchitectureTest {
           .that()
           .doNotHaveSimpleName("Reconciler")
           .should()
-          .callMethod(Workloads.class, "scale", Workload.class, int.class);
+          .callMethod(Cluster.class, "scale", Workload.class, int.class);
 }

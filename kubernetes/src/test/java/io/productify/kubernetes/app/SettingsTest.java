@@ -3,7 +3,7 @@ package io.productify.kubernetes.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.strategy.stabilizer.Stabilizer;
+import io.productify.control.Stabilizer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

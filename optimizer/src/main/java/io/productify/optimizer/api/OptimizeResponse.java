@@ -3,12 +3,14 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.control.Floors;
 import io.productify.optimizer.engine.PlanPrice;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.nodes.NodeDemand;
 import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.ExpectedLoad;
 import io.productify.optimizer.serving.PlanProjection;
+import java.util.List;
 import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 public record OptimizeResponse(
     @Schema(description = "The counts to serve, one for each step.") int[] desired,
     @Schema(description = "Length of a step in seconds.") int stepSeconds,
+    @Schema(
+            description =
+                "The lowest counts of the next day, for a caller that gets no further plan. Missing in"
+                    + " observe mode, for a policy that is switched off, and without a plan.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable FloorsBody floors,
     @Schema(description = "Cost of the plan. Missing if no plan was priced.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable CostBreakdown costBreakdown,
@@ -50,6 +58,20 @@ public record OptimizeResponse(
     @Schema(description = "Every number behind the answer. Missing unless it was asked for.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ExplanationBody explanation) {
+
+  /**
+   * The floors of the next day.
+   *
+   * @param start beginning of the first step, RFC 3339
+   * @param counts one for each step
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record FloorsBody(String start, int stepSeconds, List<Integer> counts) {
+
+    static FloorsBody of(Floors floors) {
+      return new FloorsBody(floors.start().toString(), floors.stepSeconds(), floors.counts());
+    }
+  }
 
   /**
    * A need for nodes.
@@ -90,6 +112,7 @@ public record OptimizeResponse(
     return new OptimizeResponse(
         decision.desired(),
         decision.stepSeconds(),
+        decision.floors().map(FloorsBody::of).orElse(null),
         decision.price().map(CostBreakdown::of).orElse(null),
         decision.route().engine(),
         decision.noChange() ? true : null,

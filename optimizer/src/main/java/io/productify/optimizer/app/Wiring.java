@@ -23,6 +23,7 @@ import io.productify.optimizer.metrics.prometheus.PrometheusSignals;
 import io.productify.optimizer.objectives.Objectives;
 import io.productify.optimizer.objectives.ObjectivesCache;
 import io.productify.optimizer.planning.Committer;
+import io.productify.optimizer.planning.FloorPlanner;
 import io.productify.optimizer.planning.MetricsCollector;
 import io.productify.optimizer.planning.PlanGuard;
 import io.productify.optimizer.planning.PlanningDispatcher;
@@ -212,6 +213,7 @@ class Wiring {
         new TrackingForecaster(forecaster, config.driftRefitThreshold(), config.surgeGuard()),
         new Sizer(PrometheusWiring.demandModel(config), costs),
         new PlanGuard(shell),
+        new FloorPlanner(collector.sources().calendars(), config.servingCapacity()),
         committer,
         compute);
   }

@@ -4,7 +4,9 @@ import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
+import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.request.Schedule;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
@@ -26,6 +28,45 @@ import java.util.Optional;
 public final class CalendarLimits {
 
   private CalendarLimits() {}
+
+  /** The limits of later times. */
+  public record Ahead(LocalCalendar calendar, Optional<Schedule> schedule) {
+
+    public Ahead(LocalCalendar calendar, PlanningParameters parameters) {
+      this(calendar, parameters.schedule().flatMap(Schedule::parse));
+    }
+
+    /** Returns the highest minimum within a span, and a maximum that holds for all of it. */
+    public Limits during(Instant from, Instant until) {
+      int min = lowest(calendar.events(), calendar.zone(), from, until);
+      int max = 0;
+      ZoneId zone = schedule.flatMap(Schedule::zone).orElse(calendar.zone());
+      LocalDateTime begin = LocalDateTime.ofInstant(from, zone);
+      LocalDateTime end = LocalDateTime.ofInstant(until, zone);
+      for (Schedule.Window window : schedule.map(Schedule::windows).orElse(List.of())) {
+        List<LocalCalendar.Event> times = window.around(begin.toLocalDate(), calendar).toList();
+        min = Math.max(min, lowest(times, zone, from, until));
+        if (times.stream()
+            .anyMatch(time -> !begin.isBefore(time.start()) && !end.isAfter(time.end()))) {
+          max = Math.max(max, window.limits().max());
+        }
+      }
+      return new Limits(min, max == 0 ? 0 : Math.max(min, max));
+    }
+
+    private static int lowest(
+        List<LocalCalendar.Event> events, ZoneId zone, Instant from, Instant until) {
+      return events.stream()
+          .filter(event -> event.leastReplicas() > 0)
+          .filter(event -> event.start().atZone(zone).toInstant().isBefore(until))
+          .filter(
+              event ->
+                  event.end().atZone(zone).withLaterOffsetAtOverlap().toInstant().isAfter(from))
+          .mapToInt(LocalCalendar.Event::leastReplicas)
+          .max()
+          .orElse(0);
+    }
+  }
 
   /** Returns the limits for the answer to a request. */
   static Limits of(LocalCalendar calendar, PlanningContext context) {

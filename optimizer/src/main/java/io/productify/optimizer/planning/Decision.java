@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.control.Floors;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.Plan;
@@ -161,6 +162,11 @@ public record Decision(
     return mode == Mode.OBSERVE
         || lateAndHeld
         || plan.plan().filter(Plan::changesNothing).isPresent();
+  }
+
+  /** Returns the floors for a caller without a plan; none in observe mode. */
+  public Optional<Floors> floors() {
+    return plan.floors().filter(any -> mode == Mode.SERVE);
   }
 
   /** Returns the cost of the plan; empty for an engine without prices. */

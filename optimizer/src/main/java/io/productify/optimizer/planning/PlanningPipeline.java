@@ -29,6 +29,7 @@ public record PlanningPipeline(
     TrackingForecaster forecaster,
     Sizer sizer,
     PlanGuard guard,
+    FloorPlanner floors,
     Committer committer,
     Executor compute) {
 
@@ -55,7 +56,8 @@ public record PlanningPipeline(
     Optional<ExpectedLoad> load = forecaster.forecast(context, read, overload);
     PlanProblem problem = sizer.size(context, read, limits.fleet(), load);
     Solved solved = PlanSolver.solve(context, problem, load.isPresent());
-    Guarded plan = guard.guard(context, solved, load, read.quality());
+    Guarded safe = guard.guard(context, solved, load, read.quality());
+    Guarded plan = floors.addFloors(context, limits, load, safe);
     return committer.commit(context, read, overload, Decision.of(context, limits, load, plan));
   }
 }

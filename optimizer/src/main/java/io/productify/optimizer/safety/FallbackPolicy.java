@@ -4,8 +4,7 @@ import io.productify.optimizer.engine.policy.Limits;
 
 /**
  * The answer without a plan: the current count within the limits, or one replica if there is load
- * and none runs. The strategy plugin has the same policy; the tests of both read {@code
- * docs/contract/fallback-cases.json}.
+ * and none runs. Its cases are in {@code docs/contract/fallback-cases.json}.
  */
 public final class FallbackPolicy {
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.safety;
 
+import io.productify.control.Floors;
 import io.productify.optimizer.engine.Plan;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param fallback whether the rescue engine or the fallback policy answered
  * @param corrections the changes by safety rules, in the order of the rules
  * @param faults engines that threw an exception
+ * @param floors the lowest counts of the next day, for a caller that gets no further plan
  */
 public record SafePlan(
     int[] desired,
@@ -22,7 +24,19 @@ public record SafePlan(
     Optional<Plan> plan,
     boolean fallback,
     List<Correction> corrections,
-    List<EngineFault> faults) {
+    List<EngineFault> faults,
+    Optional<Floors> floors) {
+
+  /** Creates a plan without floors. */
+  public SafePlan(
+      int[] desired,
+      int[] raw,
+      Optional<Plan> plan,
+      boolean fallback,
+      List<Correction> corrections,
+      List<EngineFault> faults) {
+    this(desired, raw, plan, fallback, corrections, faults, Optional.empty());
+  }
 
   public SafePlan {
     corrections = List.copyOf(corrections);
@@ -38,14 +52,24 @@ public record SafePlan(
   /** Returns this plan with one more note; without an engine's plan there are no notes. */
   public SafePlan with(Plan.Note note) {
     return new SafePlan(
-        desired, raw, plan.map(planned -> planned.with(note)), fallback, corrections, faults);
+        desired,
+        raw,
+        plan.map(planned -> planned.with(note)),
+        fallback,
+        corrections,
+        faults,
+        floors);
+  }
+
+  public SafePlan with(Floors added) {
+    return new SafePlan(desired, raw, plan, fallback, corrections, faults, Optional.of(added));
   }
 
   /** Returns this plan with other counts, and the correction that explains them. */
   SafePlan corrected(int[] counts, Correction correction) {
     List<Correction> all = new ArrayList<>(corrections);
     all.add(correction);
-    return new SafePlan(counts, raw, plan, fallback, all, faults);
+    return new SafePlan(counts, raw, plan, fallback, all, faults, floors);
   }
 
   /** Returns the engine's counts for the whole horizon; empty if the fallback policy answered. */

@@ -1,5 +1,15 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.control.Follower;
+import io.productify.control.Moment;
+import io.productify.control.Plan;
+import io.productify.control.Platform;
+import io.productify.control.Platform.OrderTiming;
+import io.productify.control.Result;
+import io.productify.control.Stabilizer.Stabilization;
+import io.productify.control.State;
+import io.productify.control.Workload;
+import io.productify.control.Workload.Condition;
 import io.productify.optimizer.baseline.Autoscaler;
 import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.engine.policy.Limits;
@@ -9,36 +19,29 @@ import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanRequest.Check;
 import io.productify.optimizer.request.PlanningParameters;
-import io.productify.optimizer.safety.FallbackPolicy;
-import io.productify.optimizer.simulation.fault.Fault;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The strategy plugin, simulated. It answers from its plan while the plan covers the current time,
- * then asks the optimizer for a new one. Without a plan it keeps the running and starting replicas.
+ * The strategy plugin, simulated: the real {@link Follower} as it is set on Nomad, with calls to
+ * the optimizer in place of HTTP.
  */
 public final class SimulatedPlugin implements Autoscaler {
-
-  /** Default of the plugin's {@code startup_grace}. */
-  private static final int STARTUP_GRACE_SECONDS = 120;
 
   private final Installation installation;
   private final ScalingTarget target;
   private final PlanRequest.Options options;
   private final Limits limits;
-  private final int startupGraceSeconds;
+  private final Follower follower;
   private final double serviceLevel;
   private final Check check;
 
-  private Optional<Decision> plan = Optional.empty();
-  private long planEpochSecond;
-
-  /** Desired count whose replicas are still starting; 0 if there is none. */
-  private int starting;
-
-  private long startingEpochSecond;
+  private State state = State.NONE;
   private int plans;
   private int fallbacks;
 
@@ -52,71 +55,74 @@ public final class SimulatedPlugin implements Autoscaler {
     this.target = installation.target();
     this.options = options;
     this.limits = limits;
-    this.startupGraceSeconds = Math.max(STARTUP_GRACE_SECONDS, startupSeconds);
+    this.follower =
+        new Follower(
+            Platform.nomad(timing(Duration.ofSeconds(startupSeconds)), true),
+            io.productify.control.Limits.of(limits.min(), limits.max()),
+            Stabilization.OFF,
+            options);
     this.serviceLevel =
         new PlanningParameters(installation.planning().configured(), options.overrides())
             .serviceLevel();
     this.check = new Check("load", "prometheus", new PluginSamples("", List.of()));
   }
 
+  /**
+   * A simulated replica counts as running only when it serves, and no deployment blocks an order.
+   */
+  private static OrderTiming timing(Duration startup) {
+    OrderTiming usual = OrderTiming.NOMAD;
+    return new OrderTiming(
+        Collections.max(List.of(usual.startupGrace(), startup)),
+        Duration.ZERO,
+        usual.refusedAfter().plus(startup));
+  }
+
   @Override
   public OptionalInt decide(Snapshot snapshot) {
-    long now = snapshot.epochSecond();
-    if (starting <= snapshot.running() || now - startingEpochSecond >= startupGraceSeconds) {
-      starting = 0;
+    Moment now = Moment.of(Instant.ofEpochSecond(snapshot.epochSecond()));
+    Workload workload =
+        Workload.running(snapshot.running())
+            .with(Condition.HAS_DEMAND, snapshot.hasLoad() && snapshot.utilization() > 0);
+    state = follower.observe(state, workload, now);
+    if (state.needsPlan(now)) {
+      ask(workload).ifPresent(decision -> state = state.keeping(planOf(decision), now));
     }
-    OptionalInt planned = countAt(now);
-    if (planned.isEmpty()) {
-      plan = ask(snapshot);
-      planEpochSecond = now;
-      planned = countAt(now);
-    }
-    if (planned.isPresent() && plan.filter(Decision::noChange).isPresent()) {
-      return OptionalInt.empty();
-    }
-    int count = limits.clamp(planned.isPresent() ? planned.getAsInt() : fallback(snapshot));
-    remember(count, snapshot);
-    return OptionalInt.of(count);
+    Optional<Plan.Step> step = state.step(now);
+    fallbacks += step.isEmpty() ? 1 : 0;
+    Result result = follower.follow(state, workload, "no plan", now);
+    state = result.next();
+    boolean noChange = step.filter(inForce -> inForce.plan().noChange()).isPresent();
+    return noChange && result.count() == workload.running()
+        ? OptionalInt.empty()
+        : OptionalInt.of(result.count());
   }
 
-  private OptionalInt countAt(long epochSecond) {
-    if (plan.isEmpty()) {
-      return OptionalInt.empty();
-    }
-    int[] desired = plan.get().desired();
-    long step = (epochSecond - planEpochSecond) / plan.get().stepSeconds();
-    return step < desired.length ? OptionalInt.of(desired[(int) step]) : OptionalInt.empty();
-  }
-
-  private Optional<Decision> ask(Snapshot snapshot) {
-    int running = snapshot.running();
-    boolean refused =
-        starting > snapshot.asked()
-            && installation.events().has(Fault.REFUSED_ORDERS, snapshot.epochSecond());
+  private Optional<Decision> ask(Workload workload) {
+    int running = workload.running();
+    boolean reset = follower.resetFrom(state, workload).isPresent();
     Optional<Decision> answer =
         installation.answer(
             new PlanRequest(
                 target,
                 check,
-                new PlanRequest.Counts(running, Math.max(0, starting - running), limits),
+                new PlanRequest.Counts(running, state.pending(running), limits),
                 options,
-                new PlanRequest.Reported(Optional.empty(), Optional.empty(), false, 0, refused)));
+                new PlanRequest.Reported(
+                    Optional.empty(), Optional.empty(), reset, 0, state.orderRefused())));
     plans += answer.isPresent() ? 1 : 0;
     fallbacks += answer.filter(Decision::fallback).isPresent() ? 1 : 0;
     return answer;
   }
 
-  private int fallback(Snapshot snapshot) {
-    fallbacks++;
-    boolean demandPresent = snapshot.hasLoad() && snapshot.utilization() > 0;
-    return Math.max(starting, FallbackPolicy.count(snapshot.running(), demandPresent, limits));
-  }
-
-  private void remember(int answered, Snapshot snapshot) {
-    if (answered > starting) {
-      startingEpochSecond = snapshot.epochSecond();
-    }
-    starting = answered > snapshot.running() ? answered : 0;
+  private static Plan planOf(Decision decision) {
+    return new Plan(
+        Arrays.stream(decision.desired()).boxed().toList(),
+        Math.min(decision.stepSeconds(), Plan.MAX_STEP_SECONDS),
+        decision.noChange(),
+        decision.fallback(),
+        decision.floors(),
+        new Plan.Origin(decision.route().engine(), decision.reason()));
   }
 
   public Installation installation() {

@@ -155,6 +155,7 @@ final class Pipelines {
         new TrackingForecaster(forecaster, 0.5, true),
         new Sizer(DemandModel.DEFAULT, CostModel.DEFAULT),
         new PlanGuard(deciders.shell()),
+        new FloorPlanner(sources.calendars(), 10),
         deciders.committer(),
         compute);
   }

@@ -1,7 +1,7 @@
 package io.productify.strategy.optimizer;
 
+import io.productify.client.CallFailure.Kind;
 import io.productify.strategy.optimizer.PlanReply.Failed;
-import io.productify.strategy.optimizer.PlanReply.Kind;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -153,7 +153,7 @@ public final class OptimizerLanes {
     var unused =
         CompletableFuture.completedFuture((Executor) lane)
             .thenCompose(entry.exchange())
-            .exceptionally(Failures::ofFault)
+            .exceptionally(Failed::of)
             .thenAccept(
                 reply -> {
                   lane.ended();

@@ -1,7 +1,9 @@
 package io.productify.strategy.optimizer;
 
-import io.productify.strategy.plan.StepPlan;
-import java.util.Locale;
+import io.productify.client.CallFailure;
+import io.productify.client.CallFailure.Kind;
+import io.productify.client.Failure;
+import io.productify.control.Plan;
 
 /** The result of a request for a plan. */
 public sealed interface PlanReply {
@@ -11,45 +13,20 @@ public sealed interface PlanReply {
    *
    * @param plan the plan, already validated
    */
-  record Planned(StepPlan plan) implements PlanReply {}
-
-  /** The kinds of failure, and whether a second attempt makes sense. */
-  enum Kind {
-    UNREACHABLE(true),
-    CLOSED(true),
-    TIMED_OUT(true),
-    SERVER_ERROR(true),
-    REFUSED(false),
-    UNAUTHORIZED(false),
-    UNUSABLE_ANSWER(false),
-    TLS(false),
-    BUSY(false),
-    RUN_DEADLINE(false);
-
-    private final boolean worthRetrying;
-
-    Kind(boolean worthRetrying) {
-      this.worthRetrying = worthRetrying;
-    }
-
-    /** Returns the kind's name in the metrics. */
-    public String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
+  record Planned(Plan plan) implements PlanReply {}
 
   /**
    * No plan.
    *
    * @param kind the kind of failure
-   * @param words the cause in plain words, never those of the HTTP client: on some of them the
-   *     agent restarts all policies
+   * @param words the cause in plain words
    */
   record Failed(Kind kind, String words) implements PlanReply {
 
-    /** Returns whether a second attempt may succeed. */
-    public boolean worthRetrying() {
-      return kind.worthRetrying;
+    /** Returns the reply that an exception of a request stands for. */
+    static PlanReply of(Throwable fault) {
+      CallFailure failure = CallFailure.of(fault);
+      return new Failed(failure.kind(), Failure.explain(failure));
     }
   }
 }

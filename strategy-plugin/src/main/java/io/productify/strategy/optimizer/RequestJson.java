@@ -1,15 +1,15 @@
 package io.productify.strategy.optimizer;
 
 import com.google.gson.stream.JsonWriter;
+import io.productify.client.PlainText;
+import io.productify.control.Limits;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
-import io.productify.strategy.plan.Answer.Limits;
 import io.productify.strategy.plan.Evaluation.Check;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import io.productify.strategy.policy.StrategyConfig.Planning;
-import io.productify.strategy.telemetry.PlainText;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -24,10 +24,10 @@ import java.util.Map;
 final class RequestJson {
 
   /** Enough, because the optimizer reads the load itself. */
-  static final int MOST_SAMPLES = 10_000;
+  static final int MAX_SAMPLES = 10_000;
 
-  static final int LONGEST_LABEL = 256;
-  static final int LONGEST_QUERY = 4096;
+  static final int MAX_LABEL_LENGTH = 256;
+  static final int MAX_QUERY_LENGTH = 4096;
 
   private static final String NO_NAME = "-";
 
@@ -39,7 +39,7 @@ final class RequestJson {
       json.beginObject();
       writeCheck(json, request.identity());
       writeCounts(json, request.config(), request.replicas());
-      writeMetrics(json, newest(request.samples(), MOST_SAMPLES));
+      writeMetrics(json, newest(request.samples(), MAX_SAMPLES));
       writePlanning(json, request.config().planning());
       json.endObject();
     } catch (IOException e) {
@@ -58,7 +58,7 @@ final class RequestJson {
     json.name("group").value(application.group());
     writeIfSet(json, "metric_app_name", application.metricAppName());
     json.name("task").value(application.task());
-    json.name("query").value(PlainText.cut(check.query(), LONGEST_QUERY));
+    json.name("query").value(PlainText.cut(check.query(), MAX_QUERY_LENGTH));
     writeIfSet(json, "load", application.load());
     writeIfSet(json, "load_matchers", application.loadMatchers());
     writeIfSet(json, "namespace", application.namespace());
@@ -73,20 +73,20 @@ final class RequestJson {
   }
 
   private static String label(String text) {
-    return PlainText.cut(PlainText.stripped(text), LONGEST_LABEL);
+    return PlainText.cut(PlainText.stripped(text), MAX_LABEL_LENGTH);
   }
 
   private static void writeCounts(JsonWriter json, StrategyConfig config, Replicas replicas)
       throws IOException {
-    int running = Math.min(replicas.running(), Limits.LARGEST_COUNT);
-    int pending = Math.min(replicas.pending(), Limits.LARGEST_COUNT - running);
+    int running = Math.min(replicas.running(), Limits.MAX_COUNT);
+    int pending = Math.min(replicas.pending(), Limits.MAX_COUNT - running);
     json.name("current_replicas").value(running);
     if (pending > 0) {
       json.name("pending_replicas").value(pending);
     }
     json.name("min_replicas").value(config.limits().min());
-    json.name("max_replicas").value(config.limits().max());
-    json.name("order_interval_seconds").value(config.rules().pace().interval().toSeconds());
+    json.name("max_replicas").value(config.limits().maxOrZero());
+    json.name("order_interval_seconds").value(config.orderTiming().interval().toSeconds());
     if (replicas.refused()) {
       json.name("order_refused").value(true);
     }

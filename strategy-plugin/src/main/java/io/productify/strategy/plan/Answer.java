@@ -1,5 +1,8 @@
 package io.productify.strategy.plan;
 
+import io.productify.control.Follower;
+import io.productify.control.Plan;
+import io.productify.control.Result;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -23,45 +26,77 @@ public record Answer(int count, Direction direction, String reason, Map<String, 
     meta = Collections.unmodifiableMap(new TreeMap<>(meta));
   }
 
+  private static final String RAW_COUNT = "raw_count";
+  private static final String CORRECTED_BY = "corrected_by";
+
+  /** A new plan, a plan that was kept, or no plan. */
+  public enum Source {
+    FRESH,
+    CACHED,
+    FALLBACK
+  }
+
   /** Returns "no change" after a failure. The limits do not apply. */
   public static Answer noChange(int current, String why) {
     Map<String, Object> meta =
-        Map.of(
-            "source",
-            nameOf(Proposal.Source.FALLBACK),
-            Proposal.RAW_COUNT,
-            current,
-            "failure",
-            why);
+        Map.of("source", nameOf(Source.FALLBACK), RAW_COUNT, current, "failure", why);
     return new Answer(current, Direction.NONE, why + ", no change from " + current, meta);
   }
 
-  /** Returns "no change" with a proposal's reason. The limits do not apply. */
-  static Answer left(Proposal proposal, int current) {
-    Map<String, Object> meta = new TreeMap<>(proposal.details());
-    meta.put("source", nameOf(proposal.source()));
-    meta.put(Proposal.RAW_COUNT, current);
-    return new Answer(current, Direction.NONE, proposal.reason(), meta);
+  /** Returns the follower's result for a step of a plan. */
+  public static Answer planned(Result result, Plan.Step step, Source source, int current) {
+    return of(result, source, current).from(step);
   }
 
-  /** Returns the proposal with its count inside the limits. The meta keeps the raw count. */
-  public static Answer within(Limits limits, Proposal proposal, int current) {
-    int count = limits.clamp(proposal.count());
-    Map<String, Object> meta = new TreeMap<>(proposal.details());
-    meta.put("source", nameOf(proposal.source()));
-    String reason = proposal.reason();
-    if (count > proposal.count()) {
-      correct(meta, "min");
-      reason += ", raised to min " + count;
-    } else if (count < proposal.count()) {
-      correct(meta, "max");
-      reason += ", lowered to max " + count;
+  /** Returns the follower's result without a plan. */
+  public static Answer unplanned(Result result, String failure, int current) {
+    return of(result, Source.FALLBACK, current).about(Map.of("failure", failure));
+  }
+
+  private static Answer of(Result result, Source source, int current) {
+    int count = result.count();
+    Map<String, Object> meta = new TreeMap<>(Map.of("source", nameOf(source)));
+    meta.put(RAW_COUNT, result.wanted());
+    for (Result.Correction correction : result.corrections()) {
+      meta.merge(CORRECTED_BY, correction.rule().key(), (first, then) -> first + ", " + then);
+      correction
+          .until()
+          .ifPresent(end -> meta.put("stabilization_ends", Follower.roundedUp(end).toString()));
     }
-    return new Answer(count, Direction.between(current, count), reason, meta);
+    result.stabilized().ifPresent(held -> meta.put("target", result.wanted()));
+    if (count > current) {
+      meta.put("pending", count - current);
+    }
+    return new Answer(count, Direction.between(current, count), result.reason(), meta);
   }
 
-  private static void correct(Map<String, Object> meta, String by) {
-    meta.merge(Proposal.CORRECTED_BY, by, (first, then) -> first + ", " + then);
+  private Answer from(Plan.Step step) {
+    Plan plan = step.plan();
+    Plan.Origin origin = plan.origin();
+    Map<String, Object> all = new TreeMap<>(meta);
+    all.putAll(Map.of("step", step.index() + 1, "steps", plan.desired().size()));
+    all.putAll(
+        Map.of(
+            "engine",
+            origin.engine(),
+            "decision_id",
+            origin.decisionId(),
+            "regime",
+            origin.regime()));
+    all.values().removeIf(""::equals);
+    origin.driftScore().ifPresent(drift -> all.put("drift_score", drift));
+    if (plan.fallback()) {
+      all.put("optimizer_fallback", true);
+    }
+    String place =
+        "plan step "
+            + (step.index() + 1)
+            + " of "
+            + plan.desired().size()
+            + (origin.engine().isEmpty() ? "" : " from " + origin.engine())
+            + (plan.fallback() ? " (the optimizer's fallback)" : "");
+    return new Answer(
+        count, direction, place + (origin.reason().isEmpty() ? "" : ": ") + reason, all);
   }
 
   /** Returns this answer with {@code more} added to its meta. */
@@ -72,25 +107,23 @@ public record Answer(int count, Direction direction, String reason, Map<String, 
   }
 
   /** Returns this answer with a remark after its reason. */
-  Answer noting(String remark) {
+  public Answer noting(String remark) {
     return new Answer(count, direction, reason + "; " + remark, meta);
   }
 
-  /** Returns the settings that changed the count: the stabilizer's key, then min or max. */
+  /** Returns the settings that changed the count: the stabilizer's key, min, floor or max. */
   public List<String> correctedBy() {
-    Object by = meta.get(Proposal.CORRECTED_BY);
+    Object by = meta.get(CORRECTED_BY);
     return by == null ? List.of() : List.of(String.valueOf(by).split(", ", -1));
   }
 
   /** Returns the number of replicas that the check's max cut off, or zero. */
   public int aboveMax() {
     boolean lowered = correctedBy().contains("max");
-    return lowered && meta.get(Proposal.RAW_COUNT) instanceof Integer raw
-        ? Math.max(0, raw - count)
-        : 0;
+    return lowered && meta.get(RAW_COUNT) instanceof Integer raw ? Math.max(0, raw - count) : 0;
   }
 
-  private static String nameOf(Proposal.Source source) {
+  private static String nameOf(Source source) {
     return source.name().toLowerCase(Locale.ROOT);
   }
 
@@ -106,39 +139,6 @@ public record Answer(int count, Direction direction, String reason, Map<String, 
         return NONE;
       }
       return count > current ? UP : DOWN;
-    }
-  }
-
-  /**
-   * The check's smallest and largest count.
-   *
-   * @param min smallest count, 0 to 100000
-   * @param max largest count, 0 to 100000; 0 means no limit
-   */
-  public record Limits(int min, int max) {
-
-    /** The largest count that a check, a plan or a request may have. */
-    public static final int LARGEST_COUNT = 100_000;
-
-    public Limits {
-      requireInRange("min", min);
-      requireInRange("max", max);
-      if (max > 0 && min > max) {
-        throw new IllegalArgumentException("min must be at most max, was " + min + " over " + max);
-      }
-    }
-
-    private static void requireInRange(String name, int value) {
-      if (value < 0 || value > LARGEST_COUNT) {
-        throw new IllegalArgumentException(
-            name + " must be 0 to " + LARGEST_COUNT + ", was " + value);
-      }
-    }
-
-    /** Returns {@code count}, raised to min or lowered to max. */
-    public int clamp(int count) {
-      int raised = Math.max(min, count);
-      return max > 0 ? Math.min(max, raised) : raised;
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.productify.strategy.plan;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,34 +44,4 @@ public record Evaluation(
    * @param value any double: the agent may send NaN and infinities
    */
   public record Sample(Instant time, double value) {}
-
-  /**
-   * The facts that the rules decide by.
-   *
-   * @param running replicas that run, at least 0
-   * @param demandPresent whether any finite sample was above zero
-   * @param now the time of the decision
-   */
-  public record Situation(int running, boolean demandPresent, Moment now) {
-
-    public Situation {
-      if (running < 0) {
-        throw new IllegalArgumentException("running must be at least 0, was " + running);
-      }
-    }
-  }
-
-  /**
-   * The same moment on two clocks.
-   *
-   * @param nanos monotonic clock in nanoseconds, for ages
-   * @param time calendar time, for messages
-   */
-  public record Moment(long nanos, Instant time) {
-
-    /** Returns the time since {@code sinceNanos}, at least zero. */
-    public Duration since(long sinceNanos) {
-      return Duration.ofNanos(Math.max(0, nanos - sinceNanos));
-    }
-  }
 }

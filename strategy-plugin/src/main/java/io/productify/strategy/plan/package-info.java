@@ -1,4 +1,4 @@
-/** The rules that turn a plan into an answer. No I/O and no clock. */
+/** The agent's question and the plugin's answer. No I/O and no clock. */
 @NullMarked
 package io.productify.strategy.plan;
 

@@ -1,5 +1,7 @@
 package io.productify.strategy.policy;
 
+import io.productify.client.HostNames;
+import io.productify.client.Tls;
 import io.productify.strategy.policy.StrategyConfig.Credential;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -73,7 +75,7 @@ public record AgentConfig(
           "optimizer_url is missing: set it in the check's strategy block, in the agent's plugin"
               + " configuration or as OPTIMIZER_URL");
     }
-    return withToken && !insecureAllowed && !OptimizerKeys.isPrivate(url.get())
+    return withToken && !insecureAllowed && !HostNames.isPrivate(url.get())
         ? Optional.of(
             "optimizer_url = \""
                 + url.get()

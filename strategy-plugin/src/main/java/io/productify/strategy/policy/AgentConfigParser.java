@@ -1,5 +1,6 @@
 package io.productify.strategy.policy;
 
+import io.productify.client.Tls;
 import io.productify.strategy.policy.StrategyConfig.Credential;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package io.productify.strategy.policy;
 
-import io.productify.strategy.telemetry.PlainText;
+import io.productify.client.PlainText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class ConfigBlock {
 
-  private static final int LONGEST_SHOWN_VALUE = 100;
+  private static final int MAX_SHOWN_VALUE_LENGTH = 100;
 
   private final Map<String, String> values;
   private final Set<String> read = new HashSet<>();
@@ -141,7 +141,7 @@ final class ConfigBlock {
 
   /** Adds a mistake that shows the key's value. */
   void reject(String key, String rule) {
-    String shown = PlainText.shortened(values.getOrDefault(key, ""), LONGEST_SHOWN_VALUE);
+    String shown = PlainText.shortened(values.getOrDefault(key, ""), MAX_SHOWN_VALUE_LENGTH);
     mistake(key + " = \"" + shown + "\" " + rule);
   }
 

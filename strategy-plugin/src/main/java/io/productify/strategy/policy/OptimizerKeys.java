@@ -1,5 +1,6 @@
 package io.productify.strategy.policy;
 
+import io.productify.client.HostNames;
 import io.productify.strategy.policy.StrategyConfig.Credential;
 import java.io.IOException;
 import java.net.URI;
@@ -7,8 +8,6 @@ import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Parses the optimizer's URL and token, which both a check and the agent can set. */
 final class OptimizerKeys {
@@ -19,9 +18,6 @@ final class OptimizerKeys {
 
   static final String URL_RULE =
       "must be an http or https address with a host, without user, query or fragment";
-
-  private static final Pattern LOOPBACK_IPV4 = Pattern.compile("127(\\.\\d{1,3}){3}");
-  private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "[::1]");
 
   private OptimizerKeys() {}
 
@@ -92,14 +88,6 @@ final class OptimizerKeys {
   // Such an address is not repeated in a message.
   private static boolean mayHoldSecret(String text) {
     return text.contains("@") || text.contains("?");
-  }
-
-  /** Returns whether requests to {@code url} are encrypted or stay on this machine. */
-  static boolean isPrivate(URI url) {
-    String host = String.valueOf(url.getHost());
-    return isEncrypted(url)
-        || LOOPBACK_NAMES.contains(host)
-        || LOOPBACK_IPV4.matcher(host).matches();
   }
 
   private static boolean isEncrypted(URI url) {

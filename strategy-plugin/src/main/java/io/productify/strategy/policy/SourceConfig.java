@@ -1,5 +1,6 @@
 package io.productify.strategy.policy;
 
+import io.productify.client.Tls;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,14 +1,14 @@
 package io.productify.strategy.policy;
 
-import io.productify.strategy.plan.Answer.Limits;
+import io.productify.client.SmallFiles;
+import io.productify.control.Follower;
+import io.productify.control.Limits;
+import io.productify.control.Platform.OrderTiming;
 import io.productify.strategy.plan.Evaluation.Check;
-import io.productify.strategy.plan.Rules;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * The settings of one check, from its strategy block and the agent's configuration.
  *
  * @param application the application to scale
- * @param rules limits, startup grace and stabilizer
+ * @param follower limits, startup grace and stabilizer
  * @param planning settings of the plans
  * @param optimizerUrl base address of the optimizer, http or https
  * @param credential bearer token for the optimizer
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  */
 public record StrategyConfig(
     Application application,
-    Rules rules,
+    Follower follower,
     Planning planning,
     URI optimizerUrl,
     Optional<Credential> credential,
@@ -40,7 +40,12 @@ public record StrategyConfig(
 
   /** Returns the check's smallest and largest count. */
   public Limits limits() {
-    return rules.limits();
+    return follower.limits();
+  }
+
+  /** Returns the startup grace and the order interval. */
+  public OrderTiming orderTiming() {
+    return follower.platform().orders().orElseThrow();
   }
 
   /** Returns the optimizer's scheme, host and port: equal for checks that use the same server. */
@@ -74,12 +79,12 @@ public record StrategyConfig(
       Optional<String> engine,
       Map<String, Object> overrides) {
 
-    static final int SHORTEST_CACHE_SECONDS = 1;
-    static final int LONGEST_CACHE_SECONDS = 3600;
+    static final int MIN_CACHE_SECONDS = 1;
+    static final int MAX_CACHE_SECONDS = 3600;
 
     public Planning {
       overrides = Map.copyOf(overrides);
-      if (cacheSeconds < SHORTEST_CACHE_SECONDS || cacheSeconds > LONGEST_CACHE_SECONDS) {
+      if (cacheSeconds < MIN_CACHE_SECONDS || cacheSeconds > MAX_CACHE_SECONDS) {
         throw new IllegalArgumentException(
             "cacheSeconds must be 1 to 3600 seconds, was " + cacheSeconds);
       }
@@ -96,7 +101,7 @@ public record StrategyConfig(
     static final String FILE_RULE =
         "must be the absolute path of a readable file of at most 4096 bytes that holds the token"
             + " alone";
-    private static final int MOST_BYTES = 4096;
+    private static final int MAX_BYTES = 4096;
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]{1,4096}");
 
     private final Optional<Path> file;
@@ -140,28 +145,13 @@ public record StrategyConfig(
 
     private static String tokenIn(Path file) throws IOException {
       String token =
-          new String(read(file, MOST_BYTES), StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
+          new String(SmallFiles.read(file, MAX_BYTES), StandardCharsets.UTF_8)
+              .replace("\uFEFF", "")
+              .strip();
       if (!TOKEN.matcher(token).matches()) {
         throw new IOException("the token " + TOKEN_RULE);
       }
       return token;
-    }
-
-    /**
-     * Returns the content of a file with a token, certificates or a key, of at most {@code most}
-     * bytes. Pipes, devices and large files are refused, because they could block an evaluation.
-     */
-    public static byte[] read(Path file, int most) throws IOException {
-      if (!Files.isRegularFile(file)) {
-        throw new IOException("not a regular file");
-      }
-      try (InputStream content = Files.newInputStream(file)) {
-        byte[] bytes = content.readNBytes(most + 1);
-        if (bytes.length > most) {
-          throw new IOException("the file has more than " + most + " bytes");
-        }
-        return bytes;
-      }
     }
   }
 

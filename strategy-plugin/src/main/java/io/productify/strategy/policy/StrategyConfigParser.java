@@ -1,13 +1,14 @@
 package io.productify.strategy.policy;
 
-import io.productify.strategy.plan.Answer.Limits;
-import io.productify.strategy.plan.Orders.Pace;
-import io.productify.strategy.plan.Rules;
+import io.productify.control.Follower;
+import io.productify.control.Limits;
+import io.productify.control.Platform;
+import io.productify.control.Platform.OrderTiming;
+import io.productify.control.Stabilizer.Side;
+import io.productify.control.Stabilizer.Stabilization;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import io.productify.strategy.policy.StrategyConfig.Credential;
 import io.productify.strategy.policy.StrategyConfig.Planning;
-import io.productify.strategy.stabilizer.Stabilizer.Side;
-import io.productify.strategy.stabilizer.Stabilizer.Stabilization;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Duration;
@@ -27,15 +28,14 @@ public final class StrategyConfigParser {
   /** A startup delay of so many steps was probably meant in seconds. */
   private static final BigDecimal MANY_STEPS = BigDecimal.valueOf(30);
 
-  private static final Duration DEFAULT_GRACE = Duration.ofMinutes(2);
-  private static final Duration LONGEST_GRACE = Duration.ofHours(1);
-  private static final Duration LONGEST_ORDER_INTERVAL = Duration.ofHours(1);
-  private static final Duration LONGEST_WINDOW = Duration.ofDays(1);
+  private static final Duration MAX_GRACE = Duration.ofHours(1);
+  private static final Duration MAX_ORDER_INTERVAL = Duration.ofHours(1);
+  private static final Duration MAX_WINDOW = Duration.ofDays(1);
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]{1,256}");
   private static final String NAME_RULE = "must be 1 to 256 of the characters A-Z a-z 0-9 _ . : -";
-  private static final int LONGEST_LOAD = 512;
-  private static final int LONGEST_MATCHERS = 1024;
-  private static final int LONGEST_NOMAD_NAME = 256;
+  private static final int MAX_LOAD_LENGTH = 512;
+  private static final int MAX_MATCHERS_LENGTH = 1024;
+  private static final int MAX_NOMAD_NAME_LENGTH = 256;
   private static final Pattern OVERRIDE_NAME = Pattern.compile("[a-z0-9_]{1,64}");
 
   private final AgentConfig agent;
@@ -50,7 +50,7 @@ public final class StrategyConfigParser {
     ConfigBlock block = new ConfigBlock(values);
     Optional<Application> application = application(block);
     Planning planning = planning(block);
-    Optional<Rules> rules = rules(block, planning);
+    Optional<Follower> follower = follower(block, planning);
     int before = block.mistakes().size();
     Optional<URI> url = OptimizerKeys.url(block).or(agent::optimizerUrl);
     Optional<Credential> credential = OptimizerKeys.credential(block).or(agent::credential);
@@ -62,7 +62,7 @@ public final class StrategyConfigParser {
     }
     return new StrategyConfig(
         application.orElseThrow(),
-        rules.orElseThrow(),
+        follower.orElseThrow(),
         planning,
         url.orElseThrow(),
         credential,
@@ -74,10 +74,10 @@ public final class StrategyConfigParser {
     Optional<String> task = block.matching("task", NAME, NAME_RULE);
     String nameKey = block.either("app", "metric_app_name");
     String name = block.matching(nameKey, NAME, NAME_RULE).orElse("");
-    String load = block.line("load", LONGEST_LOAD).orElse("");
-    String matchers = block.line("load_matchers", LONGEST_MATCHERS).orElse("");
-    String namespace = block.line("namespace", LONGEST_NOMAD_NAME).orElse("");
-    String job = block.line("job", LONGEST_NOMAD_NAME).orElse("");
+    String load = block.line("load", MAX_LOAD_LENGTH).orElse("");
+    String matchers = block.line("load_matchers", MAX_MATCHERS_LENGTH).orElse("");
+    String namespace = block.line("namespace", MAX_NOMAD_NAME_LENGTH).orElse("");
+    String job = block.line("job", MAX_NOMAD_NAME_LENGTH).orElse("");
     if (block.text(nameKey).isEmpty() && block.text("load").isEmpty()) {
       block.mistake(
           "load or metric_app_name is missing: name the load, such as load = \"traefik:shop@nomad\"");
@@ -89,33 +89,34 @@ public final class StrategyConfigParser {
         new Application(name, group.orElse(""), task.orElse(""), load, matchers, namespace, job));
   }
 
-  private static Optional<Rules> rules(ConfigBlock block, Planning planning) {
+  private static Optional<Follower> follower(ConfigBlock block, Planning planning) {
     Optional<Limits> limits = limits(block);
+    OrderTiming usual = OrderTiming.NOMAD;
     Duration grace =
-        block.duration("startup_grace", Duration.ZERO, LONGEST_GRACE).orElse(DEFAULT_GRACE);
+        block.duration("startup_grace", Duration.ZERO, MAX_GRACE).orElse(usual.startupGrace());
     Stabilization stabilization = new Stabilization(side(block, "up"), side(block, "down"));
-    Pace pace =
-        new Pace(
-            block
-                .duration("order_interval", Duration.ZERO, LONGEST_ORDER_INTERVAL)
-                .orElse(Pace.NOMAD.interval()),
+    Duration interval =
+        block
+            .duration("order_interval", Duration.ZERO, MAX_ORDER_INTERVAL)
+            .orElse(usual.interval());
+    Platform platform =
+        Platform.nomad(
+            new OrderTiming(grace, interval, usual.refusedAfter()),
             block.truth("restore_count").orElse(true));
-    return limits.map(range -> new Rules(range, grace, stabilization, pace, planning));
+    return limits.map(range -> new Follower(platform, range, stabilization, planning));
   }
 
   private static Side side(ConfigBlock block, String direction) {
     String key = "scale_" + direction;
     return new Side(
         block.wholeNumber(key + "_tolerance_percent", 0, 100).orElse(0),
-        block
-            .duration(key + "_stabilization", Duration.ZERO, LONGEST_WINDOW)
-            .orElse(Duration.ZERO));
+        block.duration(key + "_stabilization", Duration.ZERO, MAX_WINDOW).orElse(Duration.ZERO));
   }
 
   private static Optional<Limits> limits(ConfigBlock block) {
     int before = block.mistakes().size();
-    int min = block.wholeNumber("min", 0, Limits.LARGEST_COUNT).orElse(0);
-    int max = block.wholeNumber("max", 0, Limits.LARGEST_COUNT).orElse(0);
+    int min = block.wholeNumber("min", 0, Limits.MAX_COUNT).orElse(0);
+    int max = block.wholeNumber("max", 0, Limits.MAX_COUNT).orElse(0);
     if (block.mistakes().size() > before) {
       return Optional.empty();
     }
@@ -123,7 +124,7 @@ public final class StrategyConfigParser {
       block.reject("min", "must be at most max = \"" + max + "\"");
       return Optional.empty();
     }
-    return Optional.of(new Limits(min, max));
+    return Optional.of(Limits.of(min, max));
   }
 
   private static Planning planning(ConfigBlock block) {
@@ -131,8 +132,8 @@ public final class StrategyConfigParser {
         block
             .seconds(
                 block.either("plan_interval", "cache_size"),
-                Planning.SHORTEST_CACHE_SECONDS,
-                Planning.LONGEST_CACHE_SECONDS)
+                Planning.MIN_CACHE_SECONDS,
+                Planning.MAX_CACHE_SECONDS)
             .orElse(10),
         block
             .duration("run_deadline", Duration.ofMillis(100), Duration.ofSeconds(60))

@@ -1,8 +1,8 @@
 package io.productify.strategy.source;
 
-import io.productify.strategy.optimizer.BoundedBody;
+import io.productify.client.BoundedBody;
+import io.productify.client.HostNames;
 import io.productify.strategy.plan.Evaluation.Sample;
-import io.productify.strategy.policy.HostNames;
 import io.productify.strategy.policy.SourceConfig;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -4,15 +4,15 @@ import com.google.protobuf.Timestamp;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.productify.client.RenewedHttpClient;
+import io.productify.client.TlsFiles;
 import io.productify.strategy.goplugin.RestartMemory;
-import io.productify.strategy.optimizer.RenewedHttpClient;
-import io.productify.strategy.optimizer.TlsFiles;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.policy.SourceConfig;
 import io.productify.strategy.telemetry.AgentLog;
+import io.productify.strategy.telemetry.AgentText;
 import io.productify.strategy.telemetry.Level;
-import io.productify.strategy.telemetry.PlainText;
 import io.productify.strategy.wire.APMPluginServiceGrpc;
 import io.productify.strategy.wire.BasePluginServiceGrpc;
 import io.productify.strategy.wire.PluginInfoRequest;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SourceServices {
 
-  private static final int LONGEST_ERROR = 2_000;
+  private static final int MAX_ERROR_LENGTH = 2_000;
   private static final String CERTIFICATES = "ca_cert must hold certificates in PEM form";
 
   private final String driver;
@@ -67,19 +67,20 @@ public final class SourceServices {
 
   private void take(SetConfigRequest request) throws InvalidConfigException {
     SourceConfig config = SourceConfig.parse(request.getConfigMap());
-    if (!TlsFiles.mistakes(config.tls()).isEmpty()) {
-      throw new InvalidConfigException(SourceConfig.WHERE, List.of(CERTIFICATES));
-    }
     Consumer<String> warn =
         unused ->
             log.log(Level.WARN, "the previous certificates stay in use: " + CERTIFICATES, Map.of());
-    prometheus =
-        new PrometheusClient(config, new RenewedHttpClient(config.tls(), httpThreads, warn));
+    try {
+      prometheus =
+          new PrometheusClient(config, new RenewedHttpClient(config.tls(), httpThreads, warn));
+    } catch (TlsFiles.InvalidException e) {
+      throw new InvalidConfigException(SourceConfig.WHERE, List.of(CERTIFICATES));
+    }
   }
 
   private static void fail(StreamObserver<?> call, Status status, String words) {
     call.onError(
-        status.withDescription(PlainText.forAgent(words, LONGEST_ERROR)).asRuntimeException());
+        status.withDescription(AgentText.of(words, MAX_ERROR_LENGTH)).asRuntimeException());
   }
 
   private final class Base extends BasePluginServiceGrpc.BasePluginServiceImplBase {

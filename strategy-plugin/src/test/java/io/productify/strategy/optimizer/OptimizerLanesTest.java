@@ -2,8 +2,8 @@ package io.productify.strategy.optimizer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.client.CallFailure.Kind;
 import io.productify.strategy.optimizer.PlanReply.Failed;
-import io.productify.strategy.optimizer.PlanReply.Kind;
 import io.productify.strategy.plan.Evaluation.Check;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;

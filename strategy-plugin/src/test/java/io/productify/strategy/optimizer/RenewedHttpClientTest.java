@@ -4,18 +4,18 @@ import static io.productify.strategy.testing.Checks.block;
 import static io.productify.strategy.testing.Checks.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.strategy.optimizer.OptimizerClient.Patience;
+import io.productify.client.CallFailure.Kind;
+import io.productify.client.RenewedHttpClient;
+import io.productify.client.Tls;
 import io.productify.strategy.optimizer.PlanReply.Failed;
-import io.productify.strategy.optimizer.PlanReply.Kind;
 import io.productify.strategy.optimizer.PlanReply.Planned;
-import io.productify.strategy.policy.Tls;
 import io.productify.strategy.testing.Certificates;
+import io.productify.strategy.testing.Checks;
 import io.productify.strategy.testing.StubOptimizer;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 class RenewedHttpClientTest {
 
   private static final String PLAN = "{\"desired\":[3],\"step_seconds\":15}";
-  private static final Patience LONG = new Patience(Duration.ofSeconds(20), Duration.ofMillis(1));
   private static final ExecutorService THREADS = Executors.newFixedThreadPool(2);
 
   @TempDir private static Path made;
@@ -83,7 +82,7 @@ class RenewedHttpClientTest {
   }
 
   private static PlanReply ask(StubOptimizer optimizer, RenewedHttpClient http) throws Exception {
-    return new OptimizerClient(new OptimizerLanes(), http, warning -> {}, LONG)
+    return Checks.patient(http)
         .request(request("load", block(optimizer.url())))
         .get(60, TimeUnit.SECONDS);
   }

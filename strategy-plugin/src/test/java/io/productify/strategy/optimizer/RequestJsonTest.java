@@ -138,7 +138,7 @@ class RequestJsonTest {
   void sendsTheNewestOfTooManySamples() {
     StrategyConfig config = config(block("http://127.0.0.1"));
     List<Sample> samples =
-        Collections.nCopies(RequestJson.MOST_SAMPLES + 1, sample("2026-01-01T12:00:00Z", 1));
+        Collections.nCopies(RequestJson.MAX_SAMPLES + 1, sample("2026-01-01T12:00:00Z", 1));
 
     JsonObject body =
         written(
@@ -148,7 +148,7 @@ class RequestJsonTest {
                 samples,
                 new Replicas(3, 0)));
 
-    assertThat(body.getAsJsonArray("metrics")).hasSize(RequestJson.MOST_SAMPLES);
+    assertThat(body.getAsJsonArray("metrics")).hasSize(RequestJson.MAX_SAMPLES);
   }
 
   @Test

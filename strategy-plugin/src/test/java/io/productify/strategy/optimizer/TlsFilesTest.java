@@ -5,17 +5,17 @@ import static io.productify.strategy.testing.Checks.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.strategy.optimizer.OptimizerClient.Patience;
+import io.productify.client.CallFailure.Kind;
+import io.productify.client.RenewedHttpClient;
+import io.productify.client.Tls;
+import io.productify.client.TlsFiles;
 import io.productify.strategy.optimizer.PlanReply.Failed;
-import io.productify.strategy.optimizer.PlanReply.Kind;
 import io.productify.strategy.optimizer.PlanReply.Planned;
-import io.productify.strategy.policy.InvalidConfigException;
-import io.productify.strategy.policy.Tls;
 import io.productify.strategy.testing.Certificates;
+import io.productify.strategy.testing.Checks;
 import io.productify.strategy.testing.StubOptimizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -35,7 +35,6 @@ class TlsFilesTest {
 
   private static final String PLAN = "{\"desired\":[3],\"step_seconds\":15}";
   private static final List<String> NEWEST = List.of("TLSv1.3");
-  private static final Patience LONG = new Patience(Duration.ofSeconds(20), Duration.ofMillis(1));
   private static final ExecutorService THREADS = Executors.newFixedThreadPool(2);
 
   @TempDir private static Path directory;
@@ -65,7 +64,7 @@ class TlsFilesTest {
 
   private static PlanReply ask(StubOptimizer optimizer, Tls tls) throws Exception {
     var http = new RenewedHttpClient(tls, THREADS, warning -> {});
-    return new OptimizerClient(new OptimizerLanes(), http, warning -> {}, LONG)
+    return Checks.patient(http)
         .request(request("load", block(optimizer.url())))
         .get(60, TimeUnit.SECONDS);
   }
@@ -128,7 +127,7 @@ class TlsFilesTest {
   @Test
   void takesAFileOfOneMegabyteAndNotOneByteMore() throws Exception {
     String pem = Files.readString(server.certFile());
-    String padding = "\n".repeat(TlsFiles.MOST_BYTES - pem.length());
+    String padding = "\n".repeat(1024 * 1024 - pem.length());
     Path largest = Files.writeString(own.resolve("largest"), padding + pem);
     Path larger = Files.writeString(own.resolve("larger"), "\n" + padding + pem);
 
@@ -186,7 +185,7 @@ class TlsFilesTest {
 
   private static void assertRefused(Tls tls, String words) {
     assertThatThrownBy(() -> TlsFiles.context(tls))
-        .isInstanceOf(InvalidConfigException.class)
+        .isInstanceOf(TlsFiles.InvalidException.class)
         .hasMessageContaining(words);
   }
 }

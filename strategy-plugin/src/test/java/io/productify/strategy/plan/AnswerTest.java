@@ -3,21 +3,31 @@ package io.productify.strategy.plan;
 import static io.productify.strategy.testing.Checks.check;
 import static io.productify.strategy.testing.Checks.plan;
 import static io.productify.strategy.testing.Checks.samples;
-import static io.productify.strategy.testing.Checks.situation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.productify.control.Follower;
+import io.productify.control.Limits;
+import io.productify.control.Moment;
+import io.productify.control.Plan;
+import io.productify.control.Platform;
+import io.productify.control.Platform.OrderTiming;
+import io.productify.control.Result;
+import io.productify.control.Stabilizer.Side;
+import io.productify.control.Stabilizer.Stabilization;
+import io.productify.control.State;
+import io.productify.control.Workload;
+import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.plan.Answer.Direction;
-import io.productify.strategy.plan.Answer.Limits;
-import io.productify.strategy.plan.Proposal.Source;
-import io.productify.strategy.plan.StepPlan.PlanStep;
+import io.productify.strategy.plan.Answer.Source;
 import io.productify.strategy.testing.Contract;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -28,15 +38,37 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class AnswerTest {
 
-  private static final Limits WIDE = new Limits(0, 0);
+  private static final Limits WIDE = Limits.of(0, 0);
+  private static final Instant START = Instant.parse("2026-01-01T12:00:00Z");
 
-  private static Proposal step(int number, Integer... desired) {
-    return Proposal.ofStep(Source.CACHED, new PlanStep(plan(15, desired), number - 1));
+  private static Follower follower(Limits limits) {
+    Side down = new Side(10, Duration.ofMinutes(5));
+    return new Follower(
+        Platform.nomad(OrderTiming.NOMAD, true), limits, new Stabilization(Side.OFF, down), "");
+  }
+
+  /** Returns the answer some seconds after a plan has come. */
+  private static Answer answer(Limits limits, State before, Plan plan, int running, int seconds) {
+    Moment now = Moment.of(START.plusSeconds(seconds));
+    State state = before.keeping(plan, Moment.of(START));
+    Result result = follower(limits).follow(state, Workload.running(running), "", now);
+    return Answer.planned(result, state.step(now).orElseThrow(), Source.CACHED, running);
+  }
+
+  private static Answer answer(Limits limits, int planned, int running) {
+    return answer(limits, State.NONE, plan(15, planned), running, 0);
+  }
+
+  private static Answer unplanned(Limits limits, int running, boolean demand) {
+    Workload workload = Workload.running(running).with(Workload.Condition.HAS_DEMAND, demand);
+    String failure = "optimizer unreachable";
+    Result result = follower(limits).follow(State.NONE, workload, failure, Moment.of(START));
+    return Answer.unplanned(result, failure, running);
   }
 
   @Test
   void saysWhichStepOfWhosePlanAndWhy() {
-    Answer answer = Answer.within(WIDE, step(2, 3, 5, 7), 3);
+    Answer answer = answer(WIDE, State.NONE, plan(15, 3, 5, 7), 3, 15);
 
     assertThat(answer.reason()).isEqualTo("plan step 2 of 3 from milp: demand rises to 4.2");
     assertThat(answer.count()).isEqualTo(5);
@@ -50,6 +82,8 @@ class AnswerTest {
                 "milp",
                 "raw_count",
                 5,
+                "pending",
+                2,
                 "step",
                 2,
                 "steps",
@@ -64,10 +98,9 @@ class AnswerTest {
 
   @Test
   void leavesOutOfTheMetaWhatIsNotKnown() {
-    StepPlan bare =
-        new StepPlan("", List.of(4), 15, "", false, "", true, "", OptionalDouble.empty());
+    Plan bare = new Plan(List.of(4), 15, false, true, Optional.empty(), new Plan.Origin("", ""));
 
-    Answer answer = Answer.within(WIDE, Proposal.ofStep(Source.FRESH, new PlanStep(bare, 0)), 4);
+    Answer answer = answer(WIDE, State.NONE, bare, 4, 0);
 
     assertThat(answer.reason()).isEqualTo("plan step 1 of 1 (the optimizer's fallback)");
     assertThat(answer.meta())
@@ -76,21 +109,21 @@ class AnswerTest {
 
   @Test
   void namesTheLimitThatCorrectedTheCountAndKeepsTheRawOne() {
-    Answer raised = Answer.within(new Limits(4, 10), step(1, 2), 3);
-    Answer lowered = Answer.within(new Limits(0, 10), step(1, 12), 3);
+    Answer raised = answer(new Limits(4, 10), 2, 3);
+    Answer lowered = answer(new Limits(0, 10), 12, 3);
 
     assertThat(raised.count()).isEqualTo(4);
-    assertThat(raised.reason()).endsWith(", raised to min 4");
+    assertThat(raised.reason()).endsWith("; raised to min 4");
     assertThat(raised.meta()).containsEntry("corrected_by", "min").containsEntry("raw_count", 2);
     assertThat(lowered.count()).isEqualTo(10);
-    assertThat(lowered.reason()).endsWith(", lowered to max 10");
+    assertThat(lowered.reason()).endsWith("; lowered to max 10");
     assertThat(lowered.meta()).containsEntry("corrected_by", "max").containsEntry("raw_count", 12);
   }
 
   @ParameterizedTest
   @CsvSource({"3,3,NONE", "3,4,UP", "3,2,DOWN", "0,0,NONE", "0,1,UP", "1,0,DOWN"})
   void hasTheDirectionFromTheCurrentCount(int current, int planned, Direction direction) {
-    Answer answer = Answer.within(WIDE, step(1, planned), current);
+    Answer answer = answer(WIDE, planned, current);
 
     assertThat(answer.direction()).isEqualTo(direction);
     assertThat(answer.count()).isEqualTo(planned);
@@ -98,11 +131,7 @@ class AnswerTest {
 
   @Test
   void saysWhyItHolds() {
-    Answer answer =
-        Answer.within(
-            WIDE,
-            Proposal.ofFallback(situation(3, true, 0), Optional.empty(), "optimizer unreachable"),
-            3);
+    Answer answer = unplanned(WIDE, 3, true);
 
     assertThat(answer.reason()).isEqualTo("optimizer unreachable, holding 3");
     assertThat(answer.direction()).isEqualTo(Direction.NONE);
@@ -112,15 +141,18 @@ class AnswerTest {
   }
 
   @Test
-  void saysWhyItStartsOne() {
-    Answer answer =
-        Answer.within(
-            WIDE,
-            Proposal.ofFallback(situation(0, true, 0), Optional.empty(), "optimizer timed out"),
-            0);
+  void saysWhatIsHeldUntilWhenAndWhatThen() {
+    Limits limits = new Limits(1, 9);
+    State steady = follower(limits).resume(10, true, Moment.of(START));
 
-    assertThat(answer.reason()).isEqualTo("optimizer timed out, starting 1 for the demand seen");
-    assertThat(answer.direction()).isEqualTo(Direction.UP);
+    assertThat(answer(limits, steady, plan(600, 7), 10, 60).meta())
+        .containsEntry("raw_count", 7)
+        .containsEntry("target", 7)
+        .containsEntry("corrected_by", "scale_down_stabilization, max")
+        .containsEntry("stabilization_ends", "2026-01-01T12:05:00Z");
+    assertThat(answer(limits, steady, plan(600, 9), 10, 60).meta())
+        .containsEntry("corrected_by", "scale_down_tolerance_percent, max")
+        .doesNotContainKey("stabilization_ends");
   }
 
   @Test
@@ -135,8 +167,6 @@ class AnswerTest {
   @Test
   void neverHasANegativeCount() {
     assertThatThrownBy(() -> Answer.noChange(-1, "x")).hasMessageContaining("was -1");
-    assertThatThrownBy(() -> Proposal.ofFallback(situation(-1, false, 0), Optional.empty(), "x"))
-        .hasMessageContaining("was -1");
   }
 
   @Test
@@ -153,12 +183,9 @@ class AnswerTest {
   }
 
   @Test
-  void refusesLimitsWithoutSense() {
-    assertThatThrownBy(() -> new Limits(-1, 0)).hasMessageContaining("0 to 100000, was -1");
-    assertThatThrownBy(() -> new Limits(0, 100_001)).hasMessageContaining("was 100001");
-    assertThatThrownBy(() -> new Limits(5, 4)).hasMessageContaining("5 over 4");
-    assertThat(new Limits(5, 0).clamp(1_000)).isEqualTo(1_000);
-    assertThat(new Limits(5, 5).clamp(1_000)).isEqualTo(5);
+  void replicasAreNeverNegative() {
+    assertThatThrownBy(() -> new Replicas(-1, 0)).hasMessageContaining("running -1");
+    assertThatThrownBy(() -> new Replicas(0, -1)).hasMessageContaining("pending -1");
   }
 
   static Stream<Arguments> fallbackCases() {
@@ -170,18 +197,13 @@ class AnswerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("fallbackCases")
-  void fallsBackAsTheContractSays(String name, JsonObject row) {
+  void fallsBackAsTheOptimizerDoesButRemovesNothing(String name, JsonObject row) {
     int current = row.get("current").getAsInt();
-    Limits limits = new Limits(row.get("min").getAsInt(), row.get("max").getAsInt());
-    Proposal proposal =
-        Proposal.ofFallback(
-            situation(current, row.get("demand_present").getAsBoolean(), 0),
-            Optional.empty(),
-            "optimizer unreachable");
+    Limits limits = Limits.of(row.get("min").getAsInt(), row.get("max").getAsInt());
 
-    Answer answer = Answer.within(limits, proposal, current);
+    Answer answer = unplanned(limits, current, row.get("demand_present").getAsBoolean());
 
-    int count = row.get("count").getAsInt();
+    int count = Math.max(current, row.get("count").getAsInt());
     assertThat(answer.count()).isEqualTo(count);
     assertThat(answer.direction()).isEqualTo(Direction.between(current, count));
   }

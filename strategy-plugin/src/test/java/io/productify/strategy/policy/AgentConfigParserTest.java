@@ -3,6 +3,7 @@ package io.productify.strategy.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.client.Tls;
 import io.productify.strategy.testing.Pipes;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -68,8 +68,8 @@ class ReleasedNamesTest {
 
   @Test
   void zeroNeedsNoUnit() throws InvalidConfigException {
-    assertThat(check(Map.of("startup_grace", "0")).rules())
-        .isEqualTo(check(Map.of("startup_grace", "0s")).rules());
+    assertThat(check(Map.of("startup_grace", "0")).follower())
+        .isEqualTo(check(Map.of("startup_grace", "0s")).follower());
     assertThat(GoValue.duration("5 min")).contains(Duration.ofMinutes(5));
   }
 

@@ -4,9 +4,9 @@ import static io.productify.strategy.testing.Checks.block;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.control.Stabilizer.Side;
+import io.productify.control.Stabilizer.Stabilization;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
-import io.productify.strategy.stabilizer.Stabilizer.Side;
-import io.productify.strategy.stabilizer.Stabilizer.Stabilization;
 import io.productify.strategy.testing.Pipes;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -57,8 +57,8 @@ class StrategyConfigParserTest {
     assertThat(config.planning().cacheSeconds()).isEqualTo(60);
     assertThat(config.planning().engine()).contains("exact");
     assertThat(config.planning().runDeadline()).isEqualTo(Duration.ofMillis(1500));
-    assertThat(config.rules().startupGrace()).isEqualTo(Duration.ofMinutes(3));
-    assertThat(config.rules().stabilization())
+    assertThat(config.orderTiming().startupGrace()).isEqualTo(Duration.ofMinutes(3));
+    assertThat(config.follower().stabilization())
         .isEqualTo(
             new Stabilization(
                 new Side(5, Duration.ofSeconds(30)), new Side(10, Duration.ofMinutes(15))));
@@ -72,12 +72,12 @@ class StrategyConfigParserTest {
 
     assertThat(config.application()).isEqualTo(new Application("shop", "", ""));
     assertThat(config.limits().min()).isZero();
-    assertThat(config.limits().max()).isZero();
+    assertThat(config.limits().maxOrZero()).isZero();
     assertThat(config.planning().cacheSeconds()).isEqualTo(10);
     assertThat(config.planning().engine()).isEmpty();
     assertThat(config.planning().runDeadline()).isEqualTo(Duration.ofMillis(4500));
-    assertThat(config.rules().startupGrace()).isEqualTo(Duration.ofMinutes(2));
-    assertThat(config.rules().stabilization()).isEqualTo(Stabilization.OFF);
+    assertThat(config.orderTiming().startupGrace()).isEqualTo(Duration.ofMinutes(2));
+    assertThat(config.follower().stabilization()).isEqualTo(Stabilization.OFF);
     assertThat(config.warnings())
         .anyMatch(warning -> warning.startsWith("min and max are not set"))
         .anyMatch(warning -> warning.startsWith("no optimizer_token"))

@@ -1,22 +1,28 @@
 package io.productify.strategy.testing;
 
+import io.productify.client.OptimizerConnection;
+import io.productify.control.Plan;
+import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
+import io.productify.strategy.optimizer.Optimizer;
+import io.productify.strategy.optimizer.OptimizerLanes;
 import io.productify.strategy.plan.Evaluation.Check;
-import io.productify.strategy.plan.Evaluation.Moment;
 import io.productify.strategy.plan.Evaluation.Sample;
-import io.productify.strategy.plan.Evaluation.Situation;
-import io.productify.strategy.plan.StepPlan;
 import io.productify.strategy.policy.AgentConfig;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfigParser;
+import java.net.http.HttpClient;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Values for tests. */
 public final class Checks {
@@ -66,32 +72,24 @@ public final class Checks {
         new Replicas(3, 0));
   }
 
-  /** Returns a situation at a time of the monotonic clock, in seconds. */
-  public static Situation situation(int running, boolean demandPresent, long seconds) {
-    Instant time = Instant.parse("2026-01-01T12:00:00Z").plusSeconds(seconds);
-    Moment now = new Moment(java.util.concurrent.TimeUnit.SECONDS.toNanos(seconds), time);
-    return new Situation(running, demandPresent, now);
-  }
-
-  /** Returns a plan with {@code no_change}. */
-  public static StepPlan noChange(int running) {
-    return plan(true, 15, running, running);
-  }
-
-  public static StepPlan plan(int stepSeconds, Integer... desired) {
-    return plan(false, stepSeconds, desired);
-  }
-
-  private static StepPlan plan(boolean noChange, int stepSeconds, Integer... desired) {
-    return new StepPlan(
-        "milp",
+  public static Plan plan(int stepSeconds, Integer... desired) {
+    return new Plan(
         List.of(desired),
         stepSeconds,
-        "demand rises to 4.2",
-        noChange,
-        "01J-1",
         false,
-        "diurnal",
-        OptionalDouble.of(0.03));
+        false,
+        Optional.empty(),
+        new Plan.Origin(
+            "milp", "demand rises to 4.2", "01J-1", "diurnal", OptionalDouble.of(0.03)));
+  }
+
+  /** Returns the plugin's optimizer with time limits that no test reaches. */
+  public static Optimizer patient(Supplier<HttpClient> http) {
+    Duration limit = Duration.ofMinutes(1);
+    return new HttpOptimizer(
+        new OptimizerLanes(),
+        new OptimizerConnection(
+            http, new OptimizerConnection.Timeouts(limit, limit, Duration.ZERO)),
+        warning -> {});
   }
 }

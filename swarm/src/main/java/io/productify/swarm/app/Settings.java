@@ -92,7 +92,7 @@ final class Settings {
     return new WatchLoop.Setup(
         new EngineApi(host, DOCKER_LIMIT),
         () -> Signals.read(containers, Instant.now().minus(interval.multipliedBy(2)), proxies),
-        new Optimizer(optimizer.client(), log),
+        new Optimizer(optimizer.client(log), log),
         interval,
         dryRun,
         Time.SYSTEM);

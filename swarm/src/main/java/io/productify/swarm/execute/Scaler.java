@@ -41,7 +41,14 @@ public final class Scaler {
 
   private Optional<Change> open = Optional.empty();
 
-  private record Change(Decision decision, int before, int asked, Instant at) {}
+  /**
+   * A count to apply.
+   *
+   * @param decision the one that hears of the outcome; empty without a plan
+   */
+  public record Order(int count, String reason, Optional<Decision> decision) {}
+
+  private record Change(Order order, int before, int asked, Instant at) {}
 
   /**
    * Begins with a service as it is first seen. Its last update may have come while no daemon ran.
@@ -71,8 +78,8 @@ public final class Scaler {
     return !service.spec().equals(settled.withReplicas(service.replicas()).spec());
   }
 
-  /** Applies a decision. Fails if Docker refuses it, for example because a deploy came first. */
-  public void apply(Decision decision, Service service, int running, Instant now) {
+  /** Applies a count. Fails if Docker refuses it, for example because a deploy came first. */
+  public void apply(Order order, Service service, int running, Instant now) {
     int before = service.replicas();
     boolean deploy =
         wasChanged(service) && (before != settled.replicas() || !new Labels(settled).enabled());
@@ -80,21 +87,21 @@ public final class Scaler {
     if (deploy || (wasReset(service) && service.version() != firstVersion)) {
       deployed = OptionalInt.of(before);
     }
-    if (decision.count() == before) {
+    if (order.count() == before) {
       // Without a running replica the optimizer changes nothing, so a reset is still to be undone.
       settled = running > 0 ? service : settled;
       return;
     }
     try {
-      docker.scale(service, decision.count());
+      docker.scale(service, order.count());
     } catch (Failure e) {
-      report(new Change(decision, before, before, now), running, Failure.explain(e));
+      report(new Change(order, before, before, now), running, Failure.explain(e));
       throw e;
     }
-    log.info(service.name() + ": " + before + " -> " + decision.count() + ": " + decision.reason());
-    settled = service.withReplicas(decision.count());
+    log.info(service.name() + ": " + before + " -> " + order.count() + ": " + order.reason());
+    settled = service.withReplicas(order.count());
     open.ifPresent(last -> report(last, running, "the count was changed again"));
-    open = Optional.of(new Change(decision, before, decision.count(), now));
+    open = Optional.of(new Change(order, before, order.count(), now));
   }
 
   /** Reports the outcome of the last change, as soon as it is known. */
@@ -141,16 +148,14 @@ public final class Scaler {
               + ": "
               + running
               + " of "
-              + change.decision().count()
+              + change.order().count()
               + " replicas run: "
               + error);
     }
+    OptimizerClient.Outcome outcome =
+        new OptimizerClient.Outcome(change.before(), change.asked(), running, error);
     try {
-      optimizer
-          .client()
-          .report(
-              change.decision(),
-              new OptimizerClient.Outcome(change.before(), change.asked(), running, error));
+      change.order().decision().ifPresent(decision -> optimizer.client().report(decision, outcome));
     } catch (Failure e) {
       log.info(settled.name() + ": the outcome is not in the decision log: " + Failure.explain(e));
     }

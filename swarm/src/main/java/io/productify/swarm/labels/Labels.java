@@ -1,5 +1,6 @@
 package io.productify.swarm.labels;
 
+import io.productify.control.Limits;
 import io.productify.swarm.docker.Constraint;
 import io.productify.swarm.docker.Service;
 import java.math.BigDecimal;
@@ -136,6 +137,22 @@ public final class Labels {
   /** Tells whether the count follows the nodes, which may also make it 0. */
   public boolean followsNodes() {
     return engine().equals("node-share");
+  }
+
+  /** Returns the limits that the labels name; none if they contradict each other. */
+  public Limits limits() {
+    int min = count("min_replicas").orElse(0);
+    int max = count("max_replicas").filter(count -> count > 0).orElse(Limits.NO_MAX);
+    return min <= max ? new Limits(min, max) : Limits.of(0, 0);
+  }
+
+  private Optional<Integer> count(String name) {
+    return get(name).filter(text -> text.matches("\\d{1,5}")).map(Integer::valueOf);
+  }
+
+  /** Tells whether the optimizer is told to leave the count as it is. */
+  public boolean switchedOff() {
+    return get("enabled").filter("false"::equalsIgnoreCase).isPresent();
   }
 
   private Optional<String> namedPool() {

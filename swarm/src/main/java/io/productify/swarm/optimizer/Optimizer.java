@@ -1,11 +1,11 @@
 package io.productify.swarm.optimizer;
 
+import io.productify.client.CallFailure;
 import io.productify.client.Decision;
 import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.client.Log;
 import io.productify.client.OptimizerClient;
-import io.productify.client.Refusal;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.docker.Service;
@@ -24,7 +24,7 @@ public final class Optimizer {
   /** The optimizer names wrong fields first, and an unknown engine after them. */
   private static final int TRIES = 3;
 
-  private static final int MOST_REFUSED = 1000;
+  private static final int MAX_REFUSED = 1000;
 
   private final OptimizerClient client;
   private final Log log;
@@ -45,6 +45,11 @@ public final class Optimizer {
       boolean countReset,
       Duration interval,
       boolean dryRun) {
+
+    /** Returns this question for the service with other labels. */
+    public Question about(Service other) {
+      return new Question(other, cluster, signals, countReset, interval, dryRun);
+    }
 
     Json body(Labels labels) {
       int current = Math.min(cluster.running(service), service.replicas());
@@ -116,14 +121,14 @@ public final class Optimizer {
    */
   public Decision decide(Question question) {
     Service service = question.service();
-    if (refused.size() > MOST_REFUSED) {
+    if (refused.size() > MAX_REFUSED) {
       refused.clear();
     }
     for (int tried = 1; ; tried++) {
       Labels labels = accepted(service);
       try {
-        return client.plan(question.body(labels), question.dryRun());
-      } catch (Refusal refusal) {
+        return client.plan(question.body(labels), question.interval(), question.dryRun());
+      } catch (CallFailure refusal) {
         Map<String, String> wrong = wrongLabels(refusal, labels);
         if (wrong.isEmpty() || tried == TRIES) {
           throw refusal;
@@ -156,7 +161,7 @@ public final class Optimizer {
     return new Labels(service).without(label -> refused.containsKey(named(service, label)));
   }
 
-  private static Map<String, String> wrongLabels(Refusal refusal, Labels labels) {
+  private static Map<String, String> wrongLabels(CallFailure refusal, Labels labels) {
     Map<String, String> wrong = new TreeMap<>();
     refusal
         .violations()

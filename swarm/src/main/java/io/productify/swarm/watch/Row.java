@@ -12,22 +12,18 @@ import java.util.TreeMap;
  *
  * @param running replicas that serve
  * @param wanted the count before the decision
- * @param decision the optimizer's answer; empty if it was not asked, or if the answer could not be
- *     applied
+ * @param count the count after it
+ * @param decision the optimizer's answer; empty if there is none, or if it could not be applied
  * @param why the reason of the decision, or why there is none
  */
 public record Row(
     String service,
     int running,
     int wanted,
+    int count,
     Map<String, Double> signals,
     Optional<Decision> decision,
     String why) {
-
-  /** Returns the count after the decision. */
-  public int count() {
-    return decision.map(Decision::count).orElse(wanted);
-  }
 
   /** Tells whether its count has just been raised, or its newest replicas still warm up. */
   public boolean grows() {

@@ -3,13 +3,16 @@ package io.productify.swarm.watch;
 import io.productify.client.Decision;
 import io.productify.client.Failure;
 import io.productify.client.Log;
+import io.productify.control.Result;
+import io.productify.control.Workload;
+import io.productify.control.Workload.Condition;
 import io.productify.swarm.Time;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.drain.Move;
-import io.productify.swarm.execute.LabelStabilizer;
 import io.productify.swarm.execute.Scaler;
+import io.productify.swarm.execute.ServiceFollower;
 import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Optimizer;
@@ -68,14 +71,14 @@ public final class WatchLoop {
 
   private static final class Watched {
     final Scaler scaler;
-    final LabelStabilizer stabilizer;
+    final ServiceFollower follower;
     volatile Duration warmUp = USUAL_WARM_UP;
     CompletableFuture<Void> work = CompletableFuture.allOf();
     volatile Optional<Row> row = Optional.empty();
 
     Watched(Scaler scaler, Log log) {
       this.scaler = scaler;
-      this.stabilizer = new LabelStabilizer(log);
+      this.follower = new ServiceFollower(log);
     }
   }
 
@@ -134,41 +137,88 @@ public final class WatchLoop {
     // A rate covers the last cycle.
     Duration warmUp = one.warmUp.isZero() ? Duration.ZERO : one.warmUp.plus(setup.interval());
     Map<String, Double> signals = measured.of(service, cluster, now, warmUp);
+    Optimizer.Question question =
+        new Optimizer.Question(
+            service,
+            cluster,
+            signals,
+            one.scaler.wasReset(service),
+            setup.interval(),
+            setup.dryRun());
+    Scaler.Order order;
     try {
       one.scaler.verify(service, cluster, now);
-      requireScalable(service, cluster, now);
-      boolean reset = one.scaler.wasReset(service);
-      Optimizer.Question question =
-          new Optimizer.Question(
-              measurable(service), cluster, signals, reset, setup.interval(), setup.dryRun());
-      Decision decision = stabilized(setup.optimizer().decide(question), question, one, now);
-      if (decision.rules().has("warm_up_seconds")) {
-        one.warmUp = Duration.ofSeconds(decision.rules().number("warm_up_seconds"));
-      }
-      if (!setup.dryRun()) {
-        one.scaler.apply(decision, service, running, now);
-      }
-      log.mended(service.name());
-      String waiting =
-          cluster.waiting(service).map(reason -> "; a replica finds " + reason).orElse("");
-      return new Row(
-          service.name(),
-          running,
-          service.replicas(),
-          signals,
-          Optional.of(decision),
-          decision.reason() + waiting);
+      order = order(question, one, now);
+      apply(order, question, one, now);
     } catch (RuntimeException e) {
-      one.stabilizer.unseen(now);
       log.warn(service.name(), "not scaled: " + Failure.explain(e));
-      return new Row(
-          service.name(),
-          running,
-          service.replicas(),
-          signals,
-          Optional.empty(),
-          Failure.explain(e));
+      order = new Scaler.Order(service.replicas(), Failure.explain(e), Optional.empty());
     }
+    String waiting =
+        order
+            .decision()
+            .flatMap(any -> cluster.waiting(service))
+            .map("; a replica finds "::concat)
+            .orElse("");
+    return new Row(
+        service.name(),
+        running,
+        service.replicas(),
+        order.count(),
+        signals,
+        order.decision(),
+        order.reason() + waiting);
+  }
+
+  private Scaler.Order order(Optimizer.Question question, Watched one, Instant now) {
+    Service service = question.service();
+    Optional<String> rollout = rollout(service, question.cluster(), now);
+    Workload workload =
+        Workload.setTo(service.replicas(), question.cluster().running(service))
+            .with(Condition.ROLLING_OUT, rollout.isPresent())
+            .with(Condition.RESET_BY_DEPLOY, question.countReset())
+            .with(Condition.PAUSED, new Labels(service).switchedOff());
+    Decision decision;
+    try {
+      // The optimizer is not even asked, because it would take the passing count for the wanted
+      // one.
+      if (one.follower.suspension(service, workload).isPresent()) {
+        String why = rollout.orElse("it was scaled to 0 by hand");
+        recordHold(question, why);
+        throw new Failure(why);
+      }
+      decision = decide(question, now);
+    } catch (Failure e) {
+      Result result = one.follower.followBlind(service, workload, Failure.explain(e), now);
+      if (result.count() == service.replicas()) {
+        throw e;
+      }
+      return new Scaler.Order(result.count(), result.reason(), Optional.empty());
+    }
+    if (decision.rules().has("warm_up_seconds")) {
+      one.warmUp = Duration.ofSeconds(decision.rules().number("warm_up_seconds"));
+    }
+    Result result = one.follower.follow(service, workload, decision.plan(), now);
+    result.stabilized().ifPresent(held -> recordHold(question, held.remark()));
+    return new Scaler.Order(result.count(), result.reason(), Optional.of(decision));
+  }
+
+  private Decision decide(Optimizer.Question question, Instant now) {
+    if (setup.time().now().isAfter(now.plus(setup.interval()).plus(QUEUED))) {
+      throw new Failure("the optimizer took too long for other services");
+    }
+    return setup.optimizer().decide(question.about(measurable(question.service())));
+  }
+
+  private void apply(Scaler.Order order, Optimizer.Question question, Watched one, Instant now) {
+    Service service = question.service();
+    if (!setup.dryRun()) {
+      one.scaler.apply(order, service, question.cluster().running(service), now);
+      if (order.count() != service.replicas()) {
+        one.follower.applied(service, order.count(), now);
+      }
+    }
+    order.decision().ifPresent(any -> log.mended(service.name()));
   }
 
   /** A threshold for connections that nothing counts would prevent every scale-down. */
@@ -184,40 +234,15 @@ public final class WatchLoop {
     return service.withoutLabels(labels);
   }
 
-  /** A count that a deploy has reset comes back at once. */
-  private Decision stabilized(
-      Decision decision, Optimizer.Question question, Watched one, Instant now) {
-    Service service = question.service();
-    if (question.countReset()) {
-      one.stabilizer.reset();
-    }
-    Optional<String> hold = one.stabilizer.hold(service, decision.count(), now);
-    hold.ifPresent(why -> recordHold(service, question.cluster(), why));
-    return hold.map(why -> decision.heldAt(service.replicas(), why)).orElse(decision);
-  }
-
-  private void recordHold(Service service, Cluster cluster, String why) {
+  private void recordHold(Optimizer.Question question, String why) {
     if (!setup.dryRun()) {
-      setup.optimizer().recordHold(service, cluster.running(service), why);
+      Service service = question.service();
+      setup.optimizer().recordHold(service, question.cluster().running(service), why);
     }
   }
 
-  private void requireScalable(Service service, Cluster cluster, Instant now) {
-    if (setup.time().now().isAfter(now.plus(setup.interval()).plus(QUEUED))) {
-      throw new Failure("the optimizer took too long for other services");
-    }
-    Optional<String> hold = hold(service, cluster, now);
-    if (hold.isPresent()) {
-      recordHold(service, cluster, hold.get());
-      throw new Failure(hold.get());
-    }
-  }
-
-  /**
-   * The optimizer is not even asked in these cases, because it would take the passing count for the
-   * wanted one.
-   */
-  private static Optional<String> hold(Service service, Cluster cluster, Instant now) {
+  /** Returns what replaces or moves the replicas of a service, if anything does. */
+  private static Optional<String> rollout(Service service, Cluster cluster, Instant now) {
     Optional<String> rollout = service.rollout(now);
     if (rollout.isPresent()) {
       String ghost =
@@ -232,11 +257,8 @@ public final class WatchLoop {
               .orElse("");
       return Optional.of("active_deployment: its update is in the state " + rollout.get() + ghost);
     }
-    if (Move.concerns(service, cluster)) {
-      return Optional.of("a drain or rebalance moves its replicas");
-    }
-    return Optional.of("it was scaled to 0 by hand")
-        .filter(why -> service.replicas() == 0 && !new Labels(service).followsNodes());
+    return Optional.of("a drain or rebalance moves its replicas")
+        .filter(why -> Move.concerns(service, cluster));
   }
 
   /** Returns the newest row of each labelled service, by name. */

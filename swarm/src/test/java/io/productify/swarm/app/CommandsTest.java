@@ -39,14 +39,15 @@ class CommandsTest {
 
   private static List<Finding> doctor(Map<String, String> labels, String rules) {
     Decision decision =
-        new Decision(
-            1, "", Json.of(Map.of("cost_breakdown", Map.of(), "rules", Json.parse(rules).tree())));
+        Made.decision(
+            Json.of(Map.of("cost_breakdown", Map.of(), "rules", Json.parse(rules).tree())));
     return Finding.of(
         Service.of(
             Made.service(1)
                 .with("Spec/Labels", labels)
                 .with("Spec/Labels/swarmctl.enable", "true")),
-        Optional.of(new Row("shop_web", 1, 1, Map.of("measured", 1.0), Optional.of(decision), "")));
+        Optional.of(
+            new Row("shop_web", 1, 1, 1, Map.of("measured", 1.0), Optional.of(decision), "")));
   }
 
   @Test

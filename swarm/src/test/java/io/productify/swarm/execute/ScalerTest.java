@@ -12,6 +12,7 @@ import io.productify.swarm.docker.Service;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -26,8 +27,9 @@ class ScalerTest {
       new Scaler(swarm.service(), swarm, optimizer.client(), optimizer.log);
 
   private void apply(int count, Service read) {
+    Decision decision = Made.decision(Json.of(Map.of("decision_id", "id")));
     scaler.apply(
-        new Decision(count, "why", Json.of(Map.of("decision_id", "id"))),
+        new Scaler.Order(count, "why", Optional.of(decision)),
         read,
         swarm.state().running(read),
         swarm.now());

@@ -9,6 +9,7 @@ import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.metrics.Signals;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ class WatchLoopTest {
   }
 
   private int cycle(String answer) {
-    optimizer.answers.put("/optimize", answer);
+    optimizer.answers.put("/optimize", answer.replace("{desired", "{step_seconds:60,desired"));
     loop.cycle();
     swarm.sleep(INTERVAL);
     return swarm.service().replicas();
@@ -76,6 +77,37 @@ class WatchLoopTest {
     swarm.outage(Duration.ofSeconds(1));
     assertThatThrownBy(() -> cycle(1)).hasMessageContaining("leader");
     assertThat(swarm.service().replicas()).isEqualTo(10);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pool, default, 14",
+    "max_replicas, 12, 12",
+    "max_replicas, 5, 10",
+    "min_replicas, 20, 20",
+    "enabled, false, 10"
+  })
+  void withoutAPlanTheCountRisesToTheFloorsAsFarAsTheLabelsAllow(
+      String name, String value, int count) {
+    cycle("{desired:[10],floors:{start:'" + swarm.now() + "',step_seconds:120,counts:[10,14]}}");
+    assertThat(cycle("<html>")).isEqualTo(10);
+    label(name, value);
+
+    assertThat(cycle("<html>")).isEqualTo(count);
+    assertThat(loop.rows())
+        .singleElement()
+        .matches(row -> row.count() == count && row.decision().isEmpty());
+  }
+
+  @Test
+  void withoutAPlanADeployIsUndoneAndAChangeByHandIsNot() {
+    cycle(10);
+    swarm.deploy(
+        swarm.service().withReplicas(1).spec().with("TaskTemplate/ForceUpdate", 1), "completed");
+    assertThat(cycle("<html>")).isEqualTo(10);
+
+    swarm.deploy(swarm.service().withReplicas(6).spec(), "");
+    assertThat(cycle("<html>")).isEqualTo(6);
   }
 
   @ParameterizedTest
@@ -115,6 +147,7 @@ class WatchLoopTest {
   void toleranceAndWindowHoldTheCountAsOnNomad() {
     label("scale_down_tolerance_percent", "10");
     label("scale_down_stabilization", "5m");
+    Instant start = swarm.now();
 
     assertThat(List.of(cycle(10), cycle(9), cycle(8), cycle(7), cycle(7), cycle(7)))
         .containsExactly(10, 10, 10, 10, 10, 7);
@@ -122,7 +155,7 @@ class WatchLoopTest {
         .hasSize(4)
         .startsWith(
             "hold: held at 10 (9 is within scale_down_tolerance_percent)",
-            "hold: held at 10 (scale_down_stabilization for 180 s more, then 8)");
+            "hold: held at 10 (until " + start.plusSeconds(300) + ", then 8)");
     assertThat(lastRequest().texts("overrides")).containsOnlyKeys("pool");
   }
 

@@ -1,0 +1,264 @@
+package io.productify.control;
+
+import io.productify.control.Platform.Restore;
+import io.productify.control.Result.Correction;
+import io.productify.control.Result.Rule;
+import io.productify.control.Stabilizer.Stabilization;
+import io.productify.control.State.Role;
+import io.productify.control.Workload.Condition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * START HERE. Turns a plan, or its absence, into the count of one workload. Every platform runs the
+ * same loop, and adds only its reading and writing:
+ *
+ * <pre>
+ *   state = follower.observe(state, workload, now)
+ *   if (state.needsPlan(now)) state = state.keeping(the optimizer's plan, now)    // may fail
+ *   result = follower.follow(state, workload, failure, now)
+ *   state = result.next()
+ *   write result.count(); if that is known to have succeeded: state = follower.applied(...)
+ * </pre>
+ *
+ * @param settings all other settings of the workload; only compared, because the stabilizer does
+ *     not delay the plan after a change
+ */
+public record Follower(
+    Platform platform, Limits limits, Stabilization stabilization, Object settings) {
+
+  /**
+   * Returns the state with which to take over from a follower that stood for a count. A scale-down
+   * waits for a whole window from now, unless the settings have changed meanwhile.
+   */
+  public State resume(int desired, boolean sameSettings, Moment now) {
+    return new State(
+        Optional.empty(),
+        Optional.empty(),
+        desired > 0 ? Role.IN_CHARGE : Role.UNKNOWN,
+        OptionalInt.of(desired),
+        Optional.empty(),
+        Optional.of(stabilizer().resume(now.nanos())).filter(any -> sameSettings));
+  }
+
+  /**
+   * Returns the state after a look at the workload. The optimizer should hear at once of a count
+   * that others have changed, and of a refused order.
+   */
+  public State observe(State state, Workload workload, Moment now) {
+    if (platform.orders().isEmpty()) {
+      boolean changed =
+          state.kept().filter(kept -> !kept.replicas().equals(workload.replicas())).isPresent();
+      return changed ? state.withoutPlan() : state;
+    }
+    boolean restores = platform.restore() == Restore.LARGE_FALL && state.role() != Role.OBSERVER;
+    State next =
+        state.withOrders(
+            platform
+                .orders()
+                .filter(timing -> !timing.startupGrace().isZero())
+                .map(
+                    timing ->
+                        state
+                            .orders()
+                            .map(old -> old.observe(workload.running(), timing, restores, now))
+                            .orElseGet(() -> Orders.first(workload.running(), now))));
+    boolean news =
+        (next.orderRefused() && !state.orderRefused())
+            || (resetFrom(next, workload).isPresent() && resetFrom(state, workload).isEmpty());
+    return news ? next.outdated() : next;
+  }
+
+  /** Returns the rule that leaves the workload alone, whatever the optimizer would say. */
+  public Optional<Rule> suspension(State state, Workload workload) {
+    if (workload.is(Condition.ROLLING_OUT) && !platform.scalesUpInRollout()) {
+      return Optional.of(Rule.ROLLOUT);
+    }
+    return Optional.of(Rule.ZERO)
+        .filter(any -> platform.keepsZero() && isZeroOfOthers(state, workload));
+  }
+
+  private static boolean isZeroOfOthers(State state, Workload workload) {
+    return workload.current() == 0 && !state.desired().equals(OptionalInt.of(0));
+  }
+
+  /** Returns the count to restore, after a fall that the follower has not ordered. */
+  public OptionalInt resetFrom(State state, Workload workload) {
+    if (platform.orders().isPresent()) {
+      return state.orders().flatMap(Orders::reset).stream()
+          .mapToInt(Orders.Count::replicas)
+          .findAny();
+    }
+    boolean restores =
+        platform.restore() == Restore.EVERY_FALL
+            || (platform.restore() == Restore.AFTER_DEPLOY
+                && workload.is(Condition.RESET_BY_DEPLOY));
+    return state.desired().stream()
+        .map(count -> Math.min(count, limits.max()))
+        .filter(count -> restores && count > workload.current())
+        .findAny();
+  }
+
+  /**
+   * Returns the count to run.
+   *
+   * @param failure why the optimizer has given no new plan; used if no plan is in force
+   */
+  public Result follow(State state, Workload workload, String failure, Moment now) {
+    Optional<Rule> suspension = suspension(state, workload);
+    if (suspension.isPresent()) {
+      State next = suspension.get() == Rule.ZERO ? state.released() : state;
+      return new Result(workload.current(), failure, List.of(), next.unplanned(now));
+    }
+    State seen = state.at(workload.replicas());
+    Optional<Plan.Step> step = seen.step(now);
+    if (step.isEmpty()) {
+      return blind(held(seen, workload, failure, now), workload, now);
+    }
+    Plan plan = step.get().plan();
+    int count = plan.noChange() ? workload.current() : step.get().count();
+    // These answers repeat the running count, which would cancel the replicas that start.
+    if (plan.isBlind() || (plan.origin().engine().equals("hold") && !plan.noChange())) {
+      count = Math.max(count, standing(seen, workload));
+    }
+    Result planned = new Result(count, plan.origin().reason(), List.of(), seen);
+    if (plan.isBlind()) {
+      return blind(planned, workload, now);
+    }
+    return plan.noChange() ? unchanged(planned, now) : corrected(planned, workload, now);
+  }
+
+  /** Returns the state after the platform has taken a count. */
+  public State applied(State state, int count, Moment now) {
+    State next = state.withDesired(count).at(OptionalInt.of(count));
+    return state.step(now).isPresent() ? settled(next, count, now) : next;
+  }
+
+  /** Returns the count that stays without news: the current one, an order, or a reset count. */
+  private int standing(State state, Workload workload) {
+    int ordered = state.order().map(Orders.Count::replicas).orElse(0);
+    return Math.max(workload.current(), Math.max(ordered, resetFrom(state, workload).orElse(0)));
+  }
+
+  private Result held(State state, Workload workload, String failure, Moment now) {
+    int count = standing(state, workload);
+    Optional<Orders.Count> order = state.order();
+    String action = (count > workload.current() ? "restoring " : "holding ") + count;
+    if (order.isPresent()) {
+      long seconds = now.since(order.get().nanos()).toSeconds();
+      action =
+          "holding the %d asked for %d s ago, of which %d run"
+              .formatted(count, seconds, workload.running());
+    } else if (count == 0 && workload.is(Condition.HAS_DEMAND) && mayRaise(state, workload)) {
+      count = 1;
+      action = "starting 1 for the demand seen";
+    }
+    return new Result(count, failure + ", " + action, List.of(), state);
+  }
+
+  private boolean mayRaise(State state, Workload workload) {
+    return !workload.is(Condition.PAUSED)
+        && (state.role() == Role.IN_CHARGE
+            || (state.role() == Role.UNKNOWN && platform.actsBeforeFirstPlan()));
+  }
+
+  /** Without a plan no count falls, so the maximum only caps a rise. */
+  private Result blind(Result held, Workload workload, Moment now) {
+    State state = held.next();
+    boolean raises = mayRaise(state, workload);
+    int min = raises ? limits.min() : 0;
+    int floor =
+        raises && !isZeroOfOthers(state, workload)
+            ? state.floors().map(floors -> floors.at(now.time())).orElse(0)
+            : 0;
+    Result result =
+        held.atLeast(min, Rule.MIN, "raised to min ")
+            .atLeast(floor, Rule.FLOOR, "raised to this time of day's floor of ")
+            .atMost(Math.max(limits.max(), workload.current()), Rule.MAX, "capped by max at ");
+    State next = state.unplanned(now);
+    if (state.desired().isPresent() && workload.current() > 0) {
+      next = standingFor(next, result.count(), Math.max(min, floor), workload);
+    }
+    return answered(result.with(next), now);
+  }
+
+  /** "No change" keeps whatever runs, even outside the limits. */
+  private Result unchanged(Result result, Moment now) {
+    State settled = settled(result.next(), result.count(), now);
+    State state = result.count() > 0 ? settled.withDesired(result.count()) : settled;
+    State next = state.role() == Role.OBSERVER ? state.released() : state;
+    return result.with(next.withOrders(next.orders().map(Orders::unanswered)));
+  }
+
+  private Result corrected(Result planned, Workload workload, Moment now) {
+    Result result =
+        stabilized(planned, workload, now)
+            .atLeast(limits.min(), Rule.MIN, "raised to min ")
+            .atMost(limits.max(), Rule.MAX, "lowered to max ");
+    if (workload.is(Condition.ROLLING_OUT)) {
+      result = result.atLeast(workload.current(), Rule.ROLLOUT, "the rollout holds ");
+    }
+    State next = standingFor(result.next(), result.count(), planned.wanted(), workload);
+    return answered(result.with(next), now);
+  }
+
+  private Result stabilized(Result planned, Workload workload, Moment now) {
+    State state = planned.next();
+    Stabilizer.Verdict verdict =
+        stabilizer()
+            .observe(
+                state.stabilizer().filter(any -> !workload.is(Condition.RESET_BY_DEPLOY)),
+                planned.wanted(),
+                workload.current(),
+                now.nanos());
+    Result observed = planned.with(state.withStabilizer(Optional.of(verdict.state())));
+    int standing = standing(state, workload);
+    return verdict
+        .hold()
+        .map(hold -> observed.corrected(heldAt(standing, planned.wanted(), hold, now)))
+        .orElse(observed);
+  }
+
+  private static Correction heldAt(int standing, int wanted, Stabilizer.Hold hold, Moment now) {
+    Optional<Instant> until = hold.ends().map(wait -> now.time().plus(wait));
+    String why =
+        until
+            .map(end -> "until " + roundedUp(end) + ", then " + wanted)
+            .orElse(wanted + " is within " + hold.rule().key());
+    return new Correction(hold.rule(), standing, "held at " + standing + " (" + why + ")", until);
+  }
+
+  /** Returns a time in full seconds, so that the same end reads the same in each message. */
+  public static Instant roundedUp(Instant time) {
+    return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /**
+   * A lower count is the follower's own at once, and a higher one when it is applied. Replicas that
+   * others have added beyond the needed ones are no part of it.
+   */
+  private static State standingFor(State state, int count, int needed, Workload workload) {
+    return count > workload.current()
+        ? state
+        : state.withDesired(Math.min(count, Math.max(state.desired().orElse(count), needed)));
+  }
+
+  private State settled(State state, int count, Moment now) {
+    Stabilizer.Verdict verdict =
+        stabilizer().observe(state.stabilizer(), count, count, now.nanos());
+    return state.withStabilizer(Optional.of(verdict.state()));
+  }
+
+  private static Result answered(Result result, Moment now) {
+    State state = result.next();
+    return result.with(
+        state.withOrders(state.orders().map(old -> old.answered(result.count(), now))));
+  }
+
+  private Stabilizer stabilizer() {
+    return new Stabilizer(stabilization, this);
+  }
+}
