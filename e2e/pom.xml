@@ -13,6 +13,8 @@
   <description>The tests against the real Nomad Autoscaler agent and the real Prometheus.</description>
 
   <properties>
+    <!-- The tag of tests that wait for minutes of real time. -Dtests.thorough runs them too. -->
+    <long.runs>nightly</long.runs>
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.21.2</jackson.version>
     <jacoco.version>0.8.14</jacoco.version>
@@ -106,6 +108,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
       <version>${selenium.version}</version>
@@ -161,7 +169,7 @@
             <id>default-test</id>
             <configuration>
               <forkCount>${test.forks}</forkCount>
-              <excludedGroups>${excludedGroups},alone,swarm,nomad,kubernetes</excludedGroups>
+              <excludedGroups>${excludedGroups},${long.runs},alone,swarm,nomad,kubernetes</excludedGroups>
               <environmentVariables>
                 <!-- Beside other tests a first answer may be late, and a late answer holds the count. The plugin waits for 4.5 s. -->
                 <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
@@ -190,6 +198,7 @@
             </goals>
             <configuration>
               <groups>swarm</groups>
+              <excludedGroups>${long.runs}</excludedGroups>
               <skip>${swarm.skip}</skip>
               <forkCount>2</forkCount>
               <properties>
@@ -211,6 +220,7 @@
             </goals>
             <configuration>
               <groups>kubernetes</groups>
+              <excludedGroups>${long.runs}</excludedGroups>
               <skip>${kubernetes.skip}</skip>
               <forkCount>2</forkCount>
               <properties>
@@ -232,6 +242,7 @@
             </goals>
             <configuration>
               <groups>nomad</groups>
+              <excludedGroups>${long.runs}</excludedGroups>
               <skip>${nomad.skip}</skip>
               <environmentVariables>
                 <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
@@ -270,6 +281,17 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>tests.thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <long.runs>left-in</long.runs>
+      </properties>
+    </profile>
     <profile>
       <id>sbom</id>
       <properties>

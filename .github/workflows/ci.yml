@@ -14,6 +14,12 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.platform || 'core' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The first job runs all but the scenarios on a platform.
+        platform: ['', nomad, swarm, kubernetes]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     # .ci/run needs root on Debian 12, and a newer Go than Debian's.
@@ -23,10 +29,22 @@ jobs:
       options: --privileged --init --shm-size 2g
     env:
       LANG: C.UTF-8
+      PLATFORM: ${{ matrix.platform }}
+      PLATFORMS: ''
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      # Maven finds its repository by the user, and not by HOME.
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ matrix.platform }}-${{ hashFiles('pom.xml', '*/pom.xml') }}
+          restore-keys: maven-${{ matrix.platform }}-
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/productify/parts
+          key: parts-${{ matrix.platform }}-${{ hashFiles('e2e/parts', 'e2e/swarm/parts', '**/go.sum') }}
       # The clone belongs to the runner's user, and go build asks git about it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The tests take Nomad, Traefik and Caddy from conda-forge.

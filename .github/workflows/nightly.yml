@@ -29,7 +29,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      # All cases of the property tests.
+      # All cases of the property tests, and the scenarios that take minutes of real time.
       - run: .ci/run -Dtests.thorough
       - run: make soak MINUTES=60
       # Whole days from fresh seeds.

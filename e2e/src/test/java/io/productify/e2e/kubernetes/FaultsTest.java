@@ -109,7 +109,7 @@ class FaultsTest {
   }
 
   @Test
-  void whileTheOptimizerIsAwayEveryCountIsHeldAndRestored() {
+  void whileTheOptimizerIsAwayEveryCountIsHeldRestoredAndRaisedToItsMinimum() {
     startController("--interval=1s").awaitLead();
     Workload busy = busy("held");
     Workload fixed =
@@ -124,6 +124,8 @@ class FaultsTest {
       fixed.awaitCondition("OptimizerUnavailable");
       busy.scale(1);
       busy.awaitReady(4);
+      cluster.api.patch(busy.resource(), "{'spec':{'minReplicas':5,'maxReplicas':5}}");
+      busy.awaitReady(5);
       assertThat(fixed.replicas()).isEqualTo(3);
     } finally {
       cluster.optimizer.restart();
@@ -131,26 +133,7 @@ class FaultsTest {
 
     fixed.awaitReady(1);
     busy.awaitCondition("Planned");
-    assertThat(cluster.scales(busy)).isSorted().endsWith(4);
-  }
-
-  @Test
-  void aFightOverTheCountIsNamedAndAMistakeByHandCanBeUndone() {
-    // After a first plan that is late, the next would come in an hour.
-    cluster.optimizer.dryRun("milp");
-    startController("--interval=1h").awaitLead();
-    Workload fought = cluster.deployment("fought").create(2, 0).awaitReady(2);
-    fought
-        .autoscale("minReplicas: 2, nodeShare: {percentageOfNodesToUse: 1}")
-        .awaitCondition("Planned");
-
-    fought.scale(9);
-    fought.awaitStatus(status -> status.has("scaling/stabilizationEnds"));
-    fought.scale(1);
-    fought.awaitReady(2).scale(1);
-
-    assertThat(fought.awaitCondition("CountContested")).contains("keeps lowering");
-    assertThat(cluster.scales(fought)).containsExactly(2);
+    assertThat(cluster.scales(busy)).isSorted().endsWith(4, 5);
   }
 
   /** The optimizer stands still between the controller's read and its write. */

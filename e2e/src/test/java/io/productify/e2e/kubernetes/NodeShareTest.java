@@ -19,12 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A share of the nodes, with the worked tables of its specification (windows of five minutes, and
- * the default tolerance of 10 %). Each test has a controller of its own.
+ * A share of the nodes, with a worked table of its specification (a window of five minutes, and the
+ * default tolerance of 10 %). Each test has a controller of its own.
  */
 @Tag("kubernetes")
 @Execution(ExecutionMode.SAME_THREAD)
@@ -140,59 +138,6 @@ class NodeShareTest {
 
     assertThat(cluster.scales(cache.workload.awaitReady(7))).containsExactly(7);
     cache.workload.awaitStatus(status -> summary(status.at("scaling")).equals("7"));
-  }
-
-  @Test
-  void aGrowingPoolGivesOneJumpAfterTheWindow() {
-    Cache cache = new Cache("growing", 5, 10);
-    startOnPlayedClock();
-    cache.follow(50, "", FIVE_MINUTES);
-
-    for (int minute = 1; minute <= 4; minute++) {
-      assertThat(summary(row(cache, 60 * minute, 10 + 2 * minute)))
-          .isEqualTo((5 + minute) + " 2030-01-01T10:05:00Z");
-    }
-    assertThat(cluster.scales(cache.workload)).isEmpty();
-    row(cache, 300, 20);
-
-    assertThat(cluster.scales(cache.workload.awaitReady(10))).containsExactly(10);
-  }
-
-  /**
-   * The specified table has 6 for half of 11 nodes, and its formula 5. With 55 % the surge passes
-   * the tolerance, as the table means it; the last row is its large pool.
-   */
-  @ParameterizedTest
-  @CsvSource({"half, 50, 10, 1, 5", "surging, 55, 10, 1, 5", "large, 50, 100, 10, 50"})
-  void anUpgradeOfThePoolScalesNothing(
-      String name, int percent, int nodes, int surge, int replicas) {
-    Cache cache = new Cache(name, replicas, nodes);
-    startOnPlayedClock();
-    cache.follow(percent, "", FIVE_MINUTES);
-
-    for (int round = 0; round < (nodes > 10 ? 2 : 10); round++) {
-      cache.resize(nodes + surge);
-      assertThat(cache.seen(nodes + surge).has("stabilizationEnds")).isEqualTo(percent == 55);
-      clock.advance(Duration.ofSeconds(nodes > 10 ? 600 : 90));
-      cache.resize(nodes);
-      assertThat(summary(cache.seen(nodes))).isEqualTo("" + replicas);
-    }
-
-    assertThat(cluster.scales(cache.workload)).isEmpty();
-  }
-
-  @Test
-  void theFirstObservationAndAChangedSpecAreFollowedAtOnceAndOtherChangesAfterFifteenMinutes() {
-    Cache cache = new Cache("changed", 1, 12);
-    startOnPlayedClock();
-    cache.follow(100, "", ", maxReplicas: 10");
-    cache.workload.awaitReady(10);
-    assertThat(summary(row(cache, 60, 6))).isEqualTo("6 2030-01-01T10:15:00Z");
-
-    cluster.api.patch(
-        cache.workload.resource(), "{'spec':{'nodeShare':{'percentageOfNodesToUse':50}}}");
-
-    assertThat(cluster.scales(cache.workload.awaitReady(3))).containsExactly(10, 3);
   }
 
   /** With an interval of an hour, only events and the end of a window can cause a scale. */

@@ -66,6 +66,7 @@ class WorkloadsTest {
    * stalls may spoil a day.
    */
   @Test
+  @Tag("nightly")
   void theDailyStepFindsItsPodsReady() {
     Workload shop = cluster.deployment("daily").create(1, 2).awaitReady(1);
     Instant begin = Instant.now().minusSeconds(18);
@@ -94,9 +95,6 @@ class WorkloadsTest {
     }
 
     assertThat(ahead).as("ready pods of each second: %s", ready).isTrue();
-    assertThat(shop.awaitEvent("Scaled")).matches("Normal \\d -> \\d: .+");
-    assertThat(cluster.askOptimizer("/decisions?group=default&limit=1000").toString())
-        .contains("\"outcome\":{");
   }
 
   @Test
@@ -119,6 +117,15 @@ class WorkloadsTest {
 
     assertThat(calm.decimal("requestsPerSecond").orElseThrow()).isBetween(2.0, 6.0);
     assertThat(calm.decimal("errorBudgetLeftPercent")).hasValue(100);
+    assertThat(carts.get(1).awaitEvent("Scaled")).matches("Normal \\d -> \\d: .+");
+    Await.until(
+        "the outcome of a scale in the decision log",
+        ControlPlane.LIMIT,
+        () ->
+            cluster
+                .askOptimizer("/decisions?group=flooded&limit=1000")
+                .toString()
+                .contains("\"outcome\":{"));
     assertThat(
             cluster
                 .plane

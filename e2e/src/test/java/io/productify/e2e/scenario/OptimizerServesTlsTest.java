@@ -3,6 +3,10 @@ package io.productify.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.client.Json;
+import io.productify.client.Log;
+import io.productify.client.OptimizerOptions;
+import io.productify.control.Plan;
 import io.productify.e2e.goplugin.Action;
 import io.productify.e2e.goplugin.Evaluation;
 import io.productify.e2e.goplugin.PluginProcess;
@@ -17,12 +21,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** The TLS of the optimizer, as its clients see it. */
 class OptimizerServesTlsTest {
@@ -109,6 +116,30 @@ class OptimizerServesTlsTest {
         "a fresh plan for the plugin with a certificate",
         LIMIT,
         () -> ask(known).meta().path("source").asText().equals("fresh"));
+  }
+
+  @Test
+  void answersTheClientOfSwarmctlAndTheControllerOnlyWithItsCertificate() {
+    String trusting = "--optimizer-ca-file=" + file("ca.pem", server.certificatePem());
+    String cert = "--optimizer-client-cert=" + file("client.pem", client.certificatePem());
+    String key = "--optimizer-client-key=" + file("client.key", client.keyPem());
+
+    assertThat(planWith(trusting, cert, key).origin().engine()).isEqualTo("hold");
+    assertThatThrownBy(() -> planWith(trusting)).hasMessageContaining("does not answer");
+    assertThatThrownBy(() -> planWith(cert, key)).hasMessageContaining("TLS certificate");
+  }
+
+  private static Plan planWith(String... tls) {
+    List<String> options = new ArrayList<>(List.of(tls));
+    options.add("--optimizer=" + optimizer.address());
+    options.add("--token-file=" + file("token", TOKEN));
+    Json request =
+        Json.parse(
+            "{check:{name:a,source:b,app:diurnal},engine:hold,current_replicas:1,min_replicas:1,max_replicas:9}");
+    return CommandLine.populateCommand(new OptimizerOptions(), options.toArray(String[]::new))
+        .client(new Log(line -> {}))
+        .plan(request, Duration.ofSeconds(10), true)
+        .plan();
   }
 
   @Test

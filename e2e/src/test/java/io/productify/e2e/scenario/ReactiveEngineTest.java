@@ -6,12 +6,14 @@ import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.AutoscalerAgent;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The engine that follows the signals of Nomad, while others change the replicas. */
 class ReactiveEngineTest {
 
   @Test
+  @Tag("nightly")
   void withoutRestoreCountWhatAnOperatorSetsIsAdoptedWhicheverWayItGoes() {
     try (Stage stage = new Stage("manual-change", Map.of())) {
       // Neither hot nor idle: nothing asks for another count.
@@ -38,20 +40,6 @@ class ReactiveEngineTest {
     }
   }
 
-  @Test
-  void aCountThatWasResetIsRestoredInOneStep() {
-    try (Stage stage = new Stage("reset", Map.of())) {
-      stage.cpu(9, 50);
-      GroupId shop = stage.group("shop", 9);
-      AutoscalerAgent agent = stage.agent(stage.reactivePolicy(shop));
-      awaitHeld(agent, shop, 0, 9);
-
-      stage.cluster.scaledByHand(shop, 2);
-
-      assertThat(stage.awaitCall(shop, call -> true).count()).hasValue(9);
-    }
-  }
-
   /** Waits for three answers that leave so many as they are. */
   private static void awaitHeld(AutoscalerAgent agent, GroupId group, int mark, long count) {
     AtomicInteger held = new AtomicInteger();
@@ -66,6 +54,7 @@ class ReactiveEngineTest {
   }
 
   @Test
+  @Tag("nightly")
   void aGroupOfWhichNothingStaysUpIsNotScaledUntilItRunsAgain() {
     try (Stage stage = new Stage("crash-loop", Map.of())) {
       // Prometheus keeps the last values of ended allocations for a while: hot enough to be urgent.

@@ -6,6 +6,7 @@ import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.AutoscalerAgent;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Applications whose answers suddenly take much less or much more time than 0.1 s. */
@@ -29,6 +30,7 @@ class ResponseTimeTest {
 
   /** Without its database it answers errors in 2 ms. */
   @Test
+  @Tag("nightly")
   void anApplicationThatFailsFastKeepsItsReplicas() {
     try (Stage stage = Stage.shared("failing-fast")) {
       GroupId shop = stage.group("shop", 12);
@@ -44,6 +46,7 @@ class ResponseTimeTest {
   }
 
   @Test
+  @Tag("nightly")
   void aSlowDatabaseBuysNoReplicas() {
     try (Stage stage = new Stage("slow-database", Map.of())) {
       stage.cpu(3, 10);
@@ -63,6 +66,7 @@ class ResponseTimeTest {
 
   /** A replica answers 50 requests a second, however many wait. */
   @Test
+  @Tag("nightly")
   void anOverloadBehindAFlatCounterIsScaledOutOf() {
     try (Stage stage = new Stage("hidden-overload", Map.of())) {
       stage.cpu(3, 95);

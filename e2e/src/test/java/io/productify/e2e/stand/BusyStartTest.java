@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reactive rules on a real Nomad. {@link NomadStandTest} runs it on its stand. */
@@ -36,6 +37,7 @@ abstract class BusyStartTest {
   }
 
   @Test
+  @Tag("nightly")
   void aServiceThatIsBusyForItsFirst45SecondsAndHasNoTrafficStaysAtItsCount() {
     String check =
         POLICIES.promise(

@@ -141,6 +141,7 @@ class NomadStandTest {
 
   /** One replica gets half of its capacity for 20 s, and then twice its capacity for 25 s. */
   @Test
+  @Tag("nightly")
   void clientsThatTimeOutInAnUnboundedQueueAreReportedAsTheyCountThemselves() {
     String load = "traefik:queue@nomad";
     Policies one = new Policies(1, 1, STEP, STEP);
@@ -298,6 +299,7 @@ class NomadStandTest {
   }
 
   @Test
+  @Tag("nightly")
   void anOrderBeforeTheOpeningCoversItBecauseItsDeploymentBlocksTheNext() {
     // At least 70 s from now: all tests start their jobs at once, and the optimizer is new.
     Instant opening = Instant.now().plusSeconds(130).truncatedTo(ChronoUnit.MINUTES);

@@ -334,6 +334,7 @@ class ServicesTest {
    * replica takes ten seconds to join its network, and a stall may spoil a day.
    */
   @Test
+  @Tag("nightly")
   void fromTheThirdMorningOnTheReplicasRunBeforeTheLoadComes() {
     swarm.create(
         "daily",
