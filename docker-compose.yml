@@ -71,6 +71,8 @@ services:
     environment:
       OPTIMIZER_TOKEN: ${OPTIMIZER_TOKEN:?set it to a secret of your own}
       OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090
+      # That of your users, such as Europe/Berlin. Without one, daily patterns follow UTC.
+      OPTIMIZER_TIMEZONE: ${OPTIMIZER_TIMEZONE:-}
       # deploy/prometheus/prometheus.yml scrapes this often.
       OPTIMIZER_SCRAPE_INTERVAL_SECONDS: "15"
     # The decision log, and what has to outlive a restart.

@@ -1,7 +1,7 @@
 # The autoscaler for a Docker Swarm. docs/tutorials/swarm.md explains it.
 #
 #   openssl rand -hex 16 | docker secret create swarmctl_token -
-#   docker stack deploy -c swarmctl.yml autoscaler
+#   TIMEZONE=Europe/Berlin docker stack deploy -c swarmctl.yml autoscaler
 version: "3.8"
 
 x-on-a-manager: &on-a-manager
@@ -50,6 +50,8 @@ services:
       OPTIMIZER_POLICY_FILE: /data/policy.yml
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
       OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090
+      # That of your users. Without one, daily patterns follow UTC.
+      OPTIMIZER_TIMEZONE: ${TIMEZONE:-}
       OPTIMIZER_APP_LABEL: service
       OPTIMIZER_SERIES_TOTAL_REQUESTS: traefik_service_requests_total
       OPTIMIZER_SERIES_RESPONSE_TIME_SUM: traefik_service_request_duration_seconds_sum

@@ -56,7 +56,7 @@ scaling "shop-web" {
         max = 20
 
         # Seconds that one plan covers. If the optimizer is down, the plugin follows the plan for
-        # this time and then keeps the count.
+        # this time, and then only raises the count as on a usual day.
         cache_size = 60
 
         # How long the plugin waits for the optimizer; this is the default. To choose an engine for

@@ -28,25 +28,19 @@ scaling "cart-web" {
         # The share of good requests, in percent. What a replica serves is learned.
         service_level = 99.9
 
+        # The two lines above are enough; the rest is optional.
+
         # A short dip of the load removes no replica: it would take a deployment and a start to return.
         scale_down_stabilization = "1m"
 
-        # The rest is optional. The agent tells the plugin neither the job nor the limits. The names
-        # tell this application from its namesakes; with the limits, the console shows when they bind.
+        # The agent tells the plugin neither the job nor the limits. The names tell this application
+        # from its namesakes; a change of them begins the learning anew. With the limits, plans
+        # stay within them, and the console shows when they bind.
         namespace = "default"
         job       = "cart"
         min       = 1
         max       = 20
       }
-    }
-
-    # Scales up while the optimizer is down: the replicas for the current load, as a count.
-    check "reactive-guard" {
-      source       = "prometheus"
-      query        = "ceil(sum(rate(traefik_service_requests_total{service=\"cart@nomad\"}[1m])) / 250) or vector(0)"
-      query_window = "instant"
-
-      strategy "pass-through" {}
     }
 
     target "nomad-target" {

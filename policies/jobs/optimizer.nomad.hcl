@@ -30,7 +30,7 @@ job "productify-optimizer" {
       port     = "http"
       provider = "nomad"
 
-      # Fails when Prometheus has not answered for a minute. The plugin then keeps the counts.
+      # Fails when Prometheus has not answered for a minute. The plugin then lowers no count.
       check {
         type     = "http"
         path     = "/health/ready"
@@ -53,6 +53,7 @@ job "productify-optimizer" {
       env {
         QUARKUS_HTTP_PORT                 = "8080"
         OPTIMIZER_PROMETHEUS_URL          = "http://prometheus.example.com:9090"
+        OPTIMIZER_TIMEZONE                = "Europe/Berlin" # that of your users
         OPTIMIZER_SCRAPE_INTERVAL_SECONDS = "15"
         OPTIMIZER_TRAINING_WINDOW_MINUTES = "240"
         OPTIMIZER_DECISIONS_URL           = "jdbc:sqlite:/alloc/data/decisions.db"

@@ -7,6 +7,9 @@ image:
 # Required: the address of Prometheus, as pods reach it.
 prometheusUrl: ''
 
+# The time zone of your users, such as Europe/Berlin. Without one, daily patterns follow UTC.
+timezone: ''
+
 # A Secret with the optimizer's token in the key "token". Without one the chart makes a token, and keeps it in upgrades.
 # Name one if the chart is rendered without a cluster, as Argo CD does.
 tokenSecret: ''
@@ -24,7 +27,7 @@ controller:
     limits: {memory: 256Mi}
 
 optimizer:
-  # Further variables as in a container, for example [{name: OPTIMIZER_TIMEZONE, value: Europe/Berlin}].
+  # Further variables as in a container, for example [{name: OPTIMIZER_HISTORY_DAYS, value: '28'}].
   env: []
   # Files that these variables name, such as a calendar or the certificate of Prometheus.
   volumes: []

@@ -5,7 +5,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
 spec:
   replicas: 1
-  # One process writes the store. While none runs, every count stays.
+  # One process writes the store. While none runs, no count falls.
   strategy: {type: Recreate}
   selector:
     matchLabels: {app.kubernetes.io/name: productify-optimizer}
@@ -23,6 +23,10 @@ spec:
               value: {{ required "set prometheusUrl, for example --set prometheusUrl=http://prometheus.monitoring:9090" .Values.prometheusUrl | quote }}
             - name: OPTIMIZER_TOKEN_FILE
               value: /etc/productify/token
+            {{- with .Values.timezone }}
+            - name: OPTIMIZER_TIMEZONE
+              value: {{ quote . }}
+            {{- end }}
             {{- range .Values.optimizer.env }}
             - {{ toJson . }}
             {{- end }}

@@ -38,13 +38,11 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
    * @throws IllegalArgumentException if a value is invalid; the message names the key
    */
   static Calendars of(OptimizerConfig config) {
+    String usual = config.timezone().orElse("UTC");
     LocalCalendar common =
         with(
             new LocalCalendar(
-                zone("optimizer.timezone", config.timezone()),
-                Map.of(),
-                List.of(),
-                config.daySeconds()),
+                zone("optimizer.timezone", usual), Map.of(), List.of(), config.daySeconds()),
             "optimizer.calendar",
             config.calendar().orElse(List.of()));
     Set<String> apps = new LinkedHashSet<>(config.appTimezone().keySet());
@@ -52,9 +50,7 @@ record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
     Map<String, LocalCalendar> own = new HashMap<>();
     for (String app : apps) {
       ZoneId zone =
-          zone(
-              "optimizer.app-timezone." + app,
-              config.appTimezone().getOrDefault(app, config.timezone()));
+          zone("optimizer.app-timezone." + app, config.appTimezone().getOrDefault(app, usual));
       own.put(
           app,
           with(

@@ -182,9 +182,8 @@ public interface OptimizerConfig {
   @WithDefault("86400")
   int daySeconds();
 
-  /** Time zone of the users, for example {@code Europe/Berlin}. */
-  @WithDefault("UTC")
-  String timezone();
+  /** Time zone of the users, for example {@code Europe/Berlin}. Without one, UTC applies. */
+  Optional<String> timezone();
 
   /** Time zone of the users of one application. */
   Map<String, String> appTimezone();

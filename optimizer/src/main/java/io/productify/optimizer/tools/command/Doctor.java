@@ -34,6 +34,10 @@ import picocli.CommandLine.Parameters;
     })
 public final class Doctor extends Tool {
 
+  private static final String NO_TIME_ZONE =
+      "no time zone is set, so daily patterns follow UTC, and are an hour off after the clocks"
+          + " change: set OPTIMIZER_TIMEZONE to that of your users, such as Europe/Berlin or UTC";
+
   @Parameters(
       arity = "0..1",
       paramLabel = "LOAD",
@@ -61,6 +65,10 @@ public final class Doctor extends Tool {
     PrometheusSettings settings = checked(() -> application.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
     Optional<ScalingTarget> target = checked(() -> target(settings));
+    if (config.timezone().isEmpty()
+        && target.filter(one -> config.appTimezone().containsKey(one.name())).isEmpty()) {
+      print("warning: " + NO_TIME_ZONE + "\n");
+    }
     Instant now = clock.instant();
     try {
       List<FoundLoad> loads = PrometheusReader.loads(settings, now);

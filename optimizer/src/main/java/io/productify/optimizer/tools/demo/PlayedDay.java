@@ -53,7 +53,7 @@ public class PlayedDay implements QuarkusApplication {
     if (!stay) {
       terminal.line("It ends with the demo; make demo DEMO_ARGS=--stay keeps it.");
     }
-    play(terminal, ZoneOffset.of(config.timezone()));
+    play(terminal, ZoneOffset.of(config.timezone().orElseThrow()));
     if (stay) {
       Quarkus.waitForExit();
     }

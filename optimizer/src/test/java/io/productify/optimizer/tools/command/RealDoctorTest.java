@@ -100,6 +100,14 @@ class RealDoctorTest {
   }
 
   @Test
+  void aMissingTimeZoneIsNamedAndFailsNothing() {
+    Outcome outcome = doctor("");
+
+    assertThat(outcome.out()).containsPattern("warning: no time zone is set.*OPTIMIZER_TIMEZONE");
+    assertThat(outcome.code()).isZero();
+  }
+
+  @Test
   void aNameStaysTextInTheBlock() {
     assertThat(doctor("--load http:${evil}\"\u001b").out())
         .contains("\"http:$${evil}\\\"\\u001b\"");
