@@ -215,7 +215,7 @@ bench-capacity: ## play recorded traces on replicas that queue, with a learned a
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true
 	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,wc98_web_60s.csv nasa95_jul_web_60s.csv isp_uk_traffic_300s.csv azure_fleet_cpu_300s.csv)
 	@echo "== traces that no constant was chosen on"
-	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,azure_func21_bursty_60s.csv ms_mongo_app1_req_60s.csv)
+	@$(CAPACITY_TABLE) $(addprefix $(TRACES)/,azure_func21_bursty_60s.csv ms_mongo_app1_req_60s.csv) $(wildcard $(TRACES)/more/*.csv)
 
 picture: ## take docs/images/console.png again, from the running demo (needs Chromium)
 	@e2e/parts install
