@@ -123,7 +123,8 @@ public final class FloorPlanner {
         from -> {
           double peak = pattern.peak(from.getEpochSecond(), coveredSeconds(context));
           double needed = perReplica > 0 ? Math.ceil(peak / perReplica) : 0;
-          return (int) Math.min(affordable, needed + parameters.spareReplicas().onTopOf(needed));
+          return (int)
+              Math.min((double) affordable, needed + parameters.spareReplicas().onTopOf(needed));
         });
   }
 
