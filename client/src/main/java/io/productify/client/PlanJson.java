@@ -75,7 +75,13 @@ public final class PlanJson {
       return counts.flatMap(
           all ->
               stepSeconds(floors)
-                  .map(step -> new Floors(Instant.parse(floors.text("start")), step, all)));
+                  .map(
+                      step ->
+                          new Floors(
+                              Instant.parse(floors.text("start")),
+                              step,
+                              all,
+                              floors.is("without_load"))));
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }

@@ -5,13 +5,19 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The lowest counts of the next day. They apply only while there is no plan.
+ * The lowest counts of the next day. They apply only while no plan follows the load.
  *
  * @param start the beginning of the first step
  * @param stepSeconds length of a step, at least 1
  * @param counts one for each step
+ * @param withoutLoad whether their plan was made while the load could not be read
  */
-public record Floors(Instant start, int stepSeconds, List<Integer> counts) {
+public record Floors(Instant start, int stepSeconds, List<Integer> counts, boolean withoutLoad) {
+
+  /** Creates the floors of a plan that had all it needs. */
+  public Floors(Instant start, int stepSeconds, List<Integer> counts) {
+    this(start, stepSeconds, counts, false);
+  }
 
   public Floors {
     counts = List.copyOf(counts);

@@ -6,6 +6,7 @@ import io.productify.control.Result.Rule;
 import io.productify.control.Stabilizer.Stabilization;
 import io.productify.control.State.Role;
 import io.productify.control.Workload.Condition;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -29,6 +30,9 @@ import java.util.OptionalInt;
  */
 public record Follower(
     Platform platform, Limits limits, Stabilization stabilization, Object settings) {
+
+  /** Floors lie above a plan, so one late answer or a restart must not raise every workload. */
+  private static final Duration FLOOR_PATIENCE = Duration.ofMinutes(1);
 
   /**
    * Returns the state with which to take over from a follower that stood for a count. A scale-down
@@ -128,7 +132,10 @@ public record Follower(
     if (plan.isBlind()) {
       return blind(planned, workload, now);
     }
-    return plan.noChange() ? unchanged(planned, now) : corrected(planned, workload, now);
+    Result floored = plan.isWithoutLoad() ? floored(planned, workload, now) : planned;
+    return plan.noChange() && floored.count() == count
+        ? unchanged(planned, now)
+        : corrected(floored, workload, now);
   }
 
   /** Returns the state after the platform has taken a count. */
@@ -168,21 +175,27 @@ public record Follower(
   /** Without a plan no count falls, so the maximum only caps a rise. */
   private Result blind(Result held, Workload workload, Moment now) {
     State state = held.next();
-    boolean raises = mayRaise(state, workload);
-    int min = raises ? limits.min() : 0;
-    int floor =
-        raises && !isZeroOfOthers(state, workload)
-            ? state.floors().map(floors -> floors.at(now.time())).orElse(0)
-            : 0;
+    int min = mayRaise(state, workload) ? limits.min() : 0;
     Result result =
-        held.atLeast(min, Rule.MIN, "raised to min ")
-            .atLeast(floor, Rule.FLOOR, "raised to this time of day's floor of ")
+        floored(held.atLeast(min, Rule.MIN, "raised to min "), workload, now)
             .atMost(Math.max(limits.max(), workload.current()), Rule.MAX, "capped by max at ");
     State next = state.unplanned(now);
     if (state.desired().isPresent() && workload.current() > 0) {
-      next = standingFor(next, result.count(), Math.max(min, floor), workload);
+      next =
+          standingFor(next, result.count(), Math.max(min, floor(state, workload, now)), workload);
     }
     return answered(result.with(next), now);
+  }
+
+  private Result floored(Result result, Workload workload, Moment now) {
+    int floor = floor(result.next(), workload, now);
+    return result.atLeast(floor, Rule.FLOOR, "raised to this time of day's floor of ");
+  }
+
+  private int floor(State state, Workload workload, Moment now) {
+    return mayRaise(state, workload) && !isZeroOfOthers(state, workload)
+        ? state.floor(FLOOR_PATIENCE, now)
+        : 0;
   }
 
   /** "No change" keeps whatever runs, even outside the limits. */
@@ -201,7 +214,7 @@ public record Follower(
     if (workload.is(Condition.ROLLING_OUT)) {
       result = result.atLeast(workload.current(), Rule.ROLLOUT, "the rollout holds ");
     }
-    State next = standingFor(result.next(), result.count(), planned.wanted(), workload);
+    State next = standingFor(result.next(), result.count(), planned.count(), workload);
     return answered(result.with(next), now);
   }
 
@@ -211,14 +224,14 @@ public record Follower(
         stabilizer()
             .observe(
                 state.stabilizer().filter(any -> !workload.is(Condition.RESET_BY_DEPLOY)),
-                planned.wanted(),
+                planned.count(),
                 workload.current(),
                 now.nanos());
     Result observed = planned.with(state.withStabilizer(Optional.of(verdict.state())));
     int standing = standing(state, workload);
     return verdict
         .hold()
-        .map(hold -> observed.corrected(heldAt(standing, planned.wanted(), hold, now)))
+        .map(hold -> observed.corrected(heldAt(standing, planned.count(), hold, now)))
         .orElse(observed);
   }
 

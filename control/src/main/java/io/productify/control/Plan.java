@@ -82,6 +82,11 @@ public record Plan(
     return fallback && floors.isEmpty();
   }
 
+  /** Tells whether reactive rules have stood in for the load, so that the floors bind it too. */
+  boolean isWithoutLoad() {
+    return floors.filter(Floors::withoutLoad).isPresent();
+  }
+
   /** Tells whether the optimizer leaves the workload to others: it observes, or is switched off. */
   boolean onlyObserves() {
     return noChange && !fallback && floors.isEmpty();

@@ -16,7 +16,7 @@ import java.util.OptionalInt;
  */
 public record State(
     Optional<KeptPlan> kept,
-    Optional<Floors> floors,
+    Optional<KeptFloors> floors,
     Role role,
     OptionalInt desired,
     Optional<Orders> orders,
@@ -47,16 +47,39 @@ public record State(
    */
   public record KeptPlan(Plan plan, long sinceNanos, OptionalInt replicas, boolean outdated) {}
 
+  /**
+   * Floors, and the end of the last plan that followed the load.
+   *
+   * @param blindSinceNanos on the monotonic clock; it may lie ahead
+   */
+  public record KeptFloors(Floors floors, long blindSinceNanos) {}
+
   /** Returns the state with a plan whose first step begins now. */
   public State keeping(Plan plan, Moment now) {
     Role told = plan.onlyObserves() ? Role.OBSERVER : Role.IN_CHARGE;
     return new State(
         Optional.of(new KeptPlan(plan, now.nanos(), OptionalInt.empty(), false)),
-        plan.floors().or(() -> floors),
+        plan.floors().map(newer -> new KeptFloors(newer, blindSince(plan, now))).or(() -> floors),
         plan.isBlind() ? role : told,
         desired,
         orders,
         stabilizer);
+  }
+
+  private long blindSince(Plan plan, Moment now) {
+    if (plan.isWithoutLoad()) {
+      return floors.map(KeptFloors::blindSinceNanos).orElse(now.nanos());
+    }
+    return now.nanos()
+        + Duration.ofSeconds(plan.stepSeconds()).multipliedBy(plan.desired().size()).toNanos();
+  }
+
+  /** Returns the floor of this moment, if no plan has followed the load for the patience. */
+  int floor(Duration patience, Moment now) {
+    return floors
+        .filter(kept -> now.since(kept.blindSinceNanos()).compareTo(patience) >= 0)
+        .map(kept -> kept.floors().at(now.time()))
+        .orElse(0);
   }
 
   public State withoutPlan() {

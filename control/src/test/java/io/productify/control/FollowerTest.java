@@ -132,8 +132,8 @@ class FollowerTest {
           15,
           noChange,
           List.of("late", "fallback").contains(kind),
-          Optional.of(new Floors(START, 3600, floors))
-              .filter(any -> List.of("plan", "hold", "steady").contains(kind)),
+          Optional.of(new Floors(START, 3600, floors, kind.equals("rules")))
+              .filter(any -> List.of("plan", "rules", "hold", "steady").contains(kind)),
           new Plan.Origin(kind, "the load"));
     }
 

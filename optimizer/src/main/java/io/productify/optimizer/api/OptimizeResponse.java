@@ -64,12 +64,15 @@ public record OptimizeResponse(
    *
    * @param start beginning of the first step, RFC 3339
    * @param counts one for each step
+   * @param withoutLoad whether the load could not be read, so that they apply to this plan too
    */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-  public record FloorsBody(String start, int stepSeconds, List<Integer> counts) {
+  public record FloorsBody(
+      String start, int stepSeconds, List<Integer> counts, boolean withoutLoad) {
 
     static FloorsBody of(Floors floors) {
-      return new FloorsBody(floors.start().toString(), floors.stepSeconds(), floors.counts());
+      return new FloorsBody(
+          floors.start().toString(), floors.stepSeconds(), floors.counts(), floors.withoutLoad());
     }
   }
 

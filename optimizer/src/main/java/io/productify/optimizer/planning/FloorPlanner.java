@@ -45,7 +45,7 @@ public final class FloorPlanner {
   private final Map<ScalingTarget, Cached> cache;
 
   private record Settings(
-      Map<Parameter, Object> overrides, Limits limits, LocalCalendar calendar) {}
+      String engine, Map<Parameter, Object> overrides, Limits limits, LocalCalendar calendar) {}
 
   /**
    * @param ofLoad the part that needs the load; it is kept while the load cannot be read
@@ -80,10 +80,13 @@ public final class FloorPlanner {
     }
     Settings settings =
         new Settings(
+            context.engine().name(),
             context.request().options().overrides(),
             limits.request().counts().limits(),
             calendars.apply(context.target().name()));
-    Optional<Cached> known = Optional.ofNullable(cache.get(context.target()));
+    Optional<Cached> known =
+        Optional.ofNullable(cache.get(context.target()))
+            .filter(cached -> cached.settings().engine().equals(settings.engine()));
     Cached current =
         known
             .filter(cached -> cached.holds(settings, context.now()))
@@ -99,7 +102,11 @@ public final class FloorPlanner {
     if (!context.request().options().dryRun()) {
       cache.put(context.target(), current);
     }
-    return new Guarded(problem, guarded.served(), guarded.plan().with(current.floors()));
+    Floors floors = current.floors();
+    if (load.isEmpty() && current.ofLoad().isPresent()) {
+      floors = new Floors(floors.start(), floors.stepSeconds(), floors.counts(), true);
+    }
+    return new Guarded(problem, guarded.served(), guarded.plan().with(floors));
   }
 
   private static boolean isSwitchedOff(PlanningContext context, PlanProblem problem) {

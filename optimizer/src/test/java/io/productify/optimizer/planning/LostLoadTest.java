@@ -88,6 +88,9 @@ class LostLoadTest {
     Pipelines.plan(pipeline, request(serviceLevel, 5));
     readable = false;
 
-    assertThat(Pipelines.plan(pipeline, request(serviceLevel, 1)).desired()).containsOnly(count);
+    Decision decision = Pipelines.plan(pipeline, request(serviceLevel, 1));
+
+    assertThat(decision.desired()).containsOnly(count);
+    assertThat(decision.floors().orElseThrow().withoutLoad()).as("floors bind it").isEqualTo(known);
   }
 }

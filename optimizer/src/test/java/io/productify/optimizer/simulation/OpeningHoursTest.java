@@ -29,6 +29,16 @@ class OpeningHoursTest {
     assertThat(2 * night.lastCount()).isLessThan(morning.lastCount());
   }
 
+  @Test
+  void aRestartOfTheOptimizerRaisesNothing() {
+    Run shop = shop().history("1d").start();
+    // The floor of this half hour covers the opening, and the plan does not yet.
+    int planned = shop.play("455m").lastCount();
+
+    assertThat(shop.play("45s", Fault.RESTART.lasting("45s")).counts()).containsOnly(planned);
+    assertThat(shop.play("3m", Fault.RESTART.lasting("3m")).lastCount()).isGreaterThan(planned);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"PROMETHEUS_AWAY", "SLOW_PROMETHEUS", "OPTIMIZER_CRASH"})
   void blindFromTheNightOnTheCountStillRisesForTheDay(Fault fault) {

@@ -100,6 +100,15 @@ class WatchLoopTest {
   }
 
   @Test
+  void whilePrometheusIsDownTheFloorsRaiseWhatTheReactiveRulesLeave() {
+    String floors = "floors:{start:'" + swarm.now() + "',step_seconds:3600,counts:[14]";
+    String standIn = "{desired:[10],no_change:true," + floors + ",without_load:true}}";
+
+    assertThat(List.of(cycle("{desired:[10]," + floors + "}}"), cycle(standIn), cycle(standIn)))
+        .containsExactly(10, 10, 14);
+  }
+
+  @Test
   void withoutAPlanADeployIsUndoneAndAChangeByHandIsNot() {
     cycle(10);
     swarm.deploy(
