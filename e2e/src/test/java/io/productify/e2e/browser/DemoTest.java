@@ -65,7 +65,18 @@ class DemoTest {
         .as("the console's what-if")
         .contains("until the release at");
 
+    restsAtNight(
+        new ObjectMapper().readTree(Http.get(address[1] + "/decisions?limit=300", address[3])));
     showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(lines.get(0).split(" ", -1)[1]);
+  }
+
+  /** The load of the last ten hours is steady, and just what two replicas serve. */
+  private static void restsAtNight(JsonNode night) {
+    assertThat(night.get("decisions"))
+        .hasSize(300)
+        .filteredOn(step -> !step.at("/counts/current").equals(step.at("/answer/desired")))
+        .as("changes of the count")
+        .hasSizeLessThanOrEqualTo(10);
   }
 
   private void showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(String console) {

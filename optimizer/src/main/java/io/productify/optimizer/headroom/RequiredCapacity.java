@@ -85,7 +85,10 @@ final class RequiredCapacity {
     double level = recent.recentMean(points);
     double tolerance = Math.min(MAX_TOLERANCE, 2 * recent.meanChange() / level);
     double fewer = (task.running() - 1) * task.perReplica();
-    boolean steady = recent.recentMean(points / 4) >= (1 - tolerance / 3) * level;
+    // The mean of few points is noisy, and must fall further to show a trend.
+    int newest = points / 4;
+    double fall = tolerance / Math.min(3, Math.sqrt(newest));
+    boolean steady = recent.recentMean(newest) >= (1 - fall) * level;
     for (int step = 0; steady && step < needed.length; step++) {
       if (needed[step] <= fewer) {
         double tolerated = (1 + tolerance) * needed[step];
