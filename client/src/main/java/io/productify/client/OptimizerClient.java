@@ -9,8 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -37,20 +35,9 @@ public record OptimizerClient(Transport transport) {
    * Returns a client over HTTP, which opens no connection yet.
    *
    * @param token is read for each call, so that it can be renewed
-   * @param warn hears of renewed certificates that cannot be used
    */
   public static OptimizerClient at(
-      URI url, Supplier<String> token, Tls tls, Consumer<String> warn) {
-    Executor threads =
-        Executors.newCachedThreadPool(
-            work -> {
-              Thread thread = new Thread(work, "optimizer-client");
-              thread.setDaemon(true);
-              return thread;
-            });
-    OptimizerConnection connection =
-        new OptimizerConnection(
-            new RenewedHttpClient(tls, threads, warn), OptimizerConnection.Timeouts.DEFAULT);
+      URI url, Supplier<String> token, OptimizerConnection connection, Executor threads) {
     return new OptimizerClient(
         (path, application, body) -> {
           Optional<String> secret = Optional.of(token.get());

@@ -46,8 +46,12 @@ public record OptimizerConnection(
   public record Timeouts(Duration call, Duration attempt, Duration pause) {
 
     /** An attempt may use all the time, so one that times out is not repeated. */
-    public static final Timeouts DEFAULT =
-        new Timeouts(Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofMillis(200));
+    public static final Timeouts DEFAULT = of(Duration.ofSeconds(5));
+
+    /** Returns the limits of a call whose one attempt may use all its time. */
+    public static Timeouts of(Duration call) {
+      return new Timeouts(call, call, Duration.ofMillis(200));
+    }
 
     public Timeouts withAttempt(Duration other) {
       return new Timeouts(call, other, pause);

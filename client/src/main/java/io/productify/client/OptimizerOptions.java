@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import picocli.CommandLine.Option;
 
 /**
@@ -54,6 +57,14 @@ public final class OptimizerOptions {
           "Send the token over plain http to another machine without a warning (OPTIMIZER_ALLOW_INSECURE=true).")
   boolean allowsInsecure = Boolean.parseBoolean(env("OPTIMIZER_ALLOW_INSECURE", ""));
 
+  @Option(
+      names = "--optimizer-timeout",
+      converter = Seconds.class,
+      paramLabel = "TIME",
+      defaultValue = "${env:OPTIMIZER_TIMEOUT:-5s}",
+      description = "Time limit of a call, with its retry (OPTIMIZER_TIMEOUT, else 5s).")
+  int timeoutSeconds = 5;
+
   public static String env(String name, String otherwise) {
     return System.getenv().getOrDefault(name, otherwise);
   }
@@ -91,7 +102,23 @@ public final class OptimizerOptions {
           "--optimizer",
           "the token is sent unencrypted to another machine: use https, or set --optimizer-allow-insecure");
     }
-    return OptimizerClient.at(address, this::token, tls, words -> log.warn("TLS", words));
+    Executor threads = Executors.newCachedThreadPool(OptimizerOptions::daemon);
+    RenewedHttpClient http = new RenewedHttpClient(tls, threads, words -> log.warn("TLS", words));
+    return OptimizerClient.at(
+        address, this::token, new OptimizerConnection(http, timeouts()), threads);
+  }
+
+  private static Thread daemon(Runnable work) {
+    Thread thread = new Thread(work, "optimizer-client");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  OptimizerConnection.Timeouts timeouts() {
+    if (timeoutSeconds < 1) {
+      throw new Failure("--optimizer-timeout must be at least 1s, was " + timeoutSeconds);
+    }
+    return OptimizerConnection.Timeouts.of(Duration.ofSeconds(timeoutSeconds));
   }
 
   private Tls tls() {

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -56,5 +57,16 @@ class OptimizerOptionsTest {
     URI url =
         HostNames.at(URI.create("http://a_b:8085/a_b"), "a_b", InetAddress.getByName(address));
     assertThat(url).hasHost(host).hasPort(8085).hasPath("/a_b");
+  }
+
+  @Test
+  void aCallHasTheGivenTimeLimit() {
+    OptimizerOptions patient =
+        CommandLine.populateCommand(new OptimizerOptions(), "--optimizer-timeout=1m");
+    OptimizerOptions none =
+        CommandLine.populateCommand(new OptimizerOptions(), "--optimizer-timeout=0");
+
+    assertThat(patient.timeouts().call()).hasMinutes(1);
+    assertThatThrownBy(none::timeouts).hasMessage("--optimizer-timeout must be at least 1s, was 0");
   }
 }

@@ -144,10 +144,13 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
   private Settings settingsFor(AgentConfig config) throws InvalidConfigException {
     Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
     try {
-      OptimizerConnection connection =
-          new OptimizerConnection(
-              new RenewedHttpClient(config.tls(), httpThreads, warn), HttpOptimizer.TIMEOUTS);
-      return new Settings(config, new HttpOptimizer(lanes, connection, warn).countedBy(meter()));
+      RenewedHttpClient http = new RenewedHttpClient(config.tls(), httpThreads, warn);
+      Optimizer optimizer =
+          new HttpOptimizer(
+              lanes,
+              deadline -> new OptimizerConnection(http, HttpOptimizer.timeouts(deadline)),
+              warn);
+      return new Settings(config, optimizer.countedBy(meter()));
     } catch (TlsFiles.InvalidException e) {
       throw new InvalidConfigException(AgentConfigParser.WHERE, e.mistakes());
     }

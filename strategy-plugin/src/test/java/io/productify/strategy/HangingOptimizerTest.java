@@ -23,6 +23,7 @@ import io.productify.strategy.testing.StubOptimizer;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole evaluations with real connections to broken optimizers. */
-@Timeout(120)
+@Timeout(Await.LIMIT_SECONDS)
 class HangingOptimizerTest {
 
   private final ExecutorService httpThreads = Executors.newFixedThreadPool(2);
@@ -58,9 +59,11 @@ class HangingOptimizerTest {
 
   private Settings settings() {
     RenewedHttpClient http = new RenewedHttpClient(Tls.DEFAULT, httpThreads, warning -> {});
-    OptimizerConnection connection = new OptimizerConnection(http, HttpOptimizer.TIMEOUTS);
+    OptimizerConnection connection =
+        new OptimizerConnection(http, HttpOptimizer.timeouts(Duration.ZERO));
     return new Settings(
-        AgentConfig.NONE, new HttpOptimizer(new OptimizerLanes(), connection, warning -> {}));
+        AgentConfig.NONE,
+        new HttpOptimizer(new OptimizerLanes(), deadline -> connection, warning -> {}));
   }
 
   @AfterEach
@@ -81,7 +84,8 @@ class HangingOptimizerTest {
       String url = scheme + "://127.0.0.1:" + server.port();
 
       Answer answer =
-          evaluate("load", block(url, "run_deadline", "100ms")).get(60, TimeUnit.SECONDS);
+          evaluate("load", block(url, "run_deadline", "100ms"))
+              .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
 
       assertThat(answer.count()).isEqualTo(3);
       assertThat(answer.reason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
@@ -105,11 +109,11 @@ class HangingOptimizerTest {
               evaluate("silent over TLS", patient("https", silentOverTls)));
 
       for (CompletableFuture<Answer> answer : answers) {
-        assertThat(answer.get(60, TimeUnit.SECONDS).reason())
+        assertThat(answer.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS).reason())
             .isEqualTo("optimizer timed out, holding 3");
       }
       for (RawServer server : List.of(silent, dripping, silentOverTls)) {
-        assertThat(server.ended().tryAcquire(2, 60, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.ended().tryAcquire(2, Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(server.accepted().availablePermits()).isEqualTo(2);
       }
     }
@@ -119,7 +123,8 @@ class HangingOptimizerTest {
   @ValueSource(strings = {"http", "https"})
   void aConnectionThatIsClosedIsTriedOnceMore(String scheme) throws Exception {
     try (RawServer server = new RawServer(Manner.HANGING_UP)) {
-      Answer answer = evaluate("load", patient(scheme, server)).get(60, TimeUnit.SECONDS);
+      Answer answer =
+          evaluate("load", patient(scheme, server)).get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
 
       assertThat(answer.reason())
           .isEqualTo("optimizer closed the connection without an answer, holding 3");
@@ -130,7 +135,8 @@ class HangingOptimizerTest {
   @Test
   void aHandshakeThatIsRefusedIsNotTriedAgain() throws Exception {
     try (RawServer server = new RawServer(Manner.ALERTING)) {
-      Answer answer = evaluate("load", patient("https", server)).get(60, TimeUnit.SECONDS);
+      Answer answer =
+          evaluate("load", patient("https", server)).get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
 
       assertThat(answer.meta())
           .containsEntry(
@@ -157,7 +163,8 @@ class HangingOptimizerTest {
       }
 
       for (CompletableFuture<Answer> answer : planned) {
-        assertThat(answer.get(60, TimeUnit.SECONDS).meta()).containsEntry("source", "fresh");
+        assertThat(answer.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS).meta())
+            .containsEntry("source", "fresh");
       }
       assertThat(held).anyMatch(answer -> !answer.isDone());
       Set<Thread> more = laneThreads();

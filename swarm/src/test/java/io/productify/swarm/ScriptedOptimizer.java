@@ -4,14 +4,16 @@ import com.sun.net.httpserver.HttpServer;
 import io.productify.client.Json;
 import io.productify.client.Log;
 import io.productify.client.OptimizerClient;
-import io.productify.client.Tls;
+import io.productify.client.OptimizerConnection;
 import io.productify.swarm.optimizer.Optimizer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,7 +64,11 @@ public final class ScriptedOptimizer implements AutoCloseable {
   }
 
   public Optimizer client() {
-    return new Optimizer(OptimizerClient.at(url(""), () -> "token", Tls.DEFAULT, lines::add), log);
+    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    OptimizerConnection connection =
+        new OptimizerConnection(() -> http, OptimizerConnection.Timeouts.of(Duration.ofMinutes(5)));
+    return new Optimizer(
+        OptimizerClient.at(url(""), () -> "token", connection, Runnable::run), log);
   }
 
   /** Returns the bodies that were sent to a path. */

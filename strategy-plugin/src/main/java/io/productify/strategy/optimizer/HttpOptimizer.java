@@ -9,20 +9,32 @@ import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Asks the optimizer of a check, through the lane of its address.
  *
+ * @param connections returns the connection for a run_deadline
  * @param warn receives problems that do not prevent a request
  */
 public record HttpOptimizer(
-    OptimizerLanes lanes, OptimizerConnection connection, Consumer<String> warn)
+    OptimizerLanes lanes,
+    Function<Duration, OptimizerConnection> connections,
+    Consumer<String> warn)
     implements Optimizer {
 
-  /** Two attempts fit into the default run_deadline. */
-  public static final Timeouts TIMEOUTS = Timeouts.DEFAULT.withAttempt(Duration.ofSeconds(2));
+  /**
+   * Returns limits in which two attempts fit into a run_deadline. One below the default shortens
+   * none, because a late plan is kept for the next evaluation.
+   */
+  public static Timeouts timeouts(Duration runDeadline) {
+    Duration call = Collections.max(List.of(Timeouts.DEFAULT.call(), runDeadline));
+    return Timeouts.of(call).withAttempt(call.minusSeconds(1).dividedBy(2));
+  }
 
   @Override
   public CompletableFuture<PlanReply> request(OptimizeRequest request) {
@@ -39,7 +51,8 @@ public record HttpOptimizer(
         request.identity(),
         config.planning().runDeadline(),
         thread ->
-            connection
+            connections
+                .apply(config.planning().runDeadline())
                 .post(call, thread)
                 .<PlanReply>thenApply(
                     answer -> new Planned(PlanJson.read(answer, config.planning().cacheSeconds())))

@@ -8,6 +8,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.productify.strategy.Await;
 import io.productify.strategy.wire.BasePluginServiceGrpc;
 import io.productify.strategy.wire.RunRequest;
 import io.productify.strategy.wire.RunResponse;
@@ -143,12 +144,13 @@ final class AgentStandIn implements AutoCloseable {
   }
 
   BasePluginServiceGrpc.BasePluginServiceBlockingStub base() {
-    return BasePluginServiceGrpc.newBlockingStub(connect()).withDeadlineAfter(20, TimeUnit.SECONDS);
+    return BasePluginServiceGrpc.newBlockingStub(connect())
+        .withDeadlineAfter(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   StrategyPluginServiceGrpc.StrategyPluginServiceBlockingStub strategy() {
     return StrategyPluginServiceGrpc.newBlockingStub(connect())
-        .withDeadlineAfter(20, TimeUnit.SECONDS);
+        .withDeadlineAfter(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   ScalingAction run(Map<String, String> block, long count, double... samples) {
@@ -182,14 +184,14 @@ final class AgentStandIn implements AutoCloseable {
   }
 
   /** Waits for the process to end and returns its exit code. */
-  int exitWithin(long seconds) throws InterruptedException {
-    return process.waitFor(seconds, TimeUnit.SECONDS) ? process.exitValue() : -1;
+  int exitCode() throws InterruptedException {
+    return process.waitFor(Await.LIMIT_SECONDS, TimeUnit.SECONDS) ? process.exitValue() : -1;
   }
 
   /** Ends the plugin and returns all it wrote to stderr. */
   List<String> stopAndReadStderr() throws Exception {
     terminate();
-    return stderr.get(20, TimeUnit.SECONDS);
+    return stderr.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Returns what the plugin has written to stderr so far. */
@@ -198,11 +200,11 @@ final class AgentStandIn implements AutoCloseable {
   }
 
   /** Waits for both pipes to be closed by all who held them, as the agent does. */
-  void awaitClosedPipes(long seconds) throws Exception {
+  void awaitClosedPipes() throws Exception {
     CompletableFuture<List<String>> rest =
         CompletableFuture.supplyAsync(this::restOfStdout, task -> new Thread(task).start());
-    rest.get(seconds, TimeUnit.SECONDS);
-    stderr.get(seconds, TimeUnit.SECONDS);
+    rest.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
+    stderr.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Returns what the ended plugin wrote to stdout after the handshake. */

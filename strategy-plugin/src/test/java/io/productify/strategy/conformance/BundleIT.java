@@ -4,6 +4,7 @@ import static io.productify.strategy.testing.Checks.block;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.strategy.Await;
 import io.productify.strategy.testing.Certificates;
 import io.productify.strategy.testing.StubOptimizer;
 import io.productify.strategy.wire.ScalingAction;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A copy of target/bundle on a machine without Java. */
-@Timeout(60)
+@Timeout(Await.LIMIT_SECONDS)
 class BundleIT {
 
   private static final List<String> PROGRAMS =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.grpc.StatusRuntimeException;
+import io.productify.strategy.Await;
 import io.productify.strategy.wire.PluginInfoRequest;
 import io.productify.strategy.wire.RunRequest;
 import io.productify.strategy.wire.StrategyPluginServiceGrpc.StrategyPluginServiceBlockingStub;
@@ -12,33 +13,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The processes of a running plugin. */
 final class Launched {
 
-  private static final Duration POLL = Duration.ofMillis(20);
-
   private Launched() {}
-
-  /** Waits until {@code condition} holds, and fails when it does not within {@code limit}. */
-  static void until(String what, Duration limit, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + limit.toNanos();
-    while (!condition.call()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError(what + " did not happen within " + limit.toSeconds() + " s");
-      }
-      LockSupport.parkNanos(POLL.toNanos());
-    }
-  }
 
   /** Returns the JVM that a launcher runs at the moment. */
   static Optional<ProcessHandle> jvmOf(ProcessHandle launcher) {
@@ -54,9 +39,8 @@ final class Launched {
 
   /** Waits for the launcher to run another JVM than {@code old}. */
   static ProcessHandle nextJvm(ProcessHandle launcher, ProcessHandle old) throws Exception {
-    until(
+    Await.until(
         "the start of another JVM",
-        Duration.ofSeconds(40),
         () -> jvmOf(launcher).filter(jvm -> jvm.pid() != old.pid()).isPresent());
     return jvmOf(launcher).orElseThrow();
   }
@@ -131,9 +115,8 @@ final class Launched {
   static void awaitCount(
       int count, StrategyPluginServiceBlockingStub connection, RunRequest request)
       throws Exception {
-    until(
+    Await.until(
         "an answer on the old connection",
-        Duration.ofSeconds(20),
         () -> {
           try {
             return connection.run(request).getAction().getCount() == count;
@@ -144,13 +127,13 @@ final class Launched {
   }
 
   static void awaitServing(AgentStandIn agent) throws Exception {
-    until("an answer", Duration.ofSeconds(40), () -> isServing(agent));
+    Await.until("an answer", () -> isServing(agent));
   }
 
   /** Waits for the JVM to show the launcher once more that it lives. */
   static void awaitPulse(AgentStandIn agent) throws Exception {
     String before = pulse(agent);
-    until("a pulse", Duration.ofSeconds(20), () -> !pulse(agent).equals(before));
+    Await.until("a pulse", () -> !pulse(agent).equals(before));
   }
 
   // A shell moves what it has open aside for a moment to start a program without it.
@@ -183,9 +166,8 @@ final class Launched {
   }
 
   static JsonObject lastOf(AgentStandIn agent, String message) throws Exception {
-    until(
+    Await.until(
         "the line '" + message + "'",
-        Duration.ofSeconds(20),
         () -> agent.stderrSoFar().stream().anyMatch(line -> line.contains(message)));
     return agent.stderrSoFar().stream()
         .filter(line -> line.contains(message))

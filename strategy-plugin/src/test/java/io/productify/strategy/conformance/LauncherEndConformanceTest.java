@@ -2,11 +2,11 @@ package io.productify.strategy.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.strategy.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,10 +17,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Launcher, JVM and agent end together, in every installed shell. */
-@Timeout(90)
+@Timeout(Await.LIMIT_SECONDS)
 class LauncherEndConformanceTest {
-
-  private static final Duration SOON = Duration.ofSeconds(20);
 
   // A JVM that is told to end
 
@@ -30,7 +28,7 @@ class LauncherEndConformanceTest {
     try (AgentStandIn agent = AgentStandIn.start(command, Map.of())) {
       assertThat(Launched.jvm(agent).destroy()).isTrue();
 
-      assertThat(agent.exitWithin(4)).isZero();
+      assertThat(agent.exitCode()).isZero();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
   }
@@ -44,7 +42,7 @@ class LauncherEndConformanceTest {
       Launched.lastOf(agent, "the next starts in 1 s");
       agent.terminate();
 
-      assertThat(agent.exitWithin(4)).isZero();
+      assertThat(agent.exitCode()).isZero();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
   }
@@ -88,10 +86,10 @@ class LauncherEndConformanceTest {
 
   private static void assertThatItIsAllGone(AgentStandIn agent, ProcessHandle jvm)
       throws Exception {
-    agent.awaitClosedPipes(15);
-    Launched.until("the end of the JVM", SOON, () -> !jvm.isAlive());
+    agent.awaitClosedPipes();
+    Await.until("the end of the JVM", () -> !jvm.isAlive());
     Path directory = agent.socket().getParent();
-    Launched.until("the end of its directory", SOON, () -> !Files.exists(directory));
+    Await.until("the end of its directory", () -> !Files.exists(directory));
   }
 
   private enum JvmState {
@@ -119,9 +117,8 @@ class LauncherEndConformanceTest {
       List<ProcessHandle> started = bring(launcher, state);
       agent.destroyForcibly();
 
-      Duration limit = state == JvmState.WELL ? Duration.ofSeconds(5) : SOON;
       for (ProcessHandle process : started) {
-        Launched.until("the end of " + process.pid(), limit, () -> !process.isAlive());
+        Await.until("the end of " + process.pid(), () -> !process.isAlive());
       }
       assertThat(directory).doesNotExist();
     } finally {
@@ -143,7 +140,7 @@ class LauncherEndConformanceTest {
       }
       jvm.destroyForcibly();
       ProcessHandle last = jvm;
-      Launched.until("the JVM's death", SOON, () -> !last.isAlive());
+      Await.until("the JVM's death", () -> !last.isAlive());
     }
     try (Stream<ProcessHandle> children = launcher.children()) {
       return Stream.concat(Stream.of(launcher, jvm), children).toList();

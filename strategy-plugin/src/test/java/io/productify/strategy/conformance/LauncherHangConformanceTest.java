@@ -4,12 +4,12 @@ import static io.productify.strategy.testing.Checks.block;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import io.productify.strategy.Await;
 import io.productify.strategy.testing.StubOptimizer;
 import io.productify.strategy.wire.StrategyPluginServiceGrpc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** JVMs that hang, which the launcher kills and restarts. */
-@Timeout(90)
+@Timeout(Await.LIMIT_SECONDS)
 class LauncherHangConformanceTest {
 
-  private static final Duration SOON = Duration.ofSeconds(20);
   private static final String PLAN = "{\"desired\":[5],\"step_seconds\":3600}";
 
   /** A copy of the plugin with other limits. */
@@ -91,12 +90,11 @@ class LauncherHangConformanceTest {
       ProcessHandle jvm = Launched.jvm(agent);
       Launched.awaitPulse(agent);
       Launched.signal(jvm, "STOP");
-      Launched.until("the question", SOON, () -> isAskedForItsThreads(jvm));
+      Await.until("the question", () -> isAskedForItsThreads(jvm));
       Launched.signal(jvm, "CONT");
 
-      Launched.until(
+      Await.until(
           "the threads",
-          SOON,
           () -> agent.stderrSoFar().stream().anyMatch(line -> line.contains("Full thread dump")));
       Launched.awaitPulse(agent);
       assertThat(jvm.isAlive()).isTrue();

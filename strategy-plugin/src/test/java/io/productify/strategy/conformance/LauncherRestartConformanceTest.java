@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.productify.strategy.Await;
 import io.productify.strategy.testing.StubOptimizer;
 import io.productify.strategy.wire.SetConfigRequest;
 import io.productify.strategy.wire.StrategyPluginServiceGrpc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Restarts after a crash of the JVM, in every installed shell. */
-@Timeout(90)
+@Timeout(Await.LIMIT_SECONDS)
 class LauncherRestartConformanceTest {
 
-  private static final Duration SOON = Duration.ofSeconds(20);
   private static final String PLAN =
       "{\"desired\":[5],\"step_seconds\":3600,\"engine\":\"milp\",\"fallback\":false,"
           + "\"drift_score\":null,\"regime\":\"steady\",\"reason\":\"ok\",\"decision_id\":\"01J\"}";
@@ -199,7 +198,7 @@ class LauncherRestartConformanceTest {
         Launched.nextJvm(Launched.launcher(agent), old);
       }
       Instant quiet = Launched.jvm(agent).info().startInstant().orElseThrow().plusSeconds(4);
-      Launched.until("a quiet time", SOON, () -> Instant.now().isAfter(quiet));
+      Await.until("a quiet time", () -> Instant.now().isAfter(quiet));
       Launched.killJvm(agent);
 
       assertThat(
@@ -313,7 +312,6 @@ class LauncherRestartConformanceTest {
   }
 
   private static void awaitStderr(AgentStandIn agent, String text) throws Exception {
-    Launched.until(
-        text, SOON, () -> agent.stderrSoFar().stream().anyMatch(line -> line.contains(text)));
+    Await.until(text, () -> agent.stderrSoFar().stream().anyMatch(line -> line.contains(text)));
   }
 }

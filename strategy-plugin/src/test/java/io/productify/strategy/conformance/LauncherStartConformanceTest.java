@@ -3,6 +3,7 @@ package io.productify.strategy.conformance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.strategy.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Starts that fail before the first handshake, in every installed shell. */
-@Timeout(90)
+@Timeout(Await.LIMIT_SECONDS)
 class LauncherStartConformanceTest {
 
   @ParameterizedTest
@@ -77,7 +78,7 @@ class LauncherStartConformanceTest {
     try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of())) {
       assertThat(Launched.isServing(agent)).isTrue();
       agent.terminate();
-      assertThat(agent.exitWithin(30)).isZero();
+      assertThat(agent.exitCode()).isZero();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
   }

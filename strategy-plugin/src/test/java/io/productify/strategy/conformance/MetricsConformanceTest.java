@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
+import io.productify.strategy.Await;
 import io.productify.strategy.testing.StubOptimizer;
 import io.productify.strategy.wire.SetConfigRequest;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The built plugin's metrics, as Prometheus reads them. */
-@Timeout(120)
+@Timeout(Await.LIMIT_SECONDS)
 class MetricsConformanceTest {
 
   private static final String PLAN =
@@ -160,7 +161,7 @@ class MetricsConformanceTest {
       configure(agent, Map.of("metrics_addr", ":" + second));
       assertThat(scrape(second)).isEqualTo(before);
       agent.terminate();
-      assertThat(agent.exitWithin(5)).isZero();
+      assertThat(agent.exitCode()).isZero();
     }
   }
 

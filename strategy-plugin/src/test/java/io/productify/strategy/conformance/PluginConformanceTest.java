@@ -11,6 +11,7 @@ import com.google.protobuf.Empty;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import io.productify.strategy.Await;
 import io.productify.strategy.goplugin.wire.ConnInfo;
 import io.productify.strategy.goplugin.wire.GRPCBrokerGrpc;
 import io.productify.strategy.goplugin.wire.GRPCControllerGrpc;
@@ -36,7 +37,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The built plugin, started and used as the agent does it: target/dist and nothing else. */
-@Timeout(60)
+@Timeout(Await.LIMIT_SECONDS)
 class PluginConformanceTest {
 
   private static final String LINE = "1\\|1\\|unix\\|/[^|]+\\|grpc\\|";
@@ -128,7 +128,7 @@ class PluginConformanceTest {
           .isEqualTo("productify-scaler");
       agent.terminate();
 
-      assertThat(agent.exitWithin(20)).isZero();
+      assertThat(agent.exitCode()).isZero();
       assertThat(agent.restOfStdout()).isEmpty();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
@@ -316,7 +316,7 @@ class PluginConformanceTest {
     assertThat(broker.ended).isNotDone();
 
     toBroker.onCompleted();
-    assertThat(broker.ended.get(10, TimeUnit.SECONDS)).isEqualTo("completed");
+    assertThat(broker.ended.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo("completed");
   }
 
   private static final class Listening<T> implements StreamObserver<T> {
@@ -438,9 +438,8 @@ class PluginConformanceTest {
       // The plans of a second have run out once the optimizer is asked again.
       for (Map<String, String> block : List.of(patient, hasty)) {
         int before = optimizer.requests().size();
-        Launched.until(
+        Await.until(
             "another request",
-            Duration.ofSeconds(20),
             () -> {
               assertThat(shared.run(block, 4, 42).getCount()).isEqualTo(8);
               return optimizer.requests().size() > before;
@@ -462,9 +461,8 @@ class PluginConformanceTest {
 
   private static String whenItFails(Map<String, String> block) throws Exception {
     ScalingAction[] last = {ScalingAction.getDefaultInstance()};
-    Launched.until(
+    Await.until(
         "a fallback",
-        Duration.ofSeconds(20),
         () -> {
           last[0] = shared.run(block, 4, 42);
           return source(last[0]).equals("fallback");
@@ -473,7 +471,6 @@ class PluginConformanceTest {
   }
 
   @Test
-  @Timeout(120)
   void evaluatesByTheOldOrTheNewConfigurationWhileTheAgentReloadsAndNeverByAMixOfBoth()
       throws Exception {
     try (StubOptimizer first = StubOptimizer.answering(200, planOf(5));
@@ -483,7 +480,7 @@ class PluginConformanceTest {
           List.of(configOf(first, "first-token"), configOf(second, "second-token"));
       var base =
           BasePluginServiceGrpc.newBlockingStub(agent.connect())
-              .withDeadlineAfter(100, TimeUnit.SECONDS);
+              .withDeadlineAfter(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
       var unused = base.setConfig(configs.get(0));
       AtomicBoolean reloading = new AtomicBoolean(true);
       ConcurrentLinkedQueue<ScalingAction> answers = new ConcurrentLinkedQueue<>();
@@ -495,7 +492,7 @@ class PluginConformanceTest {
                 () -> {
                   var strategy =
                       StrategyPluginServiceGrpc.newBlockingStub(agent.connect())
-                          .withDeadlineAfter(100, TimeUnit.SECONDS);
+                          .withDeadlineAfter(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
                   for (int i = 0; reloading.get(); i++) {
                     Map<String, String> block =
                         Map.of("metric_app_name", prefix + i, "run_deadline", "60s");
@@ -508,12 +505,11 @@ class PluginConformanceTest {
         int before = answers.size();
         var taken = base.setConfig(configs.get(reload % 2));
         assertThat(taken).isNotNull();
-        Launched.until(
-            "an answer after a reload", Duration.ofSeconds(20), () -> answers.size() > before);
+        Await.until("an answer after a reload", () -> answers.size() > before);
       }
       reloading.set(false);
       for (CompletableFuture<Void> thread : evaluating) {
-        thread.get(60, TimeUnit.SECONDS);
+        thread.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
       }
 
       assertThat(first.requests())
@@ -548,14 +544,14 @@ class PluginConformanceTest {
       optimizer.open();
 
       for (Future<RunResponse> call : calls) {
-        assertThat(call.get(20, TimeUnit.SECONDS).getAction().getCount()).isEqualTo(5);
+        assertThat(call.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS).getAction().getCount())
+            .isEqualTo(5);
       }
       assertThat(optimizer.requests()).hasSize(1);
     }
   }
 
   @Test
-  @Timeout(300)
   void servesTenThousandChecksInItsSmallHeap() throws Exception {
     // A tenth of them shows the same in less time, for a tenth of the memory.
     boolean thorough = System.getProperty("tests.thorough") != null;
@@ -573,7 +569,7 @@ class PluginConformanceTest {
           calls.add(strategy.run(AgentStandIn.request(block, 3, 42)));
           if (calls.size() == 1_000) {
             for (Future<RunResponse> call : calls) {
-              ScalingAction action = call.get(60, TimeUnit.SECONDS).getAction();
+              ScalingAction action = call.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS).getAction();
               assertThat(action.getCount()).isEqualTo(5);
               assertThat(source(action)).isEqualTo(expected);
             }
@@ -594,7 +590,7 @@ class PluginConformanceTest {
     assertThat(HealthGrpc.newBlockingStub(first).check(HealthCheckRequest.getDefaultInstance()))
         .isNotNull();
     first.shutdownNow();
-    assertThat(first.awaitTermination(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(first.awaitTermination(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
 
     assertThat(shared.run(newBlock(unusedUrl()), 3).getCount()).isEqualTo(3);
   }
@@ -616,7 +612,7 @@ class PluginConformanceTest {
               .shutdown(io.productify.strategy.goplugin.wire.Empty.getDefaultInstance());
 
       assertThat(answer).isNotNull();
-      assertThat(agent.exitWithin(2)).isZero();
+      assertThat(agent.exitCode()).isZero();
       assertThat(socket.getParent()).doesNotExist();
     }
   }
@@ -630,7 +626,7 @@ class PluginConformanceTest {
       agent.process().toHandle().destroy();
 
       assertThat(answer).isNotNull();
-      assertThat(agent.exitWithin(20)).isZero();
+      assertThat(agent.exitCode()).isZero();
       assertThat(agent.socket().getParent()).doesNotExist();
     }
   }

@@ -14,6 +14,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
+import io.productify.strategy.Await;
 import io.productify.strategy.wire.BasePluginServiceGrpc;
 import io.productify.strategy.wire.PluginInfoRequest;
 import io.productify.strategy.wire.PluginInfoResponse;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Await.LIMIT_SECONDS)
 class HealthProbeTest {
 
   private static final int CALL_THREADS = 4;

@@ -8,6 +8,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.productify.client.CallFailure.Kind;
 import io.productify.control.Plan;
+import io.productify.strategy.Await;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.testing.Checks;
@@ -19,6 +20,7 @@ import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -307,7 +309,7 @@ class HttpOptimizerTest {
   }
 
   @Test
-  @Timeout(value = 30, threadMode = ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = Await.LIMIT_SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
   void sendsTheTokenOfBeforeWhenItsFileHasBecomeAPipe(@TempDir Path directory) throws Exception {
     try (StubOptimizer optimizer =
         StubOptimizer.answering(200, Contract.text("optimize-response.json"))) {
@@ -337,5 +339,14 @@ class HttpOptimizerTest {
       assertThat(reply.toString()).contains("***").doesNotContain("s3cret-token");
       assertThat(optimizer.requests().get(0).authorization()).isEqualTo("Bearer s3cret-token");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 5000, 2000", "4500, 5000, 2000", "21000, 21000, 10000"})
+  void aLongerRunDeadlineGivesEachAttemptMoreTime(long deadline, long call, long attempt) {
+    var timeouts = HttpOptimizer.timeouts(Duration.ofMillis(deadline));
+
+    assertThat(timeouts.call()).hasMillis(call);
+    assertThat(timeouts.attempt()).hasMillis(attempt);
   }
 }

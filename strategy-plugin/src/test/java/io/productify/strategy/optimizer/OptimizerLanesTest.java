@@ -3,6 +3,7 @@ package io.productify.strategy.optimizer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.client.CallFailure.Kind;
+import io.productify.strategy.Await;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.plan.Evaluation.Check;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Await.LIMIT_SECONDS)
 class OptimizerLanesTest {
 
   private static final Duration PATIENT = Duration.ofMinutes(5);
@@ -128,7 +129,8 @@ class OptimizerLanesTest {
               return CompletableFuture.completedFuture(DONE);
             });
 
-    assertThat(reply.get(30, TimeUnit.SECONDS)).isEqualTo(OptimizerLanes.OVERTAKEN);
+    assertThat(reply.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
+        .isEqualTo(OptimizerLanes.OVERTAKEN);
     started.forEach(each -> each.complete(DONE));
     assertThat(sent).isEmpty();
     assertThat(lanes.size()).isZero();
@@ -140,7 +142,8 @@ class OptimizerLanesTest {
     CheckIdentity last = check("last");
     CompletableFuture<PlanReply> overtaken =
         lanes.ask("a", last, Duration.ofMillis(1), thread -> new CompletableFuture<>());
-    assertThat(overtaken.get(30, TimeUnit.SECONDS)).isEqualTo(OptimizerLanes.OVERTAKEN);
+    assertThat(overtaken.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
+        .isEqualTo(OptimizerLanes.OVERTAKEN);
 
     CompletableFuture<PlanReply> other = ask("a");
     CompletableFuture<PlanReply> again =
@@ -163,11 +166,11 @@ class OptimizerLanesTest {
     CompletableFuture<PlanReply> other =
         lanes.ask("works", CHECK, PATIENT, thread -> blockingOn(new CountDownLatch(0), thread));
 
-    assertThat(other.get(30, TimeUnit.SECONDS)).isEqualTo(DONE);
+    assertThat(other.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(DONE);
     assertThat(stuck).noneMatch(reply -> reply.isDone());
     gate.countDown();
     for (CompletableFuture<PlanReply> reply : stuck) {
-      assertThat(reply.get(30, TimeUnit.SECONDS)).isEqualTo(DONE);
+      assertThat(reply.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(DONE);
     }
   }
 
@@ -207,7 +210,7 @@ class OptimizerLanesTest {
         .filteredOn(reply -> reply.isDone())
         .hasSizeBetween(OptimizerLanes.UNDER_WAY_EACH - 1, OptimizerLanes.UNDER_WAY_EACH);
     gate.countDown();
-    assertThat(ran.await(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(ran.await(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.client.CallFailure.Kind;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.Tls;
+import io.productify.strategy.Await;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.testing.Certificates;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates renewed at run time, with a server that requires one. */
-@Timeout(120)
+@Timeout(Await.LIMIT_SECONDS)
 class RenewedHttpClientTest {
 
   private static final String PLAN = "{\"desired\":[3],\"step_seconds\":15}";
@@ -84,7 +85,7 @@ class RenewedHttpClientTest {
   private static PlanReply ask(StubOptimizer optimizer, RenewedHttpClient http) throws Exception {
     return Checks.patient(http)
         .request(request("load", block(optimizer.url())))
-        .get(60, TimeUnit.SECONDS);
+        .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.productify.client.CallFailure.Kind;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.Tls;
 import io.productify.client.TlsFiles;
+import io.productify.strategy.Await;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.testing.Certificates;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with a real server that requires a client certificate. */
-@Timeout(120)
+@Timeout(Await.LIMIT_SECONDS)
 class TlsFilesTest {
 
   private static final String PLAN = "{\"desired\":[3],\"step_seconds\":15}";
@@ -66,7 +67,7 @@ class TlsFilesTest {
     var http = new RenewedHttpClient(tls, THREADS, warning -> {});
     return Checks.patient(http)
         .request(request("load", block(optimizer.url())))
-        .get(60, TimeUnit.SECONDS);
+        .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test

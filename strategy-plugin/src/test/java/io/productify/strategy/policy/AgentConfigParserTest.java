@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.client.Tls;
+import io.productify.strategy.Await;
 import io.productify.strategy.testing.Pipes;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -119,7 +120,7 @@ class AgentConfigParserTest {
   }
 
   @Test
-  @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = Await.LIMIT_SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
   void takesOnlyRegularFiles(@TempDir Path directory) throws Exception {
     Path file = Files.writeString(directory.resolve("file"), "token");
     Path pipe = Pipes.create(directory.resolve("pipe"));

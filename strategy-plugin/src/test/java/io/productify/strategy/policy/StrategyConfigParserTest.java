@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.control.Stabilizer.Side;
 import io.productify.control.Stabilizer.Stabilization;
+import io.productify.strategy.Await;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import io.productify.strategy.testing.Pipes;
 import java.math.BigDecimal;
@@ -380,7 +381,7 @@ class StrategyConfigParserTest {
   }
 
   @Test
-  @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
+  @Timeout(value = Await.LIMIT_SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
   void refusesATokenFileThatNeverEndsOrIsNoFile(@TempDir Path directory) throws Exception {
     Path pipe = Pipes.create(directory.resolve("pipe"));
 

@@ -2,6 +2,7 @@ package io.productify.strategy.testing;
 
 import io.productify.client.OptimizerConnection;
 import io.productify.control.Plan;
+import io.productify.strategy.Await;
 import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
@@ -85,11 +86,12 @@ public final class Checks {
 
   /** Returns the plugin's optimizer with time limits that no test reaches. */
   public static Optimizer patient(Supplier<HttpClient> http) {
-    Duration limit = Duration.ofMinutes(1);
+    Duration limit = Await.LIMIT;
     return new HttpOptimizer(
         new OptimizerLanes(),
-        new OptimizerConnection(
-            http, new OptimizerConnection.Timeouts(limit, limit, Duration.ZERO)),
+        deadline ->
+            new OptimizerConnection(
+                http, new OptimizerConnection.Timeouts(limit, limit, Duration.ZERO)),
         warning -> {});
   }
 }

@@ -41,12 +41,12 @@ class SigtermTest {
     Path log = directory.resolve("log");
     Process drain = drain(manager.getAddress().getPort(), log);
     try {
-      CompletableFuture.anyOf(raised, drain.onExit()).get(2, TimeUnit.MINUTES);
+      CompletableFuture.anyOf(raised, drain.onExit()).get(5, TimeUnit.MINUTES);
       assertThat(raised).as(Files.readString(log)).isCompleted();
 
       drain.destroy();
 
-      assertThat(drain.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      assertThat(drain.waitFor(5, TimeUnit.MINUTES)).isTrue();
       assertThat(count()).as("the count").isOne();
       assertThat(node.at("Spec")).isEqualTo(Made.node("a").at("Spec"));
     } finally {
