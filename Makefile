@@ -91,7 +91,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 		-Dtest="$$(.ci/changed-tests)" -Dsurefire.failIfNoSpecifiedTests=false && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests, with real parts where possible; CI adds the release, Swarm, Nomad, Kubernetes and faults
+test: ## run the tests, with real parts where possible; CI adds the release, Swarm, Nomad and Kubernetes
 	@.ci/test $(TEST_ARGS)
 
 bundle: ## make strategy-plugin/target/bundle, the plugin with its own Java

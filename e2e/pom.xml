@@ -21,7 +21,7 @@
     <selenium.version>4.52.0</selenium.version>
     <!-- The lists of dependencies are there with -Psbom alone. -->
     <excludedGroups>sbom</excludedGroups>
-    <alone.skip>false</alone.skip>
+    <release.skip>false</release.skip>
     <swarm.skip>true</swarm.skip>
     <nomad.skip>true</nomad.skip>
     <kubernetes.skip>true</kubernetes.skip>
@@ -162,6 +162,10 @@
           <environmentVariables>
             <!-- The tests start dozens of optimizers, none of which runs for long. -->
             <OPTIMIZER_JAVA_OPTS>${test.jvm}</OPTIMIZER_JAVA_OPTS>
+            <!-- A missed deadline changes the answer, so none is in reach here. They are tested in virtual time. -->
+            <OPTIMIZER_TIMEOUT>5m</OPTIMIZER_TIMEOUT>
+            <OPTIMIZER_REQUEST_TIMEOUT_MS>60000</OPTIMIZER_REQUEST_TIMEOUT_MS>
+            <OPTIMIZER_PROMETHEUS_TIMEOUT_MS>30000</OPTIMIZER_PROMETHEUS_TIMEOUT_MS>
           </environmentVariables>
         </configuration>
         <executions>
@@ -169,24 +173,19 @@
             <id>default-test</id>
             <configuration>
               <forkCount>${test.forks}</forkCount>
-              <excludedGroups>${excludedGroups},${long.runs},alone,swarm,nomad,kubernetes</excludedGroups>
-              <environmentVariables>
-                <!-- Beside other tests a first answer may be late, and a late answer holds the count. The plugin waits for 4.5 s. -->
-                <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
-              </environmentVariables>
+              <excludedGroups>${excludedGroups},${long.runs},release,swarm,nomad,kubernetes</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- The soak test needs a core of its own, and the release gets the other; make test leaves both to CI. -->
-            <id>alone</id>
+            <!-- It installs the packages on a Debian of its own; make test leaves that to CI. -->
+            <id>release</id>
             <phase>test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
-              <skip>${alone.skip}</skip>
-              <forkCount>2</forkCount>
+              <groups>release</groups>
+              <skip>${release.skip}</skip>
             </configuration>
           </execution>
           <execution>
@@ -244,9 +243,6 @@
               <groups>nomad</groups>
               <excludedGroups>${long.runs}</excludedGroups>
               <skip>${nomad.skip}</skip>
-              <environmentVariables>
-                <OPTIMIZER_REQUEST_TIMEOUT_MS>4000</OPTIMIZER_REQUEST_TIMEOUT_MS>
-              </environmentVariables>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true

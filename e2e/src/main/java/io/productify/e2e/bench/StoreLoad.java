@@ -126,8 +126,7 @@ public final class StoreLoad {
                 "--web.enable-remote-write-receiver",
                 "--web.listen-address=" + address),
             Map.of());
-    prometheus.awaitReady(
-        "answered", Duration.ofSeconds(30), () -> Http.answers("http://" + address + "/-/ready"));
+    prometheus.awaitReady("answered", () -> Http.answers("http://" + address + "/-/ready"));
     return prometheus;
   }
 

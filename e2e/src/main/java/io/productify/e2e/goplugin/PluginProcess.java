@@ -11,6 +11,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.Launch;
 import io.productify.e2e.process.NotInTimeException;
@@ -69,8 +70,6 @@ public final class PluginProcess implements AutoCloseable {
   private static final Pattern HANDSHAKE_LINE =
       Pattern.compile("1\\|1\\|unix\\|([^|]+)\\|grpc(\\|.*)?");
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
-  private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
   private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(2);
 
   private final ChildProcess process;
@@ -95,7 +94,7 @@ public final class PluginProcess implements AutoCloseable {
   public static PluginProcess start(Launch launch, Map<String, String> config) {
     ChildProcess process = exec(launch);
     try {
-      Path socket = socket(process.firstOutputLine(START_LIMIT));
+      Path socket = socket(process.firstOutputLine(Await.LIMIT));
       PluginProcess plugin = new PluginProcess(process, socket);
       plugin.introduce(launch.name(), config);
       return plugin;
@@ -133,7 +132,7 @@ public final class PluginProcess implements AutoCloseable {
   private void introduce(String name, Map<String, String> config) {
     BasePluginServiceGrpc.BasePluginServiceBlockingStub base =
         BasePluginServiceGrpc.newBlockingStub(channel)
-            .withDeadlineAfter(CALL_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+            .withDeadlineAfter(Await.LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     PluginInfoResponse info = base.pluginInfo(PluginInfoRequest.getDefaultInstance());
     if (info.getType() != PluginType.PLUGIN_TYPE_STRATEGY || !info.getName().equals(name)) {
       throw new PluginException("it says it is " + info.getName() + " (" + info.getType() + ")");
@@ -157,7 +156,7 @@ public final class PluginProcess implements AutoCloseable {
     try {
       return action(
           StrategyPluginServiceGrpc.newBlockingStub(channel)
-              .withDeadlineAfter(CALL_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+              .withDeadlineAfter(Await.LIMIT.toMillis(), TimeUnit.MILLISECONDS)
               .run(request)
               .getAction());
     } catch (StatusRuntimeException e) {

@@ -2,6 +2,7 @@ package io.productify.e2e.kubernetes;
 
 import io.productify.client.Failure;
 import io.productify.client.Json;
+import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -84,7 +85,7 @@ final class Api {
   private Json send(String method, String path, String body) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(address + path))
-            .timeout(ControlPlane.LIMIT)
+            .timeout(Await.LIMIT)
             .header("Authorization", "Bearer " + token)
             .header("Content-Type", TYPES.getOrDefault(method, "application/json"))
             .method(method, HttpRequest.BodyPublishers.ofString(body))

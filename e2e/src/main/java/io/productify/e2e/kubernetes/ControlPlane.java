@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -23,8 +22,6 @@ import java.util.stream.Stream;
 
 /** etcd, API server, controller manager and scheduler on the loopback interface, with RBAC on. */
 final class ControlPlane {
-
-  static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** The API server records every request of this user. */
   static final String CONTROLLER = "system:serviceaccount:productify:productify-controller";
@@ -61,9 +58,9 @@ final class ControlPlane {
     this.scene = scene;
     String token = UUID.randomUUID().toString();
     ChildProcess server = startApiServer(startEtcd(), token);
-    server.awaitLine(0, "Serving securely", LIMIT);
+    server.awaitLine(0, "Serving securely");
     api = new Api("https://127.0.0.1:" + port, scene.path("tls/apiserver.crt"), token);
-    server.awaitReady("it was ready", LIMIT, () -> api.has("/readyz"));
+    server.awaitReady("it was ready", () -> api.has("/readyz"));
     kubeconfig = kubeconfig("admin", token, "default");
     String shared =
         "--kubeconfig="
@@ -88,7 +85,7 @@ final class ControlPlane {
             ("--name=one --data-dir=%1$s --listen-client-urls=%2$s --advertise-client-urls=%2$s --listen-peer-urls=%3$s"
                     + " --initial-advertise-peer-urls=%3$s --initial-cluster=one=%3$s --unsafe-no-fsync")
                 .formatted(scene.path("etcd"), clients, peers))
-        .awaitReady("it was healthy", LIMIT, () -> Http.answers(clients + "/health"));
+        .awaitReady("it was healthy", () -> Http.answers(clients + "/health"));
     return clients;
   }
 
@@ -150,7 +147,7 @@ final class ControlPlane {
   /** Runs kubectl or helm as the administrator. Blanks separate the arguments. */
   Result run(String program, String arguments) {
     ChildProcess process = start(program, "--kubeconfig=" + kubeconfig + " " + arguments);
-    int code = process.awaitExit(LIMIT).orElseThrow();
+    int code = process.awaitExit().orElseThrow();
     return new Result(code, String.join("\n", process.log().lines()));
   }
 

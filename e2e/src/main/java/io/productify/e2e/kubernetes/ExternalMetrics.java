@@ -56,7 +56,7 @@ final class ExternalMetrics {
             """
                 .formatted(server.getAddress().getPort()))
         .orThrow();
-    Await.until("the external metrics", ControlPlane.LIMIT, () -> plane.api.has("/apis/" + API));
+    Await.until("the external metrics", () -> plane.api.has("/apis/" + API));
   }
 
   private static SSLContext selfSigned(Scene scene) throws IOException, GeneralSecurityException {
@@ -77,7 +77,7 @@ final class ExternalMetrics {
                 "-keystore",
                 file.toString()),
             Map.of())
-        .awaitExit(ControlPlane.LIMIT);
+        .awaitExit();
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray()), PASSWORD.toCharArray());
     SSLContext context = SSLContext.getInstance("TLS");

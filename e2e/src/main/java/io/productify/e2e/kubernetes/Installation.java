@@ -40,7 +40,7 @@ final class Installation {
   record Controller(ChildProcess process, int port) {
 
     Controller awaitLead() {
-      process.awaitLine(0, "reconciling every", ControlPlane.LIMIT);
+      process.awaitLine(0, "reconciling every");
       return this;
     }
 
@@ -124,7 +124,6 @@ final class Installation {
     api.create("/api/v1/namespaces", "metadata: {name: " + name + "}");
     Await.until(
         "its service account",
-        ControlPlane.LIMIT,
         () -> api.has("/api/v1/namespaces/" + name + "/serviceaccounts/default"));
   }
 

@@ -1,6 +1,7 @@
 package io.productify.e2e.kubernetes;
 
 import io.productify.client.Json;
+import io.productify.e2e.process.Await;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -146,7 +147,7 @@ record Workload(Api api, String namespace, String kind, String name) {
   }
 
   private Json await(String path, Predicate<Json> wanted) {
-    long deadline = System.nanoTime() + ControlPlane.LIMIT.toNanos();
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     for (Json object = api.get(path); ; object = api.get(path)) {
       if (wanted.test(object)) {
         return object;

@@ -2,11 +2,11 @@ package io.productify.e2e.parts;
 
 import io.productify.e2e.goplugin.PluginProcess;
 import io.productify.e2e.nomad.GroupId;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import io.productify.e2e.process.NotInTimeException;
 import io.productify.e2e.process.ProcessLog;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 
 /** The real Nomad Autoscaler agent with the real plugin, configured by the shipped example. */
 public final class AutoscalerAgent {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final ChildProcess process;
 
@@ -82,7 +81,6 @@ public final class AutoscalerAgent {
             environment);
     process.awaitReady(
         "answered that it is healthy",
-        LIMIT,
         () -> Http.answers("http://127.0.0.1:" + port + "/v1/health"));
     if (!RealParts.hasRun("nomad-autoscaler")) {
       RealParts.ran(
@@ -118,7 +116,7 @@ public final class AutoscalerAgent {
 
   /** Waits for a line after the mark that contains the pattern. */
   public String awaitLine(int mark, String pattern) {
-    return process.awaitLine(mark, pattern, LIMIT);
+    return process.awaitLine(mark, pattern);
   }
 
   /** Returns the evaluations of a group after the mark, oldest first. */
@@ -135,13 +133,16 @@ public final class AutoscalerAgent {
     Predicate<EvaluationLine> ofGroup = line -> line.job().equals(group.job());
     return log()
         .await(
-            mark, LIMIT, line -> EvaluationLine.parse(line).filter(ofGroup.and(wanted)).isPresent())
+            mark,
+            Await.LIMIT,
+            line -> EvaluationLine.parse(line).filter(ofGroup.and(wanted)).isPresent())
         .flatMap(EvaluationLine::parse)
         .orElseThrow(
             () ->
                 new NotInTimeException(
                     "the agent made no such evaluation of %s within %d s; the last ones were %s"
-                        .formatted(group, LIMIT.toSeconds(), lastOf(evaluations(group, mark)))));
+                        .formatted(
+                            group, Await.LIMIT.toSeconds(), lastOf(evaluations(group, mark)))));
   }
 
   private static List<EvaluationLine> lastOf(List<EvaluationLine> all) {

@@ -3,14 +3,12 @@ package io.productify.e2e.parts;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** HAProxy with the shipped configuration, in front of three optimizers. */
 public final class Haproxy {
-  private static final Duration READY_LIMIT = Duration.ofSeconds(30);
 
   private final int port = FreePorts.next();
 
@@ -29,8 +27,7 @@ public final class Haproxy {
             "haproxy",
             List.of("haproxy", "-db", "-f", configuration(scene.parts()).toString()),
             environment);
-    process.awaitReady(
-        "answered", READY_LIMIT, () -> Http.answers(proxy.address() + "/health/ready"));
+    process.awaitReady("answered", () -> Http.answers(proxy.address() + "/health/ready"));
     RealParts.ran("haproxy", RealParts.version("haproxy", "-v"));
     return proxy;
   }

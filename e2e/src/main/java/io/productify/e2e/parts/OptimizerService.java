@@ -5,14 +5,12 @@ import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The optimizer, started by its launcher and configured by environment variables. */
 public final class OptimizerService {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(2);
 
   /** Steps of 1 s instead of 15 s, and as many steps ahead as by default. */
   private static final Map<String, String> COMPRESSED_TIME =
@@ -62,12 +60,10 @@ public final class OptimizerService {
     ChildProcess started =
         scene.start("optimizer", List.of(scene.parts().optimizer().toString()), environment);
     if (overTls()) {
-      started.awaitLine(0, "Listening on: https://", READY_LIMIT);
+      started.awaitLine(0, "Listening on: https://");
     } else {
       started.awaitReady(
-          "answered that it is ready",
-          READY_LIMIT,
-          () -> Http.answers(address() + "/health/ready"));
+          "answered that it is ready", () -> Http.answers(address() + "/health/ready"));
     }
     return started;
   }

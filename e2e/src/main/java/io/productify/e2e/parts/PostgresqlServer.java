@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.stream.Stream;
  * as the user postgres.
  */
 public final class PostgresqlServer {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   private static final String PASSWORD = "hush-postgresql";
 
@@ -38,7 +36,7 @@ public final class PostgresqlServer {
     List<String> cluster =
         List.of("-D", data, "-U", "optimizer", "-A", "scram-sha-256", "--pwfile=" + password);
     ChildProcess made = scene.start("initdb", command("initdb", cluster), Map.of());
-    if (made.awaitExit(LIMIT).orElse(-1) != 0) {
+    if (made.awaitExit().orElse(-1) != 0) {
       throw new IllegalStateException("initdb failed: " + made.log().tail(15));
     }
     List<String> options =
@@ -55,7 +53,7 @@ public final class PostgresqlServer {
             "fsync=off");
     scene
         .start("postgresql", command("postgres", options), Map.of())
-        .awaitLine(0, "ready to accept connections", LIMIT);
+        .awaitLine(0, "ready to accept connections");
     RealParts.ran("postgresql", RealParts.version(program("postgres").toString(), "--version"));
     return server;
   }

@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 
 /** A Prometheus that scrapes ports of this machine. */
 public final class PrometheusServer {
-  private static final Duration READY_LIMIT = Duration.ofSeconds(30);
   private static final Duration EACH_SECOND = Duration.ofSeconds(1);
   private static final String CONFIGURATION =
       """
@@ -91,7 +90,7 @@ public final class PrometheusServer {
                 file,
                 scene.path(name + "/data").toString()),
             Map.of());
-    if (tool.awaitExit(READY_LIMIT).orElse(-1) != 0) {
+    if (tool.awaitExit().orElse(-1) != 0) {
       throw new IllegalStateException("promtool made no blocks: " + tool.log().tail(5));
     }
     return start(scene, name, Map.of());
@@ -138,8 +137,7 @@ public final class PrometheusServer {
                 "--storage.tsdb.path=" + scene.path(name + "/data"),
                 "--web.listen-address=127.0.0.1:" + port),
             Map.of());
-    started.awaitReady(
-        "answered that it is ready", READY_LIMIT, () -> Http.answers(address() + "/-/ready"));
+    started.awaitReady("answered that it is ready", () -> Http.answers(address() + "/-/ready"));
     if (!RealParts.hasRun("prometheus")) {
       RealParts.ran("prometheus", RealParts.version("prometheus", "--version"));
     }

@@ -6,9 +6,17 @@ import java.util.function.BooleanSupplier;
 
 /** Waits for a condition by checking it every 50 ms. */
 public final class Await {
+  /** The limit of every wait in a test. It ends one that has failed, and measures nothing. */
+  public static final Duration LIMIT = Duration.ofMinutes(5);
+
   private static final Duration POLL = Duration.ofMillis(50);
 
   private Await() {}
+
+  /** Returns when the condition holds; throws after {@link #LIMIT}. */
+  public static void until(String what, BooleanSupplier condition) {
+    until(what, LIMIT, condition);
+  }
 
   /** Returns when the condition holds; throws after the limit. */
   public static void until(String what, Duration limit, BooleanSupplier condition) {

@@ -136,9 +136,9 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /** Waits for a line written after the mark that contains the pattern. */
-  public String awaitLine(int mark, String pattern, Duration limit) {
+  public String awaitLine(int mark, String pattern) {
     Predicate<String> wanted = Pattern.compile(pattern).asPredicate();
-    return log.await(mark, limit, wanted)
+    return log.await(mark, Await.LIMIT, wanted)
         .orElseThrow(
             () ->
                 failure(
@@ -146,16 +146,15 @@ public final class ChildProcess implements AutoCloseable {
                         .formatted(
                             pattern,
                             process.isAlive()
-                                ? "within " + limit.toSeconds() + " s"
+                                ? "within " + Await.LIMIT.toSeconds() + " s"
                                 : "before it ended")));
   }
 
   /** Waits until the condition holds; fails at once when the process ends before it does. */
-  public void awaitReady(String what, Duration limit, BooleanSupplier condition) {
+  public void awaitReady(String what, BooleanSupplier condition) {
     try {
       Await.until(
           what,
-          limit,
           () -> {
             if (!process.isAlive()) {
               throw failure("ended with exit code " + process.exitValue() + " before " + what);
@@ -165,6 +164,11 @@ public final class ChildProcess implements AutoCloseable {
     } catch (NotInTimeException e) {
       throw failure(e.explanation());
     }
+  }
+
+  /** Returns the exit code; empty if the process still runs after {@link Await#LIMIT}. */
+  public OptionalInt awaitExit() {
+    return awaitExit(Await.LIMIT);
   }
 
   /** Returns the exit code; empty if the process still runs after the limit. */

@@ -7,40 +7,42 @@ import java.util.function.Function;
 
 /** The faults that the test injects, one at a time. */
 enum Fault {
-  PROMETHEUS_KILLED("Prometheus killed", Harm.DOUBT, Fault::killPrometheus),
-  PROMETHEUS_SLOW("Prometheus slow", Harm.DOUBT, stand -> answer(stand, Answers.SLOW)),
-  ANSWERS_CUT("answers of Prometheus cut off", Harm.DOUBT, stand -> answer(stand, Answers.CUT)),
+  PROMETHEUS_KILLED("Prometheus killed", Impact.DOUBT, Fault::killPrometheus),
+  PROMETHEUS_SLOW("Prometheus slow", Impact.DOUBT, stand -> answer(stand, Answers.SLOW)),
+  ANSWERS_CUT("answers of Prometheus cut off", Impact.DOUBT, stand -> answer(stand, Answers.CUT)),
   ANSWERS_HALVED(
-      "half of the load, with a warning", Harm.DOUBT, stand -> answer(stand, Answers.HALVED)),
-  ANSWERS_GARBAGE("garbage from Prometheus", Harm.DOUBT, stand -> answer(stand, Answers.GARBAGE)),
+      "half of the load, with a warning", Impact.DOUBT, stand -> answer(stand, Answers.HALVED)),
+  ANSWERS_GARBAGE("garbage from Prometheus", Impact.DOUBT, stand -> answer(stand, Answers.GARBAGE)),
   SCRAPES_LOST(
-      "a third of the replicas not scraped", Harm.NONE, stand -> deliver(stand, Samples.LOST)),
+      "a third of the replicas not scraped", Impact.NONE, stand -> deliver(stand, Samples.LOST)),
   SAMPLES_LATE(
-      "samples of a third of the replicas late", Harm.NONE, stand -> deliver(stand, Samples.LATE)),
-  FALSE_RESETS("counters that go back", Harm.NONE, stand -> deliver(stand, Samples.GOING_BACK)),
+      "samples of a third of the replicas late",
+      Impact.NONE,
+      stand -> deliver(stand, Samples.LATE)),
+  FALSE_RESETS("counters that go back", Impact.NONE, stand -> deliver(stand, Samples.GOING_BACK)),
   STREAMS_CLOSE(
-      "bursts of closing streams", Harm.NONE, stand -> deliver(stand, Samples.STREAMS_CLOSE)),
-  OPTIMIZER_KILLED("optimizer killed", Harm.SILENCE, Fault::killOptimizer),
-  OPTIMIZER_STOPPED("optimizer stopped", Harm.STANDSTILL, Fault::stopOptimizer),
-  FILES_EXHAUSTED("optimizer out of file descriptors", Harm.SILENCE, Fault::exhaustFiles),
-  PLUGIN_KILLED("plugin's JVM killed", Harm.NONE, Fault::killPlugin),
-  DISK_FULL("disk of the decision log full", Harm.NONE, Fault::fillDisk),
-  CLOCK_SET_BACK("wall clock set back by two minutes", Harm.NONE, Fault::setClockBack),
+      "bursts of closing streams", Impact.NONE, stand -> deliver(stand, Samples.STREAMS_CLOSE)),
+  OPTIMIZER_KILLED("optimizer killed", Impact.SILENCE, Fault::killOptimizer),
+  OPTIMIZER_STOPPED("optimizer stopped", Impact.STANDSTILL, Fault::stopOptimizer),
+  FILES_EXHAUSTED("optimizer out of file descriptors", Impact.SILENCE, Fault::exhaustFiles),
+  PLUGIN_KILLED("plugin's JVM killed", Impact.NONE, Fault::killPlugin),
+  DISK_FULL("disk of the decision log full", Impact.NONE, Fault::fillDisk),
+  CLOCK_SET_BACK("wall clock set back by two minutes", Impact.NONE, Fault::setClockBack),
   HALF_REQUESTS(
       "450 half-open connections",
-      Harm.NONE,
+      Impact.NONE,
       stand -> Flood.ofHalfRequests(stand.optimizer.port())::close),
   HUGE_BODIES(
       "450 unfinished bodies of 1 MB",
-      Harm.NONE,
+      Impact.NONE,
       stand -> Flood.ofHugeBodies(stand.optimizer.port())::close),
   WRONG_TOKENS(
       "wrong tokens at a high rate",
-      Harm.NONE,
+      Impact.NONE,
       stand -> Flood.ofWrongTokens(stand.optimizer.address())::close);
 
   /** The effects of a fault that are not failures while it lasts. */
-  enum Harm {
+  enum Impact {
     NONE,
     /** The load is unknown, so no count may fall. */
     DOUBT,
@@ -61,17 +63,17 @@ enum Fault {
   private static final long CLOCK_SHIFT_SECONDS = -120;
 
   private final String label;
-  private final Harm harm;
+  private final Impact impact;
   private final Function<Stand, Runnable> begin;
 
-  Fault(String label, Harm harm, Function<Stand, Runnable> begin) {
+  Fault(String label, Impact impact, Function<Stand, Runnable> begin) {
     this.label = label;
-    this.harm = harm;
+    this.impact = impact;
     this.begin = begin;
   }
 
-  Harm harm() {
-    return harm;
+  Impact impact() {
+    return impact;
   }
 
   /** Injects the fault. The result ends it, unless it ends by itself. */

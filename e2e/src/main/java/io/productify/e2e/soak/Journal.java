@@ -1,6 +1,6 @@
 package io.productify.e2e.soak;
 
-import io.productify.e2e.soak.Fault.Harm;
+import io.productify.e2e.soak.Fault.Impact;
 import java.io.PrintStream;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -40,7 +40,7 @@ final class Journal {
     began = clock.now();
     mended = Double.POSITIVE_INFINITY;
     isRecovered = false;
-    if (fault.harm().isSilence()) {
+    if (fault.impact().isSilence()) {
       silent();
     }
     faults.merge(fault, 1, Integer::sum);
@@ -63,13 +63,13 @@ final class Journal {
 
   /** Returns for how many seconds the load has been unknown; 0 while it is known. */
   synchronized double inDoubtFor() {
-    boolean inDoubt = latest != null && latest.harm().isDoubt() && Double.isInfinite(mended);
+    boolean inDoubt = latest != null && latest.impact().isDoubt() && Double.isInfinite(mended);
     return inDoubt ? clock.now() - began : 0;
   }
 
   /** Returns whether the optimizer can plan. */
   synchronized boolean allWell() {
-    return latest == null || latest.harm() == Harm.NONE || isRecovered;
+    return latest == null || latest.impact() == Impact.NONE || isRecovered;
   }
 
   /** Returns whether a fault allowed late answers at some moment since then. */

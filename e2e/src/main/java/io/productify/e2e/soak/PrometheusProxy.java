@@ -70,7 +70,6 @@ final class PrometheusProxy implements AutoCloseable {
         server whole %4$s
       """;
 
-  private static final Duration READY_LIMIT = Duration.ofSeconds(20);
   private static final long SLOW_MILLIS = 3000;
   private static final int BAD_GATEWAY = 502;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -103,7 +102,7 @@ final class PrometheusProxy implements AutoCloseable {
     Path file = scene.write("haproxy.cfg", configuration);
     scene
         .start("haproxy", List.of("haproxy", "-db", "-f", file.toString()), Map.of())
-        .awaitReady("answered", READY_LIMIT, () -> Http.answers(address() + "/-/ready"));
+        .awaitReady("answered", () -> Http.answers(address() + "/-/ready"));
   }
 
   /** Returns the address for the optimizer. */

@@ -76,12 +76,11 @@ final class Questions {
   private void judge(
       Asked asked, @Nullable HttpResponse<String> answer, @Nullable Throwable failure) {
     double took = stand.workload.now() - asked.second();
-    double limit = LIMIT_SECONDS * stand.patience;
-    if ((took > limit || answer == null) && !journal.silentSince(asked.second())) {
+    if ((took > LIMIT_SECONDS || answer == null) && !journal.silentSince(asked.second())) {
       journal.fail(
           "answer late",
           "%s: expected an answer within %.1f s, saw %s after %.1f s"
-              .formatted(asked.app().name(), limit, answer == null ? failure : "it", took));
+              .formatted(asked.app().name(), LIMIT_SECONDS, answer == null ? failure : "it", took));
     }
     if (answer != null && answer.statusCode() == 200) {
       judge(asked, read(answer.body()));
@@ -169,7 +168,7 @@ final class Questions {
 
   /** Drops the rows that a killed process may lose: its last second, more on a slow machine. */
   void forgive(double killed) {
-    promised.values().removeIf(row -> row.second() > killed - stand.patience);
+    promised.values().removeIf(row -> row.second() > killed - 1);
   }
 
   /** Waits until every answered decision is in the log; the others are failures. */

@@ -19,15 +19,13 @@ import java.util.concurrent.locks.LockSupport;
  * @param length how long faults are begun
  * @param interval from the beginning of one fault to that of the next
  * @param applications how many are under load
- * @param patience how many times longer things may take than on a machine without other work
  * @param seed draws the load, the order of the faults and their lengths
  */
-public record Soak(
-    Duration length, Duration interval, int applications, double patience, long seed) {
+public record Soak(Duration length, Duration interval, int applications, long seed) {
   private static final int USAGE_ERROR = 2;
   private static final int MOST_MINUTES = 24 * 60;
   private static final int MOST_SEED = 100_000;
-  private static final double RECOVERY_SECONDS = 30;
+  private static final int RECOVERY_SECONDS = 30;
 
   /** One fault in four lasts longer than any plan that was made before it. */
   private static final int ONE_IN_LASTS_LONG = 4;
@@ -51,7 +49,7 @@ public record Soak(
       System.exit(USAGE_ERROR);
       return;
     }
-    Soak soak = new Soak(Duration.ofMinutes(minutes), Duration.ofSeconds(30), 500, 1, seed);
+    Soak soak = new Soak(Duration.ofMinutes(minutes), Duration.ofSeconds(30), 500, seed);
     System.exit(soak.holds() ? 0 : 1);
   }
 
@@ -94,7 +92,7 @@ public record Soak(
   }
 
   private Duration recoveryLimit() {
-    return Duration.ofSeconds(Math.round(RECOVERY_SECONDS * patience));
+    return Duration.ofSeconds(RECOVERY_SECONDS);
   }
 
   private void breakThings(Stand stand, Questions questions) {

@@ -43,11 +43,8 @@ final class Stand implements AutoCloseable {
   /** Exit code after SIGKILL, which only this test sends. */
   private static final int KILLED = 137;
 
-  private static final double START_SECONDS = 90;
+  private static final int START_SECONDS = 90;
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(15);
-
-  /** The factor for all limits on a slow machine. */
-  final double patience;
 
   final Scene scene;
   final Cluster cluster = new Cluster(Duration.ofSeconds(2));
@@ -64,7 +61,6 @@ final class Stand implements AutoCloseable {
 
   /** Starts all parts, and waits for the first plan in the plugin. */
   Stand(Parts parts, Soak soak, PrintStream out) {
-    patience = soak.patience();
     scene = new Scene(parts, "soak");
     try {
       scene.own(cluster);
@@ -82,7 +78,7 @@ final class Stand implements AutoCloseable {
       optimizer = OptimizerService.start(scene, token, settings());
       each(Duration.ofMillis(200), this::superviseOptimizer);
       agent = startAgent(scene.own(NomadApi.serve(cluster)));
-      Duration limit = Duration.ofSeconds(Math.round(START_SECONDS * patience));
+      Duration limit = Duration.ofSeconds(START_SECONDS);
       Await.until("the first plan of the plugin", limit, () -> plansTaken() > 0);
     } catch (RuntimeException e) {
       close();

@@ -43,7 +43,7 @@ final class Watch {
     if (journal.allWell() || seconds.isEmpty()) {
       seconds.add(now);
     }
-    if (seconds.size() > REACTION_SECONDS * stand.patience) {
+    if (seconds.size() > REACTION_SECONDS) {
       seconds.remove();
     }
     double inDoubtFor = journal.inDoubtFor();

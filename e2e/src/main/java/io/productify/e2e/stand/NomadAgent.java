@@ -11,7 +11,6 @@ import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,6 @@ import java.util.Map;
 /** A real Nomad, server and client in one process, that runs tasks with {@code raw_exec}. */
 public final class NomadAgent implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /**
    * As root, Nomad mounts file systems for its tasks. In namespaces of its own, these mounts and
@@ -100,7 +98,7 @@ public final class NomadAgent implements AutoCloseable {
   /** Starts Nomad, and waits until its node takes work. */
   public static NomadAgent start(Scene scene) {
     NomadAgent nomad = scene.own(new NomadAgent(scene));
-    nomad.process.awaitReady("had a node that is ready", LIMIT, nomad::hasNode);
+    nomad.process.awaitReady("had a node that is ready", nomad::hasNode);
     RealParts.ran("nomad", RealParts.version(scene.parts().nomad().toString(), "version"));
     return nomad;
   }
@@ -146,7 +144,7 @@ public final class NomadAgent implements AutoCloseable {
         Map.of(
             "NOMAD_ADDR", address(), "NOMAD_TOKEN", "", "NOMAD_NAMESPACE", "", "NOMAD_REGION", "");
     try (ChildProcess run = scene.start("nomad/command", command, environment)) {
-      if (run.awaitExit(LIMIT).orElse(-1) != 0) {
+      if (run.awaitExit().orElse(-1) != 0) {
         throw new IllegalStateException(command + " failed:\n" + run.log().tail(15));
       }
     }
@@ -160,7 +158,7 @@ public final class NomadAgent implements AutoCloseable {
     } else {
       process.handle().destroy();
     }
-    process.awaitExit(LIMIT);
+    process.awaitExit();
     process.close();
   }
 }

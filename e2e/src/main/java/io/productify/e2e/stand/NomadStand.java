@@ -28,7 +28,6 @@ import java.util.TreeMap;
 public final class NomadStand {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TOKEN = "stand-token";
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private final Scene scene;
   private final NomadAgent nomad;
@@ -100,7 +99,7 @@ public final class NomadStand {
   /** Waits until a request through Traefik is served. */
   public void awaitAnswer(Job job) {
     String address = traefik.addressOf(job.file());
-    Await.until("an answer of " + address, LIMIT, () -> Http.answers(address));
+    Await.until("an answer of " + address, () -> Http.answers(address));
   }
 
   /** Starts a client that sends a request through Traefik at each of these times. */

@@ -4,7 +4,6 @@ import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.FreePorts;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +14,6 @@ import java.util.Map;
  * @param metricsPort serves {@code /metrics}
  */
 record Traefik(int webPort, int metricsPort) {
-  private static final Duration READY_LIMIT = Duration.ofMinutes(1);
 
   static Traefik start(Scene scene, NomadAgent nomad) {
     Traefik traefik = new Traefik(FreePorts.next(), FreePorts.next());
@@ -36,7 +34,6 @@ record Traefik(int webPort, int metricsPort) {
         .start("traefik", command, Map.of())
         .awaitReady(
             "served its metrics",
-            READY_LIMIT,
             () -> Http.answers("http://127.0.0.1:" + traefik.metricsPort() + "/metrics"));
     RealParts.ran("traefik", RealParts.version(program, "version"));
     return traefik;

@@ -35,7 +35,6 @@ import java.util.stream.Stream;
 final class Swarm {
 
   static final String TOKEN = "a-token-for-the-swarm";
-  static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** The daemon is told the cAdvisors of so many nodes; those that are not there stay silent. */
   private static final int MOST_NODES = 9;
@@ -60,10 +59,10 @@ final class Swarm {
     sockets = Files.createTempDirectory("swarm");
     scene.own(() -> run(List.of("rm", "-r", sockets.toString())));
     networkSwitch = scene.start("switch", machine("switch " + network), Map.of());
-    networkSwitch.awaitLine(0, "^ready$", LIMIT);
-    manager = new EngineApi(host(1), LIMIT);
+    networkSwitch.awaitLine(0, "^ready$");
+    manager = new EngineApi(host(1), Await.LIMIT);
     IntStream.range(0, 3).forEach(i -> boot("first=true"));
-    machine(1).awaitLine(0, "^ready$", LIMIT);
+    machine(1).awaitLine(0, "^ready$");
     docker("swarm init --advertise-addr " + address(1));
     join(2);
     join(3);
@@ -94,7 +93,7 @@ final class Swarm {
   }
 
   private void join(int number) {
-    machine(number).awaitLine(0, "^ready$", LIMIT);
+    machine(number).awaitLine(0, "^ready$");
     docker(
         number,
         "swarm join --token %s %s".formatted(docker("swarm join-token -q worker"), address(1)));
@@ -128,7 +127,7 @@ final class Swarm {
     try (ChildProcess process =
         ChildProcess.start(
             new Launch(command.get(0), command, Map.of(), scene.path("command.log")))) {
-      if (process.awaitExit(LIMIT).orElse(-1) != 0) {
+      if (process.awaitExit().orElse(-1) != 0) {
         throw new IllegalStateException(String.join(" ", command) + ": " + process.log().tail(10));
       }
       return String.join("\n", process.log().lines());
@@ -173,7 +172,6 @@ final class Swarm {
   void await(String what, Predicate<Cluster> condition) {
     Await.until(
         what,
-        LIMIT,
         () -> {
           LockSupport.parkNanos(Duration.ofMillis(400).toNanos());
           return condition.test(cluster());
@@ -239,7 +237,7 @@ final class Swarm {
                 + port
                 + " "
                 + options);
-    daemon.awaitLine(0, " watching ", LIMIT);
+    daemon.awaitLine(0, " watching ");
     return daemon;
   }
 

@@ -108,12 +108,12 @@ public final class SwarmBench {
             optimizer,
             "watch --json --port %d --cadvisor %s"
                 .formatted(URI.create(swarm.daemon()).getPort(), swarm.cadvisors(nodes)))) {
-      daemon.awaitLine(0, " watching ", Swarm.LIMIT);
+      daemon.awaitLine(0, " watching ");
       System.out.print("  up in " + (System.nanoTime() - start) / 1_000_000 + " ms; cycles, s:");
       double[] seconds = new double[cycles];
       long decided = 0;
       for (int cycle = 0; cycle < cycles; cycle++) {
-        String line = daemon.awaitLine(daemon.log().mark(), "^\\[", Swarm.LIMIT);
+        String line = daemon.awaitLine(daemon.log().mark(), "^\\[");
         List<Json> rows = Json.parse("{\"rows\":" + line + "}").list("rows");
         decided += rows.stream().filter(row -> row.is("decided")).count();
         seconds[cycle] =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The report of {@code optimizer backtest --out} in a real browser, opened as a file. */
 @Tag("real-chromium")
 class BacktestReportTest {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int POINTS_A_DAY = 288;
 
   /** Counts the columns of a chart that have the colour of a line; the charts are canvases. */
@@ -70,7 +68,7 @@ class BacktestReportTest {
                 "--most-steps",
                 "150"),
             Map.of());
-    assertThat(backtest.awaitExit(LIMIT)).as(backtest.log().tail(5)).hasValue(0);
+    assertThat(backtest.awaitExit()).as(backtest.log().tail(5)).hasValue(0);
     browser = scene.own(Browser.start(scene.path("pictures")));
   }
 

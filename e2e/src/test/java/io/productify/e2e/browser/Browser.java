@@ -12,7 +12,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +38,6 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /** Chromium without a window. Each {@link #open} is a new tab without a token. */
 final class Browser implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Collects layout shifts that no user action caused. */
@@ -187,7 +185,6 @@ final class Browser implements AutoCloseable {
     try {
       Await.until(
           what,
-          LIMIT,
           () -> {
             try {
               return condition.getAsBoolean();

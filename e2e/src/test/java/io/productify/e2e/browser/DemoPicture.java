@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("real-chromium")
 class DemoPicture {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Pattern CONSOLE = Pattern.compile("console: (\\S+)");
   private static final int MOST_BYTES = 150_000;
 
@@ -34,10 +32,10 @@ class DemoPicture {
       Browser browser = scene.own(Browser.start(scene.path("pictures")));
       ChildProcess demo =
           scene.start("demo", List.of(parts.optimizer().toString(), "demo", "--stay"), Map.of());
-      Matcher console = CONSOLE.matcher(demo.awaitLine(0, CONSOLE.pattern(), LIMIT));
+      Matcher console = CONSOLE.matcher(demo.awaitLine(0, CONSOLE.pattern()));
       assertThat(console.find()).isTrue();
       // The night ends: the load is still low, and the plan goes ahead of it.
-      demo.awaitLine(0, "^fixed count", LIMIT);
+      demo.awaitLine(0, "^fixed count");
       browser.open(console.group(1), 1280, 915);
       browser.awaitText("#headline", "expected");
       browser.find("#range-24").click();

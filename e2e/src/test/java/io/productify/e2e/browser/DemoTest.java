@@ -11,7 +11,6 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** The demo as {@code make demo} runs it. */
 class DemoTest {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private final Parts parts = Parts.fromSystemProperties();
   private final Scene scene = new Scene(parts, "demo-test");
@@ -35,7 +33,7 @@ class DemoTest {
   @Tag("real-chromium")
   void playsTheDayAsTheQuickStartShowsItAndTheConsoleAgrees() throws IOException {
     ChildProcess demo = demo("--stay");
-    demo.awaitLine(0, "^fixed count", LIMIT);
+    demo.awaitLine(0, "^fixed count");
 
     List<String> lines = demo.log().lines();
     assertThat(lines.get(0))
@@ -98,7 +96,7 @@ class DemoTest {
   void refusesOptionsItDoesNotKnow() {
     ChildProcess demo = demo("--speed", "2");
 
-    assertThat(demo.awaitExit(LIMIT)).hasValue(2);
+    assertThat(demo.awaitExit()).hasValue(2);
     assertThat(demo.log().lines()).singleElement().asString().contains("--speed");
   }
 

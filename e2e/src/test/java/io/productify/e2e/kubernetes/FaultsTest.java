@@ -35,10 +35,7 @@ class FaultsTest {
   static void start() {
     cluster =
         new Installation(
-            SCENE,
-            Duration.ofSeconds(1),
-            Map.of(
-                "OPTIMIZER_REQUEST_TIMEOUT_MS", "4000", "OPTIMIZER_TRAINING_WINDOW_MINUTES", "5"));
+            SCENE, Duration.ofSeconds(1), Map.of("OPTIMIZER_TRAINING_WINDOW_MINUTES", "5"));
   }
 
   @AfterEach
@@ -73,7 +70,7 @@ class FaultsTest {
     Installation.Controller leader =
         startController("--interval=1s", "--lease-duration=10s").awaitLead();
     Installation.Controller standby = startController("--interval=1s", "--lease-duration=10s");
-    standby.process().awaitLine(0, "the leader is", ControlPlane.LIMIT);
+    standby.process().awaitLine(0, "the leader is");
     Workload busy = busy("led");
     busy.awaitStatus(status -> status.number("desiredReplicas") == 4);
     Workload share =
@@ -146,8 +143,7 @@ class FaultsTest {
       raced.autoscale("static: {numServers: 5}");
       controller
           .process()
-          .awaitReady(
-              "it read the workload", ControlPlane.LIMIT, () -> !requests(raced, "get").isEmpty());
+          .awaitReady("it read the workload", () -> !requests(raced, "get").isEmpty());
       raced.scale(0);
     } finally {
       cluster.optimizer.process().signal("CONT");
@@ -182,7 +178,7 @@ class FaultsTest {
 
     cluster.api.patch(LEASE, "{'spec':{'holderIdentity':'another'}}");
 
-    assertThat(controller.process().awaitExit(ControlPlane.LIMIT)).hasValue(1);
+    assertThat(controller.process().awaitExit()).hasValue(1);
     assertThat(controller.process().log().tail(5)).contains("all counts stay");
     cluster.api.delete(LEASE);
   }

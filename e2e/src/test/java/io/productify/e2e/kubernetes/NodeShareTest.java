@@ -41,9 +41,7 @@ class NodeShareTest {
 
   @BeforeAll
   static void start() {
-    cluster =
-        new Installation(
-            SCENE, Duration.ofSeconds(15), Map.of("OPTIMIZER_REQUEST_TIMEOUT_MS", "4000"));
+    cluster = new Installation(SCENE, Duration.ofSeconds(15), Map.of());
   }
 
   @AfterEach

@@ -43,9 +43,10 @@ class WorkloadsTest {
             SCENE,
             Duration.ofSeconds(1),
             Map.of(
-                "OPTIMIZER_DAY_SECONDS", "" + DAY_SECONDS,
-                "OPTIMIZER_TRAINING_WINDOW_MINUTES", "5",
-                "OPTIMIZER_REQUEST_TIMEOUT_MS", "4000"));
+                "OPTIMIZER_DAY_SECONDS",
+                "" + DAY_SECONDS,
+                "OPTIMIZER_TRAINING_WINDOW_MINUTES",
+                "5"));
     cluster.startController("--interval=1s", "--lease-duration=1m").awaitLead();
     // The first plan of an optimizer may be late, and the controller would tell every resource.
     cluster.optimizer.dryRun("milp", "reactive");
@@ -82,7 +83,7 @@ class WorkloadsTest {
     boolean ahead = false;
     for (int second = 18; !ahead && second < 9 * DAY_SECONDS; second++) {
       Instant due = begin.plusSeconds(second);
-      Await.until("the next second", ControlPlane.LIMIT, () -> Instant.now().isAfter(due));
+      Await.until("the next second", () -> Instant.now().isAfter(due));
       ready.add(shop.ready());
       failed.add(cluster.mesh.totals(shop).failed());
       int now = ready.size() - 1;
@@ -104,7 +105,7 @@ class WorkloadsTest {
       cluster.addNamespace(namespace);
       Workload cart =
           new Workload(cluster.api, namespace, "Deployment", "cart").create(1, 0).awaitReady(1);
-      Await.until("a served request", ControlPlane.LIMIT, () -> cluster.mesh.sees(cart));
+      Await.until("a served request", () -> cluster.mesh.sees(cart));
       cluster.mesh.load(cart, time -> namespace.equals("calm") ? 4 : 80);
       carts.add(cart.autoscale(promise("cart", "learn_capacity: false")));
     }
@@ -120,7 +121,6 @@ class WorkloadsTest {
     assertThat(carts.get(1).awaitEvent("Scaled")).matches("Normal \\d -> \\d: .+");
     Await.until(
         "the outcome of a scale in the decision log",
-        ControlPlane.LIMIT,
         () ->
             cluster
                 .askOptimizer("/decisions?group=flooded&limit=1000")
@@ -140,10 +140,7 @@ class WorkloadsTest {
   void aWorkloadOfAnHpaIsRefusedUntilTheHpaIsGone() {
     Workload both = cluster.deployment("both").create(3, 0).awaitReady(3);
     String hpa = both.addHpa("minReplicas: 3, maxReplicas: 9", 1);
-    Await.until(
-        "an evaluation of the HPA",
-        ControlPlane.LIMIT,
-        () -> cluster.api.get(hpa).has("status/conditions"));
+    Await.until("an evaluation of the HPA", () -> cluster.api.get(hpa).has("status/conditions"));
     both.autoscale("static: {numServers: 1}");
 
     assertThat(both.awaitEvent("ConflictingAutoscaler"))
@@ -243,7 +240,7 @@ class WorkloadsTest {
     quiet.awaitCondition("Planned");
     Supplier<Long> decisions =
         () -> cluster.askOptimizer("/decisions?app=quiet").list("decisions").stream().count();
-    Await.until("five plans", ControlPlane.LIMIT, () -> decisions.get() >= 5);
+    Await.until("five plans", () -> decisions.get() >= 5);
 
     assertThat(cluster.plane.audit())
         .filteredOn(
@@ -354,7 +351,7 @@ class WorkloadsTest {
             """)
         .orThrow();
     String geese = "/apis/example.org/v1/namespaces/default/geese";
-    Await.until("the new kind", ControlPlane.LIMIT, () -> cluster.api.has(geese));
+    Await.until("the new kind", () -> cluster.api.has(geese));
     cluster.api.create(
         geese,
         "{apiVersion: example.org/v1, kind: Goose, metadata: {name: goose}, spec: {size: 1}}");

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NomadApiTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final GroupId WEB = new GroupId("shop", "web");
-  private static final Duration LIMIT = Duration.ofSeconds(5);
 
   private final Cluster cluster = new Cluster(Duration.ofMillis(20));
   private final NomadApi api = NomadApi.serve(cluster);
@@ -58,7 +57,7 @@ class NomadApiTest {
         .isEqualTo(200);
 
     assertThat(cluster.desired(WEB)).isEqualTo(5);
-    Await.until("five are running", LIMIT, () -> cluster.running(WEB) == 5);
+    Await.until("five are running", () -> cluster.running(WEB) == 5);
     assertThat(cluster.calls(WEB))
         .singleElement()
         .satisfies(
@@ -96,7 +95,7 @@ class NomadApiTest {
 
     scale("{\"Count\":3,\"Target\":{\"Group\":\"web\"}}");
 
-    JsonNode status = JSON.readTree(blocked.get(5, TimeUnit.SECONDS).body());
+    JsonNode status = JSON.readTree(blocked.get(Await.LIMIT.toSeconds(), TimeUnit.SECONDS).body());
     assertThat(status.at("/TaskGroups/web/Desired").asInt()).isEqualTo(3);
   }
 

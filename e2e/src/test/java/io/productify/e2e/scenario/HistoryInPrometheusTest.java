@@ -52,10 +52,6 @@ class HistoryInPrometheusTest {
                 prometheus.address(),
                 "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
                 "" + SCRAPE_SECONDS,
-                "OPTIMIZER_REQUEST_TIMEOUT_MS",
-                "30000",
-                "OPTIMIZER_PROMETHEUS_TIMEOUT_MS",
-                "20000",
                 "OPTIMIZER_SERVICE_LEVEL",
                 "99.9",
                 "OPTIMIZER_SIGNALS_ERROR_BUDGET",
@@ -209,7 +205,7 @@ class HistoryInPrometheusTest {
                 "--latency-ms=" + latencyMs,
                 "--prometheus=" + prometheus.address()),
             Map.of("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "" + SCRAPE_SECONDS));
-    assertThat(calibrate.awaitExit(Stage.LIMIT)).as(calibrate.log().tail(20)).hasValue(0);
+    assertThat(calibrate.awaitExit()).as(calibrate.log().tail(20)).hasValue(0);
     return calibrate.log().lines();
   }
 }

@@ -47,14 +47,14 @@ class HostSignalTest {
               hosts(stage));
       agent.awaitEvaluation(shop, 0, line -> line.from() == 3);
 
-      Await.until("that the signal is down", Stage.LIMIT, () -> wanted(stage).equals("0"));
+      Await.until("that the signal is down", () -> wanted(stage).equals("0"));
       AtomicInteger checks = new AtomicInteger();
       assertThat(
               agent
                   .log()
                   .await(
                       agent.log().mark(),
-                      Stage.LIMIT,
+                      Await.LIMIT,
                       line -> isCheckOfHosts(line) && checks.incrementAndGet() >= 3))
           .as("three checks of the cluster policy")
           .isPresent();
@@ -62,13 +62,12 @@ class HostSignalTest {
 
       // Rejected comes first: however hot the replicas are, more of them would find no place.
       stage.exporter.rejected(2);
-      Await.until("that the signal is up", Stage.LIMIT, () -> wanted(stage).equals("1"));
+      Await.until("that the signal is up", () -> wanted(stage).equals("1"));
       stage.cpu(3, 99);
-      Await.until("that a machine is ordered", Stage.LIMIT, () -> !machines.orders().isEmpty());
+      Await.until("that a machine is ordered", () -> !machines.orders().isEmpty());
       assertThat(machines.orders()).containsExactly(4);
       Await.until(
           "a shortfall of two replicas",
-          Stage.LIMIT,
           () -> stage.value("pfy_host_capacity_shortfall_replicas{pool=\"default\"}").equals("2"));
       assertThat(stage.cluster.calls(shop)).as("while allocations are rejected").isEmpty();
 

@@ -11,7 +11,6 @@ import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Callers that send what nobody expects, and callers whose token changes, on one optimizer. */
 class HostileCallersTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-  private static final Duration LIMIT_OF_ALL_REQUESTS = Duration.ofMinutes(5);
   private static final String TOKEN = "first-of-all";
   private static final String TOKEN_FILE = "tokens\n2026-01-01 ERROR forged";
   private static final String REQUEST =
@@ -83,7 +80,7 @@ class HostileCallersTest {
     assertThat(status("")).isEqualTo(401);
     scene.write(TOKEN_FILE, TOKEN);
     assertThat(status(TOKEN)).isEqualTo(422);
-    optimizer.process().awaitLine(0, "optimizer.token-file cannot be read", LIMIT);
+    optimizer.process().awaitLine(0, "optimizer.token-file cannot be read");
     assertThat(optimizer.process().log().lines())
         .noneMatch(line -> line.contains("is set: every request"))
         .noneMatch(line -> line.contains("then-this-one") || line.contains(TOKEN));
@@ -93,7 +90,7 @@ class HostileCallersTest {
   void noTextFromOutsideBeginsALineOfTheLog() throws IOException {
     scene.write(TOKEN_FILE, TOKEN + "\nanother");
     assertThat(optimize("\"x\\n2026-01-01 ERROR forged\": 1")).isEqualTo(422);
-    optimizer.process().awaitLine(0, "refused: .*overrides", LIMIT);
+    optimizer.process().awaitLine(0, "refused: .*overrides");
     assertThat(optimizer.process().log().lines())
         .allMatch(line -> LOG_LINE.matcher(line).matches())
         .anyMatch(line -> line.contains("tokens\\n2026-01-01 ERROR forged was read again"));
@@ -125,10 +122,8 @@ class HostileCallersTest {
                 "--generation-database=none",
                 "--no-color"),
             Map.of("SCHEMATHESIS_HOOKS", hooks.toString()));
-    assertThat(requests.awaitExit(LIMIT_OF_ALL_REQUESTS))
-        .as(() -> requests.log().tail(200))
-        .hasValue(0);
-    requests.awaitLine(0, "[1-9]\\d\\d+ passed", LIMIT);
+    assertThat(requests.awaitExit()).as(() -> requests.log().tail(200)).hasValue(0);
+    requests.awaitLine(0, "[1-9]\\d\\d+ passed");
     assertThat(optimizer.process().log().lines())
         .allMatch(line -> LOG_LINE.matcher(line).matches());
     RealParts.ran("schemathesis", RealParts.version(program, "--version"));

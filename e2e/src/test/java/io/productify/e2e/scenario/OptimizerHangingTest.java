@@ -24,7 +24,10 @@ class OptimizerHangingTest {
       // The load needs one replica, and the reactive guard asks for that.
       stage.exporter.load(stuck, 50);
       stage.exporter.load(well, 150);
-      AutoscalerAgent agent = stage.agent(hanging.askedBy(stage.policy(stuck)), stage.policy(well));
+      AutoscalerAgent agent =
+          stage.agent(
+              hanging.askedBy(stage.policy(stuck)).setText("run_deadline", "4.5s"),
+              stage.policy(well));
       agent.awaitEvaluation(stuck, 0, line -> true);
 
       int hangs = agent.log().mark();
@@ -43,7 +46,6 @@ class OptimizerHangingTest {
       // Each evaluation of the first takes more than 4 s; the other is evaluated every second.
       Await.until(
           "twice as many evaluations of the other policy",
-          Stage.LIMIT,
           () -> agent.evaluations(well, 0).size() >= 2 * agent.evaluations(stuck, 0).size());
 
       hanging.plan(9);

@@ -11,7 +11,6 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -54,10 +53,7 @@ class OptimizerRestartTest {
   void theLastKnownAllocationSizesTheFirstReplicaAfterARestart() throws IOException {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "optimizer-restart")) {
       OptimizerService optimizer =
-          OptimizerService.start(
-              scene,
-              TOKEN,
-              Map.of("OPTIMIZER_ONLY_TEST_DATA", "true", "OPTIMIZER_REQUEST_TIMEOUT_MS", "60000"));
+          OptimizerService.start(scene, TOKEN, Map.of("OPTIMIZER_ONLY_TEST_DATA", "true"));
       double fallback = capacity(optimize(optimizer, 0));
       double known = capacity(optimize(optimizer, 3));
       assertThat(known).as("told apart from the fallback").isNotEqualTo(fallback);
@@ -66,10 +62,7 @@ class OptimizerRestartTest {
       JsonNode first = optimize(optimizer, 0);
       assertThat(capacity(first)).isEqualTo(known);
       assertThat(first.at("/desired/0").asInt()).isPositive();
-      Await.until(
-          "that the decisions of both runs are in the log",
-          Duration.ofSeconds(20),
-          () -> logged(optimizer) == 3);
+      Await.until("that the decisions of both runs are in the log", () -> logged(optimizer) == 3);
       JsonNode newest = JSON.readTree(Http.get(optimizer.address() + "/decisions?limit=1", TOKEN));
       assertThat(newest.at("/decisions/0/counts/asked_before").isInt())
           .as("the count that was asked for before the restart is known")

@@ -33,7 +33,6 @@ import picocli.CommandLine;
 
 /** The TLS of the optimizer, as its clients see it. */
 class OptimizerServesTlsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String TOKEN = "of-this-test";
 
   private static Scene scene;
@@ -58,8 +57,6 @@ class OptimizerServesTlsTest {
             Map.of(
                 "OPTIMIZER_ONLY_TEST_DATA",
                 "true",
-                "OPTIMIZER_REQUEST_TIMEOUT_MS",
-                "60000",
                 "OPTIMIZER_TLS_CERT_FILE",
                 file("server.pem", server.certificatePem()),
                 "OPTIMIZER_TLS_KEY_FILE",
@@ -89,11 +86,11 @@ class OptimizerServesTlsTest {
     file("server.pem", server.certificatePem());
     optimizer
         .process()
-        .awaitLine(half, "previous content stays in use.*tls.key-file is not the key", LIMIT);
+        .awaitLine(half, "previous content stays in use.*tls.key-file is not the key");
     assertThat(ready(client.trusting(old))).isEqualTo(200);
 
     file("server.key", server.keyPem());
-    optimizer.process().awaitLine(half, "TLS shows CN=it", LIMIT);
+    optimizer.process().awaitLine(half, "TLS shows CN=it");
     assertThat(ready(client.trusting(server))).isEqualTo(200);
     assertThatThrownBy(() -> ready(client.trusting(old))).isInstanceOf(IOException.class);
     assertThat(optimizer.process().log().lines())
@@ -114,7 +111,6 @@ class OptimizerServesTlsTest {
                 "optimizer_client_key", file("client.key", client.keyPem())));
     Await.until(
         "a fresh plan for the plugin with a certificate",
-        LIMIT,
         () -> ask(known).meta().path("source").asText().equals("fresh"));
   }
 
@@ -153,7 +149,7 @@ class OptimizerServesTlsTest {
     client = stranger;
     stranger = old;
     file("clients.pem", client.certificatePem());
-    optimizer.process().awaitLine(mark, "TLS shows CN=it", LIMIT);
+    optimizer.process().awaitLine(mark, "TLS shows CN=it");
     assertThat(ready(client.trusting(server))).isEqualTo(200);
     assertThatThrownBy(() -> ready(known)).isInstanceOf(IOException.class);
   }
@@ -162,7 +158,7 @@ class OptimizerServesTlsTest {
   private static int ready(SSLContext context) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(optimizer.address() + "/health/ready"))
-            .timeout(LIMIT)
+            .timeout(Await.LIMIT)
             .build();
     HttpClient connection = HttpClient.newBuilder().sslContext(context).build();
     return connection.send(request, BodyHandlers.discarding()).statusCode();

@@ -33,7 +33,6 @@ class OptimizerUnderFireTest {
   private static final String TOKEN = "secret";
   private static final String BEARER = "Authorization: Bearer " + TOKEN + "\r\n";
   private static final int MEGABYTE = 1024 * 1024;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Socket> open = new ArrayList<>();
@@ -91,8 +90,7 @@ class OptimizerUnderFireTest {
   }
 
   private static void assertServes(OptimizerService optimizer) {
-    Await.until(
-        "a plan", LIMIT, () -> plan(optimizer, "diurnal").body().contains("\"fallback\":false"));
+    Await.until("a plan", () -> plan(optimizer, "diurnal").body().contains("\"fallback\":false"));
     assertThat(optimizer.process().isAlive()).isTrue();
   }
 
@@ -138,16 +136,14 @@ class OptimizerUnderFireTest {
       // The first request takes longer than those after it. It counts for as long as its read.
       plan(optimizer, "first");
       List<CompletableFuture<HttpResponse<String>>> underWay = begin(optimizer, 8);
-      Await.until("nine requests under way", LIMIT, () -> nineAreUnderWay(optimizer));
+      Await.until("nine requests under way", () -> nineAreUnderWay(optimizer));
       optimizer.process().signal("TERM");
       Await.until(
-          "that it is not ready",
-          LIMIT,
-          () -> !Http.answers(optimizer.address() + "/health/ready"));
+          "that it is not ready", () -> !Http.answers(optimizer.address() + "/health/ready"));
       for (CompletableFuture<HttpResponse<String>> answer : underWay) {
         assertThat(answer.get(60, SECONDS).body()).contains("\"desired\":[5");
       }
-      assertThat(optimizer.process().awaitExit(LIMIT)).isPresent();
+      assertThat(optimizer.process().awaitExit()).isPresent();
     }
   }
 

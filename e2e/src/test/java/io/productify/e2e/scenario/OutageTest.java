@@ -67,7 +67,7 @@ class OutageTest {
     long countWhenKilled = stage.cluster.desired(shop);
     stage.exporter.load(shop, 50);
     agent.awaitEvaluation(shop, killed, line -> line.meta().contains("source:cached"));
-    Await.until("three evaluations without a plan", Stage.LIMIT, () -> held(killed).size() >= 3);
+    Await.until("three evaluations without a plan", () -> held(killed).size() >= 3);
     assertThat(held(killed))
         .allSatisfy(
             line -> {
@@ -111,13 +111,10 @@ class OutageTest {
     stage.cpu(3, 75);
     Await.until(
         "that replicas are added for the processor",
-        Stage.LIMIT,
         () -> optimize(hot, 3).at("/desired/0").asInt() == 4);
     stage.optimizer.process().close();
     // Its first answer counts, and a late one would not name the cooldown.
-    stage.optimizer.restartWith(
-        Map.of(
-            "OPTIMIZER_REQUEST_TIMEOUT_MS", "25000", "OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "20000"));
+    stage.optimizer.restartWith(Map.of());
 
     JsonNode answer = optimize(hot, 4);
     assertThat(answer.path("desired")).hasSize(1).allMatch(count -> count.asInt() == 4);

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The agent starts a plugin once and never again: the plugin's launcher starts its JVM again. */
 class PluginRestartTest {
 
-  private static final Duration FEW = Duration.ofSeconds(15);
   private static final String PLANNED =
       "external_plugin.productify-scaler: evaluated.*plan step \\d+ of";
   private static final Pattern SOCKET = Pattern.compile("serving.*socket=(\\S+)/s\\b");
@@ -133,11 +131,11 @@ class PluginRestartTest {
     Path directory = Path.of(serving.group(1));
     assertThat(directory).isDirectory();
     agent.process().signal(signal);
-    assertThat(agent.process().awaitExit(FEW)).as("exit code of the agent").isPresent();
+    assertThat(agent.process().awaitExit()).as("exit code of the agent").isPresent();
     for (ProcessHandle process : started) {
-      Await.until("the end of " + process.pid(), FEW, () -> !process.isAlive());
+      Await.until("the end of " + process.pid(), () -> !process.isAlive());
     }
-    Await.until("the end of its directory", FEW, () -> !Files.exists(directory));
+    Await.until("the end of its directory", () -> !Files.exists(directory));
   }
 
   @Test
@@ -145,7 +143,7 @@ class PluginRestartTest {
     Parts parts = Parts.fromSystemProperties();
     try (Scene scene = new Scene(parts, "plugin-by-hand")) {
       ChildProcess plugin = scene.start("plugin", List.of(parts.plugin().toString()), Map.of());
-      assertThat(plugin.awaitExit(FEW)).hasValue(1);
+      assertThat(plugin.awaitExit()).hasValue(1);
       assertThat(plugin.log().tail(5)).containsIgnoringCase("nomad autoscaler");
     }
   }

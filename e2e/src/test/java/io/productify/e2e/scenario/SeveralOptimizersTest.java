@@ -19,7 +19,6 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 /** Three optimizers behind HAProxy as shipped, with one PostgreSQL, asked by the real plugin. */
 class SeveralOptimizersTest {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String TOKEN = "hush-several";
 
   /** 3.5 times the capacity of one replica. */
@@ -94,13 +92,11 @@ class SeveralOptimizersTest {
       CompletableFuture<Void> load =
           started(
               () -> {
-                Await.until(
-                    "the end of the load", LIMIT.multipliedBy(3), () -> asked(plugin, ended));
+                Await.until("the end of the load", () -> asked(plugin, ended));
                 return null;
               });
       Await.until(
           "that each busy group got its replica, and each steady one a plan",
-          LIMIT,
           () ->
               busy.stream().allMatch(group -> group.running == 4)
                   && steady.stream().allMatch(group -> group.planned() > 0));
@@ -117,7 +113,6 @@ class SeveralOptimizersTest {
       all.forEach(group -> group.answers.clear());
       Await.until(
           "that all are planned without it",
-          LIMIT,
           () -> all.stream().allMatch(group -> group.planned() >= 3));
       ended.set(true);
       load.join();
@@ -154,7 +149,6 @@ class SeveralOptimizersTest {
       exporter.load(id, STEADY_LOAD);
     }
     Map<String, String> settings = new HashMap<>(PostgresqlServer.start(scene).settings());
-    settings.put("OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "3000");
     PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", exporter.port());
     List<CompletableFuture<OptimizerService>> starting =
         Stream.generate(

@@ -121,7 +121,7 @@ class ShippedPoliciesTest {
   void anIdleGroupGoesToZeroStaysThereAndComesBackForAWaitingRequest() {
     stage.awaitCount(reports, count -> count == 0);
     int idle = agent.log().mark();
-    Await.until("three evaluations at zero", Stage.LIMIT, () -> evaluationsAtZero(idle) >= 3);
+    Await.until("three evaluations at zero", () -> evaluationsAtZero(idle) >= 3);
     assertThat(stage.cluster.desired(reports)).isZero();
 
     stage.exporter.pending(reports, 1);

@@ -39,12 +39,7 @@ import java.util.stream.Stream;
  */
 final class Stage implements AutoCloseable {
 
-  static final Duration LIMIT = Duration.ofSeconds(60);
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  /** On a busy machine a first answer may be late; the plugin waits for 4.5 s. */
-  private static final Map<String, String> UNHURRIED =
-      Map.of("OPTIMIZER_REQUEST_TIMEOUT_MS", "4000", "OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "3000");
 
   /** Started by the first scenario that shares it, and ended with this JVM. */
   private static Optional<Stage> common = Optional.empty();
@@ -72,8 +67,7 @@ final class Stage implements AutoCloseable {
       cluster.onRunning(exporter::replicas);
       nomad = scene.own(NomadApi.serve(cluster));
       prometheus = PrometheusServer.start(scene, "prometheus", exporter.port());
-      Map<String, String> all = new TreeMap<>(UNHURRIED);
-      all.putAll(settings);
+      Map<String, String> all = new TreeMap<>(settings);
       all.put("OPTIMIZER_NOMAD_ADDRESS", nomad.address());
       optimizer = OptimizerService.reading(scene, token, prometheus, all);
       prometheus.scrape(optimizer.port());
@@ -121,6 +115,7 @@ final class Stage implements AutoCloseable {
   HclText policy(GroupId group) {
     return policy("predictive.hcl", "shop", group)
         .setText("cooldown_on_scale_up", "2s")
+        .setText("run_deadline", "60s")
         .set("service_level", "0")
         .replace("[1m]", "[4s]");
   }
@@ -182,7 +177,7 @@ final class Stage implements AutoCloseable {
     exporter.cpu(allocations, percent);
     String use =
         "100 * max(nomad_client_allocs_cpu_total_ticks) / max(nomad_client_allocs_cpu_allocated)";
-    Await.until("the processor use in Prometheus", LIMIT, () -> value(use).equals("" + percent));
+    Await.until("the processor use in Prometheus", () -> value(use).equals("" + percent));
   }
 
   /** What Prometheus answers to a query; empty if it has nothing. */
@@ -203,12 +198,12 @@ final class Stage implements AutoCloseable {
   /** Waits until the cluster is called like that. */
   ScaleCall awaitCall(GroupId group, Predicate<ScaleCall> wanted) {
     return cluster
-        .awaitCall(group, LIMIT, wanted)
+        .awaitCall(group, Await.LIMIT, wanted)
         .orElseThrow(
             () ->
                 new AssertionError(
                     "the cluster was not called like that for %s within %d s, only %s"
-                        .formatted(group, LIMIT.toSeconds(), cluster.calls(group))));
+                        .formatted(group, Await.LIMIT.toSeconds(), cluster.calls(group))));
   }
 
   /** No program may show a token, however loud its log. */

@@ -92,7 +92,6 @@ class TokensStayHiddenTest {
       stage.scene.write("token", RENEWED);
       Await.until(
           "the renewed token at the optimizer",
-          Stage.LIMIT,
           () -> planning.authorizations().contains("Bearer " + RENEWED));
       agent.pluginJvm().destroyForcibly();
       agent.awaitLine(rotated, "the plugin's JVM ended with exit code 137");

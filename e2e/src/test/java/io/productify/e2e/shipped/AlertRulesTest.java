@@ -9,7 +9,6 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +28,6 @@ class AlertRulesTest {
   private static final String RUNBOOK = "docs/runbook.md";
   private static final Pattern SECTION = Pattern.compile("(?m)^## (Productify\\w+)$");
   private static final Pattern TESTED = Pattern.compile("alertname: (\\w+)\\n\\s+exp_alerts:\\n");
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private final Parts parts = Parts.fromSystemProperties();
 
@@ -41,7 +39,7 @@ class AlertRulesTest {
       ChildProcess promtool =
           scene.start("promtool", List.of("promtool", command, "rules", file), Map.of());
 
-      assertThat(promtool.awaitExit(LIMIT)).as(promtool.log().tail(30)).hasValue(0);
+      assertThat(promtool.awaitExit()).as(promtool.log().tail(30)).hasValue(0);
     }
   }
 

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,7 +31,6 @@ class CompositionTest {
   private static final Pattern COPIED_FROM_BUILD =
       Pattern.compile("(?m)^COPY --from=build .*?/src/(\\S+?)/? ");
   private static final String BUNDLE = "strategy-plugin/target/bundle";
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Pattern KEY = Pattern.compile("optimizer\\.[a-z.-]+[a-z]");
   private static final Pattern VARIABLE = Pattern.compile("\\bOPTIMIZER_[A-Z_]+");
 
@@ -52,11 +50,11 @@ class CompositionTest {
     List<String> command = List.of(parts.composeReader().toString(), file);
     try (Scene scene = new Scene(parts, "composition")) {
       ChildProcess loaded = scene.start("compose", command, Map.of("OPTIMIZER_TOKEN", "secret"));
-      assertThat(loaded.awaitExit(LIMIT)).as(loaded.log().tail(5)).hasValue(0);
+      assertThat(loaded.awaitExit()).as(loaded.log().tail(5)).hasValue(0);
 
       ChildProcess refused = scene.start("compose", command, Map.of("OPTIMIZER_TOKEN", ""));
-      assertThat(refused.awaitExit(LIMIT)).hasValue(1);
-      refused.awaitLine(0, "OPTIMIZER_TOKEN", LIMIT);
+      assertThat(refused.awaitExit()).hasValue(1);
+      refused.awaitLine(0, "OPTIMIZER_TOKEN");
     }
   }
 
@@ -93,7 +91,7 @@ class CompositionTest {
           scene.start(
               "check", List.of("bash", "-c", script.replace("127.0.0.1/8080", there)), Map.of());
 
-      assertThat(shell.awaitExit(LIMIT)).as(script).hasValue(0);
+      assertThat(shell.awaitExit()).as(script).hasValue(0);
       assertThat(text("deploy/optimizer.Dockerfile")).contains("HTTP/1.0\\\\r\\\\nHost: localhost");
     }
   }
@@ -248,7 +246,7 @@ class CompositionTest {
       ChildProcess promtool =
           scene.start("promtool", List.of("promtool", "check", "config", file), Map.of());
 
-      assertThat(promtool.awaitExit(LIMIT)).as(promtool.log().tail(5)).hasValue(0);
+      assertThat(promtool.awaitExit()).as(promtool.log().tail(5)).hasValue(0);
     }
   }
 
@@ -285,10 +283,10 @@ class CompositionTest {
               List.of(parts.agent().toString(), "agent", "-config", file),
               Map.of("OPTIMIZER_TOKEN", "any-token"));
 
-      agent.awaitLine(0, "successfully launched.*plugin_name=productify-scaler", LIMIT);
+      agent.awaitLine(0, "successfully launched.*plugin_name=productify-scaler");
       assertThat(agent.log().lines()).noneMatch(line -> line.contains("odd configuration"));
       agent.awaitReady(
-          "its plugin showed metrics", LIMIT, () -> Http.answers("http://" + metrics + "/metrics"));
+          "its plugin showed metrics", () -> Http.answers("http://" + metrics + "/metrics"));
     }
   }
 }

@@ -21,7 +21,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.Test;
  */
 class DashboardTest {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String TOKEN = "secret";
   private static final Pattern METRIC = Pattern.compile("\\b(pfy_[a-z_]+|up)\\b");
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Za-z_]+)");
@@ -70,12 +68,11 @@ class DashboardTest {
               .as(query)
               .isEqualTo("success");
         } else {
-          Await.until("an answer to " + query, LIMIT, () -> !result(prometheus, query).isEmpty());
+          Await.until("an answer to " + query, () -> !result(prometheus, query).isEmpty());
         }
       }
       Await.until(
           "a plan that max holds back",
-          LIMIT,
           () ->
               !result(
                       prometheus,
@@ -92,10 +89,7 @@ class DashboardTest {
   /** Runs the plugin with a plan that max limits, so that both programs have metrics. */
   private PrometheusServer scrapingBoth(Scene scene) {
     OptimizerService optimizer =
-        OptimizerService.start(
-            scene,
-            TOKEN,
-            Map.of("OPTIMIZER_ONLY_TEST_DATA", "true", "OPTIMIZER_REQUEST_TIMEOUT_MS", "60000"));
+        OptimizerService.start(scene, TOKEN, Map.of("OPTIMIZER_ONLY_TEST_DATA", "true"));
     int metrics = FreePorts.next();
     PluginProcess plugin =
         scene.startPlugin(

@@ -8,7 +8,6 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The commands that the documentation shows, run as a reader would run them. */
 class DocumentedCommandsTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Parts PARTS = Parts.fromSystemProperties();
 
   private static Scene scene;
@@ -32,11 +30,7 @@ class DocumentedCommandsTest {
   static void start() {
     scene = new Scene(PARTS, "documented-commands");
     // On a busy machine a first answer may be late, and a late answer holds the count.
-    optimizer =
-        OptimizerService.start(
-            scene,
-            "secret",
-            Map.of("OPTIMIZER_ONLY_TEST_DATA", "true", "OPTIMIZER_REQUEST_TIMEOUT_MS", "60000"));
+    optimizer = OptimizerService.start(scene, "secret", Map.of("OPTIMIZER_ONLY_TEST_DATA", "true"));
   }
 
   @AfterAll
@@ -56,7 +50,7 @@ class DocumentedCommandsTest {
                 "OPTIMIZER_DECISIONS_URL", optimizer.decisions(),
                 // Long calculations are faster with all of the JVM's compilers.
                 "OPTIMIZER_JAVA_OPTS", ""));
-    assertThat(shell.awaitExit(LIMIT)).as(shell.log().tail(20)).hasValue(0);
+    assertThat(shell.awaitExit()).as(shell.log().tail(20)).hasValue(0);
     return shell.log().tail(40);
   }
 
@@ -104,7 +98,7 @@ class DocumentedCommandsTest {
   })
   void theCommandLineExplainsItself(String arguments, int exitCode, String says) {
     ChildProcess command = optimizer(arguments, Map.of());
-    assertThat(command.awaitExit(LIMIT)).hasValue(exitCode);
+    assertThat(command.awaitExit()).hasValue(exitCode);
     assertThat(command.log().lines()).anyMatch(line -> line.contains(says));
   }
 
@@ -121,7 +115,7 @@ class DocumentedCommandsTest {
   })
   void aBadValueStopsTheStartWithTheNameOfItsKey(String variable, String value, String key) {
     ChildProcess stopped = optimizer("", Map.of(variable, value, "QUARKUS_HTTP_PORT", "0"));
-    assertThat(stopped.awaitExit(LIMIT)).hasValue(1);
+    assertThat(stopped.awaitExit()).hasValue(1);
     assertThat(stopped.log().lines())
         .filteredOn(line -> line.startsWith("optimizer: cannot start: "))
         .singleElement()

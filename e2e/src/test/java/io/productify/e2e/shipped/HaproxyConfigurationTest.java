@@ -6,15 +6,12 @@ import io.productify.e2e.parts.Haproxy;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The shipped load balancer's configuration, by HAProxy's own check. */
 class HaproxyConfigurationTest {
-
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final Parts parts = Parts.fromSystemProperties();
 
@@ -25,7 +22,7 @@ class HaproxyConfigurationTest {
               "haproxy",
               List.of("haproxy", "-c", "-f", Haproxy.configuration(parts).toString()),
               environment);
-      assertThat(check.awaitExit(LIMIT)).as(check.log().tail(30)).hasValue(exitCode);
+      assertThat(check.awaitExit()).as(check.log().tail(30)).hasValue(exitCode);
       return check.log().tail(30);
     }
   }

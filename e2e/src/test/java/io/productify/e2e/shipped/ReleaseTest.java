@@ -10,7 +10,6 @@ import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -26,9 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * It needs root, and a build with {@code -Pbundle,sbom}.
  */
 @Tag("sbom")
-@Tag("alone")
+@Tag("release")
 class ReleaseTest {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Parts PARTS = Parts.fromSystemProperties();
   private static final Path HOME = PARTS.home();
   private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n# shell: (\\S+)\n(.*?)```");
@@ -64,7 +62,7 @@ class ReleaseTest {
 
   private static List<String> run(int exitCode, List<String> command) {
     ChildProcess process = scene.start("command", command, Map.of());
-    assertThat(process.awaitExit(LIMIT)).as(process.log().tail(70)).hasValue(exitCode);
+    assertThat(process.awaitExit()).as(process.log().tail(70)).hasValue(exitCode);
     return process.log().lines();
   }
 

@@ -10,7 +10,6 @@ import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
@@ -35,7 +34,7 @@ class SwarmFilesTest {
 
   private void run(Map<String, String> environment, String... command) {
     ChildProcess process = scene.start("command", List.of(command), environment);
-    assertThat(process.awaitExit(Duration.ofMinutes(1))).as(process.log().tail(10)).hasValue(0);
+    assertThat(process.awaitExit()).as(process.log().tail(10)).hasValue(0);
   }
 
   @Test

@@ -7,14 +7,12 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** actionlint checks the workflow of the public CI. */
 class WorkflowTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final Parts parts = Parts.fromSystemProperties();
 
@@ -23,7 +21,7 @@ class WorkflowTest {
       String file = scene.write("ci.yml", workflow).toString();
       ChildProcess linter =
           scene.start("actionlint", List.of(parts.workflowLinter().toString(), file), Map.of());
-      assertThat(linter.awaitExit(LIMIT)).as(linter.log().tail(30)).hasValue(exitCode);
+      assertThat(linter.awaitExit()).as(linter.log().tail(30)).hasValue(exitCode);
       return linter.log().tail(30);
     }
   }

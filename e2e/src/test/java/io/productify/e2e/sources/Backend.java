@@ -12,7 +12,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -63,7 +62,7 @@ final class Backend {
           .write(
               ("GET /abort HTTP/1.1\r\nHost: 127.0.0.1:" + proxy.port() + "\r\n\r\n")
                   .getBytes(StandardCharsets.US_ASCII));
-      Await.until("the request at the server", Duration.ofMinutes(2), () -> toAbort.get() > before);
+      Await.until("the request at the server", () -> toAbort.get() > before);
     }
   }
 }

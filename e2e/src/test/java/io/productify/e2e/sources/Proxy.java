@@ -3,7 +3,6 @@ package io.productify.e2e.sources;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.FreePorts;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -113,7 +112,7 @@ record Proxy(String load, int port, int metricsPort) {
     String home = scene.directory().toString();
     scene
         .start(name, command, Map.of("XDG_DATA_HOME", home, "XDG_CONFIG_HOME", home))
-        .awaitReady("passed a request on", Duration.ofSeconds(60), () -> Http.answers(address()));
+        .awaitReady("passed a request on", () -> Http.answers(address()));
     return this;
   }
 

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ class RealProgramsTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TOKEN = "sources";
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int STEP_SECONDS = 5;
   private static final int REQUESTS = 300;
 
@@ -58,11 +56,7 @@ class RealProgramsTest {
                   "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
                   "" + STEP_SECONDS,
                   "OPTIMIZER_ENGINE",
-                  "proportional",
-                  "OPTIMIZER_PROMETHEUS_TIMEOUT_MS",
-                  "10000",
-                  "OPTIMIZER_REQUEST_TIMEOUT_MS",
-                  "25000"));
+                  "proportional"));
       // The optimizer is itself a service with Micrometer's series.
       prometheus.scrape(optimizer.port());
       Map<Load, String> addresses = new HashMap<>();
@@ -72,10 +66,10 @@ class RealProgramsTest {
           new Load(optimizer, "micrometer:demo", "uri=/models"), optimizer.address() + "/models");
       Http.get(optimizer.address() + "/models", TOKEN);
       // The scrape interval is detected at the first plan, and then not for a minute.
-      Await.until("twelve scrapes of the newest series", LIMIT, () -> hasScrapes(prometheus, 12));
+      Await.until("twelve scrapes of the newest series", () -> hasScrapes(prometheus, 12));
 
       for (Load load : addresses.keySet()) {
-        Await.until("a rate of " + load.name(), LIMIT, () -> !load.rates().isEmpty());
+        Await.until("a rate of " + load.name(), () -> !load.rates().isEmpty());
       }
       assertThat(
               JSON.readTree(Http.get(optimizer.address() + "/loads", TOKEN))
@@ -88,7 +82,7 @@ class RealProgramsTest {
         }
       }
       for (Load load : addresses.keySet()) {
-        Await.until("the end of the requests to " + load.name(), LIMIT, load::hasEnded);
+        Await.until("the end of the requests to " + load.name(), load::hasEnded);
         // Prometheus extrapolates a rate to the ends of its span. Counted retries would add 50 % or
         // more.
         assertThat(load.requests()).as(load.name()).isBetween(0.75 * REQUESTS, 1.35 * REQUESTS);
@@ -136,7 +130,7 @@ class RealProgramsTest {
         proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
     for (Load load : loads) {
       Await.until(
-          "a promise for " + load.name(), LIMIT, () -> load.promise().path("measured").asBoolean());
+          "a promise for " + load.name(), () -> load.promise().path("measured").asBoolean());
     }
     List<CompletableFuture<Integer>> timeouts =
         proxies.stream().map(proxy -> Backend.get(proxy, "timeout")).toList();
@@ -152,12 +146,10 @@ class RealProgramsTest {
     }
     assertThat(timeouts).map(CompletableFuture::join).containsOnly(504);
     // One plan then reads all of them, with no request near the ends of its span.
-    Await.until(
-        "three steps after the last answers", LIMIT, () -> haveRested(prometheus, proxies.size()));
+    Await.until("three steps after the last answers", () -> haveRested(prometheus, proxies.size()));
     for (Load load : loads) {
       Await.until(
           "the bad requests of " + load.name(),
-          LIMIT,
           () -> load.promise().path("served").asDouble(100) < 100);
       JsonNode page =
           JSON.readTree(

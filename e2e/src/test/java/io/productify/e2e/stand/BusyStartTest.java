@@ -53,7 +53,6 @@ abstract class BusyStartTest {
     // Only replicas whose CPU and memory are measured and low get as far as this condition.
     Await.until(
         "idle replicas after their warm-up",
-        Visitors.LIMIT,
         () -> reasons().stream().anyMatch(reason -> reason.contains("at the lowest count")));
 
     assertThat(value(PEAK_PERCENT)).as("CPU at the start").isGreaterThan(95);
@@ -62,7 +61,7 @@ abstract class BusyStartTest {
     assertThat(job.count()).isEqualTo(2);
 
     stand.nomad().command("job", "stop", "-detach", "reports-jvm");
-    Await.until("the series that mark a stopped task", Visitors.LIMIT, () -> value(STOPPED) == 2);
+    Await.until("the series that mark a stopped task", () -> value(STOPPED) == 2);
   }
 
   @Test
@@ -70,7 +69,7 @@ abstract class BusyStartTest {
     String cores =
         "count(nomad_client_host_cpu_idle{cpu!='',node_id!='',node_pool='default',node_status='ready',node_scheduling_eligibility='eligible'})";
 
-    Await.until("the cores of the node", Visitors.LIMIT, () -> value(cores) > 0);
+    Await.until("the cores of the node", () -> value(cores) > 0);
   }
 
   private List<String> reasons() {

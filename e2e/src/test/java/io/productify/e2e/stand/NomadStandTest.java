@@ -1,6 +1,5 @@
 package io.productify.e2e.stand;
 
-import static io.productify.e2e.stand.Visitors.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -61,8 +60,7 @@ class NomadStandTest {
     Map<String, String> settings =
         Map.of(
             "OPTIMIZER_TRAINING_WINDOW_MINUTES", "5",
-            "OPTIMIZER_TREE_HISTORY_POINTS", "0",
-            "OPTIMIZER_PROMETHEUS_TIMEOUT_MS", "3000");
+            "OPTIMIZER_TREE_HISTORY_POINTS", "0");
     stand = new NomadStand(SCENE, STEP, settings);
   }
 
@@ -71,9 +69,7 @@ class NomadStandTest {
     List<ProcessHandle> started = ProcessHandle.current().descendants().toList();
     SCENE.close();
     Await.until(
-        "the end of all processes",
-        LIMIT,
-        () -> started.stream().noneMatch(ProcessHandle::isAlive));
+        "the end of all processes", () -> started.stream().noneMatch(ProcessHandle::isAlive));
   }
 
   @Nested
@@ -88,7 +84,7 @@ class NomadStandTest {
   }
 
   private static void awaitReplicas(Job job, int atLeast) {
-    Await.until(atLeast + " replicas", LIMIT, () -> job.running() >= atLeast);
+    Await.until(atLeast + " replicas", () -> job.running() >= atLeast);
   }
 
   private static List<JsonNode> applications(String load) {
@@ -150,7 +146,6 @@ class NomadStandTest {
     stand.awaitAnswer(job);
     Await.until(
         "a measured promise",
-        LIMIT,
         () ->
             applications(load).stream()
                 .anyMatch(row -> row.at("/service_level/measured").asBoolean()));
@@ -163,7 +158,6 @@ class NomadStandTest {
 
     Await.until(
         "a plan after the last request",
-        LIMIT,
         () -> reasonOf("queue@nomad").matches("(no forecast.*planned for )?0\\.000 requests/s.*"));
     double bad =
         100.0 * answers.stream().filter(answer -> !answer.isServed()).count() / answers.size();
@@ -206,7 +200,7 @@ class NomadStandTest {
     // The guard makes the agent itself ask Prometheus.
     Job job = run("search", POLICIES.promise("traefik:search@nomad"), POLICIES.guard("search"));
     try (Visitors visitors = new Visitors(stand, job, QUIET)) {
-      Await.until("a plan", LIMIT, () -> !applications("traefik:search@nomad").isEmpty());
+      Await.until("a plan", () -> !applications("traefik:search@nomad").isEmpty());
       stand.prometheus().kill();
       List<Answer> meanwhile;
       try {
@@ -233,13 +227,12 @@ class NomadStandTest {
     Replica replica = new Replica(REPLICA.queue(), STEP, Duration.ofSeconds(15), 100);
     Job job = stand.run(JobFile.of("ledger", 7, replica, upToSeven.of(check)));
     try (Visitors visitors = new Visitors(stand, job, BUSY)) {
-      Await.until("a plan for seven measured replicas", LIMIT, () -> isSteadyAtSeven(job));
+      Await.until("a plan for seven measured replicas", () -> isSteadyAtSeven(job));
       visitors.awaitAllServed();
 
       Instant lostAt = Instant.now();
       stand.loseScrapes(job, 5);
-      Await.until(
-          "the doubt", LIMIT, () -> reasonOf("ledger").contains("2 of 7 replicas are measured"));
+      Await.until("the doubt", () -> reasonOf("ledger").contains("2 of 7 replicas are measured"));
       visitors.awaitAnswers(Instant.now());
 
       assertThat(visitors.since(lostAt)).isNotEmpty().allMatch(Answer::isServed);
@@ -264,12 +257,11 @@ class NomadStandTest {
     Replica large = new Replica(REPLICA.queue(), STEP, REPLICA.minHealthyTime(), 4000);
     Job staging = stand.run(namesake("staging", 1, large));
     Job production = stand.run(namesake("default", 5, REPLICA));
-    Await.until(
-        "both deployments", LIMIT, () -> !staging.isDeploying() && !production.isDeploying());
+    Await.until("both deployments", () -> !staging.isDeploying() && !production.isDeploying());
     // Traefik knows only the default namespace.
     try (Visitors visitors = new Visitors(stand, production, BUSY)) {
-      Await.until("headroom for production", LIMIT, () -> production.running() > 5);
-      Await.until("plans for both", LIMIT, () -> applications("micrometer:billing").size() == 2);
+      Await.until("headroom for production", () -> production.running() > 5);
+      Await.until("plans for both", () -> applications("micrometer:billing").size() == 2);
       // It was idle before the first visitor, and may have shrunk.
       visitors.awaitAllServed();
       assertThat(visitors.awaitAnswers(Instant.now())).isNotEmpty().allMatch(Answer::isServed);
@@ -317,7 +309,7 @@ class NomadStandTest {
     // With its headroom, this load asks for a second replica.
     try (Visitors visitors = new Visitors(stand, job, 8)) {
       job.endDeployment();
-      Await.until("the opening", LIMIT, () -> !visitors.since(opening).isEmpty());
+      Await.until("the opening", () -> !visitors.since(opening).isEmpty());
       visitors.rate(BUSY);
       assertThat(visitors.awaitAnswers(opening)).isNotEmpty().allMatch(Answer::isServed);
     }
@@ -350,11 +342,11 @@ class NomadStandTest {
     Replica replica = new Replica(REPLICA.queue(), STEP, Duration.ofSeconds(15), 100);
     Job job = stand.run(JobFile.of("news", 6, replica, scaling));
     try (Visitors visitors = new Visitors(stand, job, BUSY)) {
-      Await.until("a plan", LIMIT, () -> !applications("traefik:news@nomad").isEmpty());
+      Await.until("a plan", () -> !applications("traefik:news@nomad").isEmpty());
       visitors.awaitAllServed();
 
       stand.run(JobFile.of("news", 1, replica, scaling));
-      Await.until("an order after the reset", LIMIT, () -> orderFromOne(job).isPresent());
+      Await.until("an order after the reset", () -> orderFromOne(job).isPresent());
       assertThat(orderFromOne(job).orElseThrow().to()).isEqualTo(6);
       awaitReplicas(job, 6);
       visitors.awaitAllServed();

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 /** The users of a job: evenly spaced requests, at a rate that a test changes. */
 final class Visitors implements AutoCloseable {
-  static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** Longer than the queues of the tests can hide an overload. */
   private static final int SERVED_SECONDS = 10;
@@ -39,7 +38,7 @@ final class Visitors implements AutoCloseable {
   /** Waits for the answers to the requests of ten seconds from a time on, and returns them. */
   List<Answer> awaitAnswers(Instant from) {
     Instant to = from.plusSeconds(SERVED_SECONDS);
-    Await.until("an answer after " + to, LIMIT, () -> !since(to).isEmpty());
+    Await.until("an answer after " + to, () -> !since(to).isEmpty());
     return since(from).stream().filter(answer -> answer.isBetween(from, to)).toList();
   }
 
@@ -49,7 +48,6 @@ final class Visitors implements AutoCloseable {
     int wanted = SERVED_SECONDS * requestsPerSecond;
     Await.until(
         wanted + " served requests in a row",
-        LIMIT,
         () -> {
           List<Answer> answers = since(from);
           return answers.size() >= wanted

@@ -62,7 +62,7 @@ class CadvisorTest {
         scene.start(
             "cadvisor", List.of("unshare", "--net", "--mount", "sh", "-c", alone), Map.of());
 
-    assertThat(run.awaitExit(Swarm.LIMIT)).as(run.log().tail(10)).hasValue(0);
+    assertThat(run.awaitExit()).as(run.log().tail(10)).hasValue(0);
     assertThat(run.log().tail(5)).contains("containerd was called");
   }
 }

@@ -54,7 +54,6 @@ final class Daemon {
     List<Json> rows = new ArrayList<>();
     Await.until(
         "a row of " + service,
-        Swarm.LIMIT,
         () -> {
           ChildProcess current = process;
           current
@@ -113,7 +112,7 @@ final class Daemon {
       URI url =
           URI.create(swarm.daemon() + path + (path.contains("?") ? "&" : "?") + "secret=" + SECRET);
       var answer =
-          io.productify.client.Http.post(url, Map.of(), Json.of(body).toString(), Swarm.LIMIT);
+          io.productify.client.Http.post(url, Map.of(), Json.of(body).toString(), Await.LIMIT);
       assertThat(answer.status()).isEqualTo(200);
       return answer.body();
     } catch (IOException e) {
@@ -124,7 +123,7 @@ final class Daemon {
   /** Runs another command of swarmctl, and returns its output. */
   String run(int exitCode, String arguments) {
     ChildProcess command = swarm.start(optimizer, arguments);
-    assertThat(command.awaitExit(Swarm.LIMIT)).as(command.log().tail(30)).hasValue(exitCode);
+    assertThat(command.awaitExit()).as(command.log().tail(30)).hasValue(exitCode);
     return command.log().tail(100);
   }
 }

@@ -212,7 +212,7 @@ class NodesTest {
                 swarm.daemon(),
                 "HOOK_SECRET",
                 Daemon.SECRET));
-    assertThat(unit.awaitExit(Swarm.LIMIT)).as(unit.log().tail(5)).hasValue(0);
+    assertThat(unit.awaitExit()).as(unit.log().tail(5)).hasValue(0);
   }
 
   /** Traefik polls every 15 s, as it does by default, and so does swarmctl wait by default. */
@@ -230,7 +230,7 @@ class NodesTest {
     swarm.awaitRunning("edge", 1);
     swarm.docker("node update --label-add edge=true node1");
     String url = "http://" + swarm.address(1);
-    Await.until("an answer through Traefik", Swarm.LIMIT, () -> Http.answers(url));
+    Await.until("an answer through Traefik", () -> Http.answers(url));
 
     List<Integer> statuses = new ArrayList<>();
     synchronized (MOVING) {
@@ -238,7 +238,7 @@ class NodesTest {
       while (drain.awaitExit(Duration.ofMillis(200)).isEmpty()) {
         statuses.add(status(url));
       }
-      assertThat(drain.awaitExit(Swarm.LIMIT)).as(drain.log().tail(5)).hasValue(0);
+      assertThat(drain.awaitExit()).as(drain.log().tail(5)).hasValue(0);
     }
     // The last change reaches Traefik with its next refresh.
     Instant refreshed = Instant.now().plusSeconds(17);
@@ -263,7 +263,7 @@ class NodesTest {
         SCENE.start(
             "cadvisor", List.of("unshare", "--net", "--mount", "sh", "-c", alone), Map.of());
 
-    assertThat(cadvisor.awaitExit(Swarm.LIMIT)).hasValue(1);
+    assertThat(cadvisor.awaitExit()).hasValue(1);
     assertThat(cadvisor.log().tail(1)).contains("check -docker and -containerd");
   }
 
@@ -279,9 +279,9 @@ class NodesTest {
 
   private static void killAmidADrainOf(String node) {
     new Thread(new FutureTask<>(() -> preTerminate(node))).start();
-    Await.until("additional replicas", Swarm.LIMIT, () -> swarm.service("six").replicas() == 8);
+    Await.until("additional replicas", () -> swarm.service("six").replicas() == 8);
     daemon.restart();
-    daemon.process.awaitLine(0, "an abandoned move was", Swarm.LIMIT);
+    daemon.process.awaitLine(0, "an abandoned move was");
   }
 
   @Test

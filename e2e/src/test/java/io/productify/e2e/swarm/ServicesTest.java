@@ -65,9 +65,7 @@ class ServicesTest {
                 "OPTIMIZER_DAY_SECONDS",
                 "" + DAY_SECONDS,
                 "OPTIMIZER_TRAINING_WINDOW_MINUTES",
-                "5",
-                "OPTIMIZER_REQUEST_TIMEOUT_MS",
-                "4000"));
+                "5"));
     new YAMLMapper()
             .readTree(SCENE.parts().home().resolve("deploy/swarm/swarmctl.yml").toFile())
             .at("/services/optimizer/environment")
@@ -165,7 +163,7 @@ class ServicesTest {
         .filteredOn(row -> row.number("signals/average_cpu") > 20)
         .extracting(Json::toString)
         .satisfies(rows -> assertThat(Set.copyOf(rows)).hasSizeLessThanOrEqualTo(3));
-    daemon.process.awaitLine(0, "busy: 1 -> [23]: .*(cpu|throttle)", Swarm.LIMIT);
+    daemon.process.awaitLine(0, "busy: 1 -> [23]: .*(cpu|throttle)");
     assertThat(
             daemon
                 .awaitDecision("busy", decision -> decision.text("outcome/result").equals("done"))
@@ -237,7 +235,7 @@ class ServicesTest {
       int mark = daemon.process.log().mark();
       deploy(2);
       // The first decision after the update restores it: any other would adopt the count of 1.
-      daemon.process.awaitLine(mark, "stack_web: 1 -> 6: .*a deploy reset the count", Swarm.LIMIT);
+      daemon.process.awaitLine(mark, "stack_web: 1 -> 6: .*a deploy reset the count");
       daemon.settle("stack_web", 6);
     }
     swarm.docker("service rm stack_web");
@@ -353,7 +351,7 @@ class ServicesTest {
     boolean ahead = false;
     for (int second = NIGHT_SECONDS; !ahead && second < 8 * DAY_SECONDS; second++) {
       long due = start + Duration.ofSeconds(second - NIGHT_SECONDS).toNanos();
-      Await.until("the next second", Swarm.LIMIT, () -> System.nanoTime() >= due);
+      Await.until("the next second", () -> System.nanoTime() >= due);
       counts.add(Census.processes("daily"));
       // Fewer ran at night, and all run now that the load begins.
       ahead =
@@ -373,7 +371,7 @@ class ServicesTest {
   @ResourceLock("daemon")
   void nothingFallsAndTheLoopGoesOnWhileItsPartsFail() {
     swarm.create("kept", "+enable=true +min_replicas=3");
-    daemon.process.awaitLine(0, "kept: 1 -> 3", Swarm.LIMIT);
+    daemon.process.awaitLine(0, "kept: 1 -> 3");
     daemon.process.kill();
     update("--label-rm swarmctl.min_replicas --replicas 1 kept");
     daemon.restart();
@@ -382,13 +380,13 @@ class ServicesTest {
     daemon.optimizer.process().signal("STOP");
     try {
       update("--label-add swarmctl.max_replicas=2 kept");
-      daemon.process.awaitLine(0, "not scaled: the optimizer", Swarm.LIMIT);
+      daemon.process.awaitLine(0, "not scaled: the optimizer");
       assertThat(swarm.service("kept").replicas()).isEqualTo(3);
       socket.hangs = true;
     } finally {
       daemon.optimizer.process().signal("CONT");
     }
-    daemon.process.awaitLine(0, "all counts stay: Docker .* does not answer", Swarm.LIMIT);
+    daemon.process.awaitLine(0, "all counts stay: Docker .* does not answer");
     assertThat(swarm.service("kept").replicas()).isEqualTo(3);
 
     socket.hangs = false;

@@ -25,7 +25,7 @@ class WorkQueueTest {
           });
 
   private void awaitRun() throws InterruptedException {
-    assertThat(begun.tryAcquire(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(begun.tryAcquire(5, TimeUnit.MINUTES)).isTrue();
   }
 
   @Test

@@ -11,6 +11,7 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.Main;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
@@ -38,8 +39,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestProfile(DecisionsHttpTest.OnRecordedWindows.class)
 class DecisionsHttpTest {
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
   /** Recorded load, a SQLite file and a shadow engine. */
   public static final class OnRecordedWindows implements QuarkusTestProfile {
     @Override
@@ -49,7 +48,6 @@ class DecisionsHttpTest {
         return Map.of(
             "optimizer.token", "right",
             "optimizer.only-test-data", "true",
-            "optimizer.request-timeout-ms", "60000",
             "optimizer.shadow.engines", "proportional",
             "optimizer.decisions.url", "jdbc:sqlite:" + folder.resolve("log.db"));
       } catch (IOException e) {
@@ -86,7 +84,7 @@ class DecisionsHttpTest {
   }
 
   private static JsonPath awaited(String query, int decisions) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     while (true) {
       JsonPath json = get(query).statusCode(200).extract().jsonPath();
       if (json.getList("decisions").size() == decisions

@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -40,7 +41,6 @@ class DriftScenarioTest {
           "optimizer.token", "right",
           "optimizer.training-window-minutes", "60",
           // A busy machine must not cause a timeout.
-          "optimizer.request-timeout-ms", "60000",
           "optimizer.decisions.url", "jdbc:sqlite:" + emptyFolder().resolve("log.db"));
     }
 
@@ -58,7 +58,6 @@ class DriftScenarioTest {
     }
   }
 
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final int SHIFT = 30;
   private static final int END = 95;
   private static final int SETTLED = 30;
@@ -97,7 +96,7 @@ class DriftScenarioTest {
 
   /** Returns the drift scores of the decision log, oldest first, once it has as many. */
   private static List<Double> logged(int decisions) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     List<Map<String, Object>> rows = List.of();
     while (rows.size() < decisions) {
       assertThat(System.nanoTime()).as("the decisions are written").isLessThan(deadline);

@@ -6,13 +6,13 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.startsWith;
 
+import io.productify.optimizer.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,6 @@ class EngineRoutesTest {
           "optimizer.token", "right",
           "optimizer.only-test-data", "true",
           // A busy machine must not cause a timeout.
-          "optimizer.request-timeout-ms", "60000",
           "optimizer.canary.engine", "exact",
           "optimizer.canary.percent", "12.5",
           "optimizer.canary.always", "tried",
@@ -37,8 +36,6 @@ class EngineRoutesTest {
           "optimizer.shadow.engines", "proportional, reactive");
     }
   }
-
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   @Test
   void theExplanationNamesTheEngineAndTheRoute() {
@@ -133,9 +130,9 @@ class EngineRoutesTest {
         Pattern.compile(
             "pfy_shadow_desired_replicas\\{app=\"shadowed\",engine=\"%s\",group=\"web\"} %s"
                 .formatted(engine, count));
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     while (!shown.matcher(metrics()).find()) {
-      assertThat(System.nanoTime()).as("a minute is over").isLessThan(deadline);
+      assertThat(System.nanoTime()).as("within the limit").isLessThan(deadline);
     }
     assertThat(
             counter("pfy_shadow_plans_total{engine=\"%s\",outcome=\"planned\"}".formatted(engine)))

@@ -2,6 +2,7 @@ package io.productify.optimizer.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostileRequestsTest {
 
-  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int PATIENCE_MILLIS = (int) Await.LIMIT.toMillis();
   private static final String TOKEN = "Authorization: Bearer right\r\n";
   private static final String JSON = "Content-Type: application/json\r\n";
   private static Optional<CompletableFuture<Boolean>> slowBody = Optional.empty();

@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
@@ -78,7 +79,9 @@ class MetricNamesTest {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    assertThat(promtool.waitFor(60, TimeUnit.SECONDS)).as("promtool ends").isTrue();
+    assertThat(promtool.waitFor(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
+        .as("promtool ends")
+        .isTrue();
     // Exit code 3 means that promtool read everything and has remarks.
     assertThat(promtool.exitValue()).as(Files.readString(output)).isIn(0, 3);
     return Files.readAllLines(output, StandardCharsets.UTF_8);

@@ -62,7 +62,6 @@ class MetricsFaultsTest {
           "optimizer.token", "right",
           "optimizer.prometheus-url", "http://127.0.0.1:" + SERVER.port(),
           "optimizer.prometheus-timeout-ms", "5000",
-          "optimizer.request-timeout-ms", "20000",
           "optimizer.training-window-minutes", "30",
           "optimizer.full-refresh-seconds", "0");
     }

@@ -32,8 +32,7 @@ class NamedLoadHttpTest {
   public static final class Patient implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
-      return Map.of(
-          "optimizer.prometheus-timeout-ms", "30000", "optimizer.request-timeout-ms", "60000");
+      return Map.of();
     }
   }
 

@@ -24,8 +24,6 @@ class ObserveModeHttpTest {
           "right",
           "optimizer.only-test-data",
           "true",
-          "optimizer.request-timeout-ms",
-          "60000",
           "optimizer.mode",
           "observe");
     }

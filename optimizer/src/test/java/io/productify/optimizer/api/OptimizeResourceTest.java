@@ -67,7 +67,6 @@ class OptimizeResourceTest {
       return Map.of(
           "optimizer.token", "right",
           "optimizer.token-previous", "rotated",
-          "optimizer.request-timeout-ms", "30000",
           "optimizer.only-test-data", "true",
           "optimizer.prometheus-url", "http://127.0.0.1:1",
           "optimizer.nomad.address", "http://127.0.0.1:1");

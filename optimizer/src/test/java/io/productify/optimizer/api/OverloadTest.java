@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.api.PlanAsk.Told;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.quarkus.test.common.WithTestResource;
@@ -39,10 +40,7 @@ class OverloadTest {
   public static final class ThreePlaces implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
-      return Map.of(
-          "optimizer.max-queued-requests", "" + PLACES,
-          "optimizer.request-timeout-ms", "30000",
-          "optimizer.prometheus-timeout-ms", "29000");
+      return Map.of("optimizer.max-queued-requests", "" + PLACES);
     }
   }
 
@@ -167,7 +165,7 @@ class OverloadTest {
 
   private static HttpResponse<String> get(CompletableFuture<HttpResponse<String>> answer)
       throws Exception {
-    return answer.get(60, TimeUnit.SECONDS);
+    return answer.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static void assertPlanned(HttpResponse<String> response) {

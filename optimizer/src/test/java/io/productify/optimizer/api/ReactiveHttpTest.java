@@ -15,6 +15,7 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.api.PlanAsk.Told;
 import io.productify.optimizer.metrics.Signal;
 import io.quarkus.test.common.WithTestResource;
@@ -45,17 +46,12 @@ class ReactiveHttpTest {
     public Map<String, String> getConfigOverrides() {
       try {
         Path folder = Files.createTempDirectory(Path.of("target"), "reactive-http");
-        return Map.of(
-            "optimizer.prometheus-timeout-ms", "30000",
-            "optimizer.request-timeout-ms", "60000",
-            "optimizer.decisions.url", "jdbc:sqlite:" + folder.resolve("log.db"));
+        return Map.of("optimizer.decisions.url", "jdbc:sqlite:" + folder.resolve("log.db"));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
     }
   }
-
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   @BeforeEach
   void aSteadyLoadThatTwoReplicasServeAndNoSignals() {
@@ -160,7 +156,7 @@ class ReactiveHttpTest {
 
   /** The decision log is written in the background. */
   private static JsonPath logged(String app) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     while (true) {
       JsonPath json = read("/decisions?app=" + app).statusCode(200).extract().jsonPath();
       if (!json.getList("decisions").isEmpty()) {

@@ -15,6 +15,7 @@ import static org.hamcrest.Matchers.notNullValue;
 import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Series;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
@@ -24,15 +25,12 @@ import io.restassured.response.ValidatableResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** {@code GET /serving} shows the plans that are served. */
 @QuarkusTest
 @TestProfile(EngineRoutesTest.WithCanaryAndShadow.class)
 class ServingResourceTest {
-
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   @Test
   void showsTheLastPlanAndWhatItIsMadeOf() {
@@ -133,9 +131,9 @@ class ServingResourceTest {
   @Test
   void showsWhatAShadowMadeOfIt() {
     JsonPath answer = optimize("serving", "shadowed", "");
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     while (serving("/serving/shadowed").extract().jsonPath().getList("shadows").size() < 2) {
-      assertThat(System.nanoTime()).as("a minute is over").isLessThan(deadline);
+      assertThat(System.nanoTime()).as("within the limit").isLessThan(deadline);
     }
     serving("/serving/shadowed")
         .body("shadows.engine", contains("proportional", "reactive"))

@@ -12,6 +12,7 @@ import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.extension.ResponseDefinitionTransformerV2;
 import com.github.tomakehurst.wiremock.http.ResponseDefinition;
 import com.github.tomakehurst.wiremock.stubbing.ServeEvent;
+import io.productify.optimizer.Await;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
     void awaitHeld(String... apps) throws InterruptedException {
       Set<String> missing = new HashSet<>(List.of(apps));
       while (!missing.isEmpty()) {
-        String url = held.poll(30, TimeUnit.SECONDS);
+        String url = held.poll(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
         assertThat(url).as("a blocked read of %s", missing).isNotNull();
         missing.removeIf(url::contains);
       }
@@ -78,7 +79,9 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
       if (latch.getCount() > 0 && url.contains("pfy_total_requests") && !url.contains("[300s]")) {
         held.add(url);
         try {
-          assertThat(latch.await(60, TimeUnit.SECONDS)).as("opened again").isTrue();
+          assertThat(latch.await(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
+              .as("opened again")
+              .isTrue();
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
         }

@@ -3,6 +3,7 @@ package io.productify.optimizer.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Proportional;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(Await.LIMIT_SECONDS)
 class ShadowThreadsTest {
 
   private static ShadowThreads threads(String... shadows) {

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.engine.policy.Limits;
@@ -96,7 +97,10 @@ class PlanningDispatcherTest {
     long twoMinutesAgo = System.nanoTime() - 120_000_000_000L;
     PlanningDispatcher dispatcher = dispatcher(10, LONG_ENOUGH_MILLIS);
     Decision answer =
-        dispatcher.answer(request(5), twoMinutesAgo).toCompletableFuture().get(50, SECONDS);
+        dispatcher
+            .answer(request(5), twoMinutesAgo)
+            .toCompletableFuture()
+            .get(Await.LIMIT_SECONDS, SECONDS);
     assertThat(answer.desired()).containsExactly(5, 5, 5, 5);
     assertThat(answer.fallback()).isTrue();
   }

@@ -2,6 +2,7 @@ package io.productify.optimizer.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Engine.Need;
 import io.productify.optimizer.engine.FakeEngine;
@@ -48,7 +49,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shadow engines through the dispatcher: what they do shows nowhere but at the listener. */
-@Timeout(60)
+@Timeout(Await.LIMIT_SECONDS)
 class ShadowsTest {
 
   private static final Limits ONE_TO_A_HUNDRED = new Limits(1, 100);

@@ -15,7 +15,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 final class UnknownKeys {
 
   /** The launcher reads the first; plugin and swarmctl, which may share a file, the second. */
-  private static final Set<String> OF_OTHERS = Set.of("OPTIMIZER_JAVA_OPTS", "OPTIMIZER_URL");
+  private static final Set<String> OF_OTHERS =
+      Set.of("OPTIMIZER_JAVA_OPTS", "OPTIMIZER_URL", "OPTIMIZER_TIMEOUT");
 
   private static final Set<String> OF_THE_SERVER = Set.of("quarkus.http.port", "quarkus.http.host");
 

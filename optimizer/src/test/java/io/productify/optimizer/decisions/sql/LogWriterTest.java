@@ -3,6 +3,7 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.decisions.LogUnavailableException;
 import io.productify.optimizer.metrics.Allocation;
@@ -45,7 +46,7 @@ class LogWriterTest {
       for (int n = 0; n < 2 * LogWriter.BATCH + 1; n++) {
         writer.add(Writers.made(n));
       }
-      Awaited.until("all are written", () -> writer.status().written() == 2 * LogWriter.BATCH + 1);
+      Await.until("all are written", () -> writer.status().written() == 2 * LogWriter.BATCH + 1);
       assertThat(writer.status().isUp()).isTrue();
       assertThat(writer.depth()).isZero();
       assertThat(lost(writer)).isZero();
@@ -111,7 +112,7 @@ class LogWriterTest {
       assertThat(writer.status().isUp()).isFalse();
       assertThat(writer.awaitRestored(Duration.ofMillis(1))).isFalse();
       Files.delete(inTheWay);
-      Awaited.until("those within the bound are written", () -> writer.status().written() == 10);
+      Await.until("those within the bound are written", () -> writer.status().written() == 10);
       assertThat(writer.depth()).isZero();
       assertThat(writer.status().isUp()).isTrue();
     }
@@ -132,7 +133,7 @@ class LogWriterTest {
       assertThat(writer.status().isUp()).isFalse();
       assertThat(Files.readAllBytes(file)).isEqualTo(before);
       Files.move(file, folder.resolve("log/damaged.db"));
-      Awaited.until("a new file is begun", () -> writer.status().written() == 1);
+      Await.until("a new file is begun", () -> writer.status().written() == 1);
     }
   }
 
@@ -161,11 +162,11 @@ class LogWriterTest {
       for (int n = 0; n < 4000; n++) {
         writer.add(Writers.made(n));
       }
-      Awaited.until("the file is full", () -> wasUp(writer) && !writer.status().isUp());
+      Await.until("the file is full", () -> wasUp(writer) && !writer.status().isUp());
       long before = writer.status().written();
       assertThat(before).isLessThan(4000);
       makeRoom();
-      Awaited.until("it goes on", () -> writer.status().written() > before);
+      Await.until("it goes on", () -> writer.status().written() > before);
       assertThat(writer.status().dropped(WriterStatus.Drop.REFUSED)).isZero();
     }
   }
@@ -224,10 +225,10 @@ class LogWriterTest {
         LogWriter busy = Writers.writer(place(), 10)) {
       start(idle);
       idle.add(Writers.made(0));
-      Awaited.until("the first has written", () -> idle.status().written() == 1);
+      Await.until("the first has written", () -> idle.status().written() == 1);
       start(busy);
       busy.add(Writers.made(1));
-      Awaited.until("the second has written", () -> busy.status().written() == 1);
+      Await.until("the second has written", () -> busy.status().written() == 1);
       assertThat(busy.status().isUp()).isTrue();
     }
   }
@@ -244,7 +245,7 @@ class LogWriterTest {
       }
       start(writer);
       assertThat(writer.awaitRestored(Duration.ofSeconds(20))).isTrue();
-      Awaited.until("the first two are gone", () -> Writers.written(place()) == 2);
+      Await.until("the first two are gone", () -> Writers.written(place()) == 2);
     }
     SqlDecisionLog log = new SqlDecisionLog(place());
     assertThat(log.decision(Decisions.id(1))).isEmpty();

@@ -1,5 +1,6 @@
 package io.productify.optimizer.decisions.sql;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -81,7 +82,7 @@ final class RealPostgresql {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
+    if (!process.waitFor(Await.LIMIT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
       process.destroyForcibly();
       throw new IOException(program + " failed: " + Files.readString(output));
     }

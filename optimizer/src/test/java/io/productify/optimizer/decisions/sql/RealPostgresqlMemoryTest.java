@@ -2,6 +2,7 @@ package io.productify.optimizer.decisions.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
@@ -62,7 +63,7 @@ class RealPostgresqlMemoryTest {
 
   /** Fails after ten seconds, in case the store hangs. */
   private static <T> T ended(CompletionStage<T> stage) throws Exception {
-    return stage.toCompletableFuture().get(10, TimeUnit.SECONDS);
+    return stage.toCompletableFuture().get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   private static StateRecord.Acted acted(ScalingTarget target) {
@@ -76,12 +77,12 @@ class RealPostgresqlMemoryTest {
     try (Instance one = new Instance();
         Instance next = new Instance()) {
       one.writer.remember(acted(shop), Instant.now());
-      Awaited.until("the change is kept", () -> one.writer.written(acted(shop).key()).isDone());
+      Await.until("the change is kept", () -> one.writer.written(acted(shop).key()).isDone());
 
       // The first connection may take longer than a request waits.
-      Awaited.until("the next is told", () -> recalled(next, shop));
+      Await.until("the next is told", () -> recalled(next, shop));
       assertThat(next.told).containsOnly(acted(shop));
-      Awaited.until("the first has asked", () -> recalled(one, shop));
+      Await.until("the first has asked", () -> recalled(one, shop));
       assertThat(one.told).as("its own change is no news to it").isEmpty();
     }
   }
@@ -93,7 +94,7 @@ class RealPostgresqlMemoryTest {
     try (Instance one = new Instance();
         Connection other = postgresql.database().openForWriting();
         Statement statement = other.createStatement()) {
-      Awaited.until("the store is asked", () -> recalled(one, known));
+      Await.until("the store is asked", () -> recalled(one, known));
       other.setAutoCommit(false);
       statement.execute("lock table last_known in access exclusive mode");
 
@@ -103,7 +104,7 @@ class RealPostgresqlMemoryTest {
       assertThat(ended(one.memory.flush(unknown))).isNull();
 
       other.rollback();
-      Awaited.until("the store is asked again", () -> recalled(one, unknown));
+      Await.until("the store is asked again", () -> recalled(one, unknown));
     }
   }
 

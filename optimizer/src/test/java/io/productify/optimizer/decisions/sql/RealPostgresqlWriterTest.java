@@ -3,6 +3,7 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.decisions.LogUnavailableException;
 import io.productify.optimizer.planning.DecisionSummary;
@@ -51,14 +52,14 @@ class RealPostgresqlWriterTest {
     try (LogWriter writer = Writers.writer(postgresql.database(), 1000)) {
       writer.start(facts -> {});
       writer.add(Writers.made(0));
-      Awaited.until("the first row is written", () -> writer.status().written() == 1);
+      Await.until("the first row is written", () -> writer.status().written() == 1);
       postgresql.kill();
       for (int n = 1; n < 600; n++) {
         writer.add(Writers.made(n));
       }
-      Awaited.until("the store is seen to be down", () -> !writer.status().isUp());
+      Await.until("the store is seen to be down", () -> !writer.status().isUp());
       postgresql.start();
-      Awaited.until("all are written", () -> writer.status().written() == 600);
+      Await.until("all are written", () -> writer.status().written() == 600);
       assertThat(writer.status().isUp()).isTrue();
     }
     assertThat(Writers.written(postgresql.database())).isEqualTo(600);
@@ -72,7 +73,7 @@ class RealPostgresqlWriterTest {
       writer.add(Writers.made(0));
       assertThat(writer.awaitRestored(Duration.ofMillis(300))).isFalse();
       postgresql.start();
-      Awaited.until("the row is written", () -> writer.status().written() == 1);
+      Await.until("the row is written", () -> writer.status().written() == 1);
     }
   }
 
@@ -98,7 +99,7 @@ class RealPostgresqlWriterTest {
       writer.add(Writers.made(0));
       writer.add(withReason("a \u0000 inside"));
       writer.add(Writers.made(2));
-      Awaited.until("the other two are written", () -> writer.status().written() == 2);
+      Await.until("the other two are written", () -> writer.status().written() == 2);
       assertThat(writer.status().dropped(WriterStatus.Drop.REFUSED)).isEqualTo(1);
       assertThat(writer.status().isUp()).isTrue();
     }
@@ -135,15 +136,15 @@ class RealPostgresqlWriterTest {
       try (LogWriter writer = Writers.writer(asWriter, 10)) {
         writer.start(facts -> {});
         writer.add(Writers.made(0));
-        Awaited.until("the first row is written", () -> writer.status().written() == 1);
+        Await.until("the first row is written", () -> writer.status().written() == 1);
 
         statement.execute("alter role writer password 'after'");
         statement.execute(
             "select pg_terminate_backend(pid) from pg_stat_activity where usename = 'writer'");
         writer.add(Writers.made(1));
-        Awaited.until("the old password is refused", () -> !writer.status().isUp());
+        Await.until("the old password is refused", () -> !writer.status().isUp());
         password.set("after");
-        Awaited.until("the second row is written", () -> writer.status().written() == 2);
+        Await.until("the second row is written", () -> writer.status().written() == 2);
       }
       statement.execute("drop owned by writer cascade");
       statement.execute("drop role writer");

@@ -6,6 +6,7 @@ import static io.productify.optimizer.forecast.accuracy.Judged.forecast;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
@@ -135,7 +136,7 @@ class AccuracyTrackerTest {
         }
         start.countDown();
         for (Future<?> one : running) {
-          one.get(10, TimeUnit.SECONDS);
+          one.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
         }
       }
     } finally {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.Loads;
@@ -318,13 +319,14 @@ class FitCacheTest {
                 waiting.complete(Thread.currentThread());
                 return cache.fitFor(of("web", "shop"));
               });
-      Thread second = waiting.get(10, SECONDS);
+      Thread second = waiting.get(Await.LIMIT_SECONDS, SECONDS);
       while (second.getState() != Thread.State.BLOCKED) {
         Thread.onSpinWait();
       }
       assertThat(cache.fitFor(of("web", "blog")).target().app()).isEqualTo("blog");
       released.countDown();
-      assertThat(shared.get(10, SECONDS)).isSameAs(first.get(10, SECONDS));
+      assertThat(shared.get(Await.LIMIT_SECONDS, SECONDS))
+          .isSameAs(first.get(Await.LIMIT_SECONDS, SECONDS));
       assertThat(heard.words).containsExactly("fitted first", "fitted first", "reused");
     } finally {
       released.countDown();
@@ -334,7 +336,7 @@ class FitCacheTest {
 
   private static void await(CountDownLatch latch) {
     try {
-      assertThat(latch.await(10, SECONDS)).isTrue();
+      assertThat(latch.await(Await.LIMIT_SECONDS, SECONDS)).isTrue();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

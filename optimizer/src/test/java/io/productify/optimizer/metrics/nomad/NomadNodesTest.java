@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.MappingBuilder;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.http.Connection;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
 class NomadNodesTest {
 
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private static final String READY =
       """
@@ -90,9 +89,9 @@ class NomadNodesTest {
   }
 
   private static void await(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("within half a minute").isLessThan(deadline);
+      assertThat(System.nanoTime()).as("within the limit").isLessThan(deadline);
       Thread.onSpinWait();
     }
   }

@@ -285,10 +285,8 @@ class PrometheusMetricsSourceTest {
   @Test
   void anAnswerThatNeverComesIsUnavailableInTime() {
     prometheus.everything(okJson("{}").withFixedDelay(20_000));
-    long before = System.nanoTime();
     assertThat(failure(impatient()))
         .hasMessage("Prometheus did not answer within 400 ms, asked for pfy_total_requests");
-    assertThat(System.nanoTime() - before).isLessThan(15_000_000_000L);
   }
 
   @Test

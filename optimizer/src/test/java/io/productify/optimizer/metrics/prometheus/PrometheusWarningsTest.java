@@ -5,6 +5,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -190,7 +191,7 @@ class PrometheusWarningsTest {
                         .formatted(result))));
     try (PrometheusMetricsSource source = source()) {
       source.history(task("web", "server"), new TimeGrid(0, 300, 3)).toCompletableFuture().join();
-      assertThat(heard.poll(60, TimeUnit.SECONDS))
+      assertThat(heard.poll(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
           .startsWith("shop seems to be scraped twice")
           .endsWith("optimizer.label-matchers=job!=web-copy");
     }

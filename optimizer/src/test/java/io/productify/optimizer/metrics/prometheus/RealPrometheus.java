@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -13,8 +14,6 @@ import java.util.function.Supplier;
 
 /** A process of Prometheus or of another store, under a path prefix. */
 public final class RealPrometheus implements AutoCloseable {
-
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
   private static final String TOOL = "/usr/bin/promtool";
 
@@ -71,7 +70,7 @@ public final class RealPrometheus implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
-    if (!tool.waitFor(120, TimeUnit.SECONDS) || tool.exitValue() != 0) {
+    if (!tool.waitFor(Await.LIMIT_SECONDS, TimeUnit.SECONDS) || tool.exitValue() != 0) {
       tool.destroyForcibly();
       throw new AssertionError("promtool made no blocks: " + Files.readString(log));
     }
@@ -120,7 +119,7 @@ public final class RealPrometheus implements AutoCloseable {
 
   /** Asks again and again until the condition holds; fails after three minutes. */
   public static void await(String what, Supplier<Boolean> condition) throws InterruptedException {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + Await.LIMIT.toNanos();
     while (!condition.get()) {
       if (System.nanoTime() > deadline) {
         throw new AssertionError("within three minutes it did not happen that " + what);
@@ -137,7 +136,7 @@ public final class RealPrometheus implements AutoCloseable {
   public void close() {
     process.destroy();
     try {
-      if (!process.waitFor(20, TimeUnit.SECONDS)) {
+      if (!process.waitFor(Await.LIMIT_SECONDS, TimeUnit.SECONDS)) {
         process.destroyForcibly();
       }
     } catch (InterruptedException e) {
