@@ -1,25 +1,25 @@
 # The optimizer: docker build -f deploy/optimizer.Dockerfile -t productify/optimizer:0.1.0 .
 #
 # Works with a read-only root file system. Two directories must be writable:
-#   /tmp    The native libraries of the solver and SQLite are unpacked here (about 75 MB) and loaded,
-#           so a tmpfs must allow exec.
+#   /tmp    The web server copies the console's files here. Each start removes the old copies.
 #   /data   The decision log. Mount a volume here that outlives the container.
 #
 # deploy/check-images tests the image this way.
 
-FROM maven:3.9.9-eclipse-temurin-17 AS build
+FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl optimizer package -DskipTests
 
-# An image with glibc, because the solver's library does not support musl.
-FROM eclipse-temurin:17.0.15_6-jre-jammy
+# An image with glibc, because the solver's library does not support musl. The tag follows
+# the updates of Java 17: build with --pull.
+FROM eclipse-temurin:17-jre-jammy
 RUN groupadd --gid 10001 optimizer \
  && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin optimizer \
  && install -d -o optimizer -g optimizer /data
 COPY --from=build /src/optimizer/target/quarkus-app /opt/optimizer
 # The class archive only works with the same Java and at the same path, so it is made here.
-RUN /opt/optimizer/make-archive
+RUN /opt/optimizer/make-archive --native
 USER 10001:10001
 WORKDIR /opt/optimizer
 ENV QUARKUS_HTTP_HOST=0.0.0.0 \

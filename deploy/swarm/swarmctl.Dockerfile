@@ -2,12 +2,12 @@
 #
 # Works with a read-only root file system and without capabilities. It runs as root, who owns Docker's socket.
 
-FROM maven:3.9.9-eclipse-temurin-17 AS build
+FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl swarm -am package -DskipTests
 
-FROM eclipse-temurin:17.0.15_6-jre-jammy
+FROM eclipse-temurin:17-jre-jammy
 COPY --from=build /src/swarm/target/dist /opt/swarmctl
 RUN ln -s /opt/swarmctl/swarmctl /usr/local/bin/swarmctl
 EXPOSE 8889
