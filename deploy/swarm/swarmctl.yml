@@ -47,6 +47,7 @@ services:
           pending_idle_seconds: 900
         templates:
           eager: {scale_up_cpu_avg: 50, scale_down_cpu: 20, cooldown_after_up: 30}
+      OPTIMIZER_PLATFORM: swarm
       OPTIMIZER_POLICY_FILE: /data/policy.yml
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
       OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090

@@ -5,6 +5,7 @@ import * as capacity from './capacity.js';
 import * as chart from './chart.js';
 import * as decisions from './decisions.js';
 import { bar, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds } from './format.js';
+import * as observation from './observation.js';
 import * as whatIf from './what-if.js';
 import * as words from './words.js';
 
@@ -25,6 +26,7 @@ export function show(newest) {
   render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
     ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);
   render('answers', words.answers(page).map(figure));
+  render('observation', observation.card(page));
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);

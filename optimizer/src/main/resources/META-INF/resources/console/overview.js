@@ -28,23 +28,22 @@ export async function read() {
 const offered = (found, place) => html`<details id="load-${place}" ${place === 0 ? 'open' : ''}>
   <summary><code>${found.load}</code> ${found.load_matchers && html`<code>${found.load_matchers}</code>`}
     <span class="quiet">${number(found.requests_per_second)} requests/s${found.scrape_interval_seconds ? `, scraped every ${found.scrape_interval_seconds} s` : ''}</span></summary>
-  <pre tabindex="0">${found.policy}</pre></details>`;
+  <pre tabindex="0">${found.configuration}</pre></details>`;
 
-function loadsOf({ problem, found, loads }) {
+function loadsOf({ problem, found, loads, instruction }) {
   if (problem) {
     return html`<p class="bad">The search for loads failed: ${problem.message}. Check <code>OPTIMIZER_PROMETHEUS_URL</code>, or run <code>optimizer doctor</code>.</p>`;
   }
   if (found === 0) {
     return html`<p>No load was found in Prometheus. Let it scrape your proxy or service, and send a request. <code>optimizer doctor</code> lists the sources that are known.</p>`;
   }
-  return html`<p>Prometheus has ${counted(found, 'load')}${found > loads.length ? `; these are the ${loads.length} highest` : ''}. Paste the block of one into the group
-    that serves it. The application appears here after the agent’s next evaluation.</p>${loads.map(offered)}`;
+  return html`<p>Prometheus has ${counted(found, 'load')}${found > loads.length ? `; these are the ${loads.length} highest` : ''}. Choose one. ${instruction} it.
+    The application appears here with its first plan.</p>${loads.map(offered)}`;
 }
 
 /** The page while there is no application: the loads that a policy could name. */
 export const nothingYet = (newest) => html`<h1>No application has asked for a plan yet.</h1>${loadsOf(newest)}
-  <p>On Docker Swarm, give a service the labels <code>swarmctl.enable=true</code> and <code>swarmctl.load</code>.
-    On Kubernetes, name the load in a <code>ProductifyAutoscaler</code>.</p>`;
+  <p class="quiet"><code>OPTIMIZER_PLATFORM</code> chooses between Nomad’s policy, Swarm’s labels and the resource for Kubernetes.</p>`;
 
 export function listen(refresh) {
   let typing;

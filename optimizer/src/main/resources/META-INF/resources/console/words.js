@@ -19,7 +19,7 @@ export function badge(status) {
 
 /** Each trouble: its few words in the list, its cause, the action, and how to take it. */
 export const TROUBLE = {
-  at_max: ['at its maximum', 'the load needs more than the maximum', 'Raise the maximum', 'Change it in the policy and its strategy block, or in the labels.'],
+  at_max: ['at its maximum', 'the load needs more than the maximum', 'Raise the maximum', 'Change it in the policy and its strategy block, in the labels, or as maxReplicas.'],
   no_room: ['cluster is full', 'the cluster has no room for more', 'Add a node', 'The waiting replicas then start by themselves.'],
   overloaded: ['load above capacity', 'the load is above their capacity', 'Watch', 'If no replicas come, the reason below names the limit.'],
   crash_loop: ['replicas crash', 'replicas fail when they start', 'Read their log', 'More replicas would fail too, so none are added.'],

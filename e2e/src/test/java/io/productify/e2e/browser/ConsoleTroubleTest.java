@@ -37,6 +37,7 @@ class ConsoleTroubleTest {
     browser.picture("nothing-yet");
     manyApplicationsComeInPages();
     namesAreNeverMarkup();
+    anObservedApplicationHasBothCountsAndTheirHours();
     aStoppedAgentIsNoticed();
     theOptimizerGoesAndComesBackWithoutItsPrometheus();
   }
@@ -82,6 +83,24 @@ class ConsoleTroubleTest {
     browser.find("#decisions summary").click();
     browser.awaitText("#decisions", MARKUP);
     assertThat(browser.all("main img, main script")).isEmpty();
+  }
+
+  private void anObservedApplicationHasBothCountsAndTheirHours() {
+    ObjectNode request = ConsoleStage.request("web", "diurnal", 2).put("observe", true);
+    request
+        .putObject("observation")
+        .put("since", "2026-01-12T12:00:00Z")
+        .put("replica_hours", 200)
+        .put("recommended_replica_hours", 150);
+    stage.clock.advance(ConsoleStage.STEP);
+
+    int recommended = stage.ask(request).path("recommended").asInt(-1);
+
+    browser.reload();
+    browser.awaitText("#observation", "Jan 2026");
+    assertThat(browser.text("#observation"))
+        .containsSubsequence("2", "" + recommended, "200", "150", "25", "fewer");
+    browser.picture("observed");
   }
 
   private void aStoppedAgentIsNoticed() {

@@ -12,6 +12,7 @@ import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.serving.ApplicationView;
+import io.productify.optimizer.serving.PlanProjection;
 import io.productify.optimizer.serving.ServingState;
 import io.productify.optimizer.serving.Timeline;
 import java.time.Duration;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param measuredAt time of the newest sample of the load; null if there was none
  * @param reason the reason of the newest answer, or of the failure after it
  * @param observing whether plans are only recorded
+ * @param recommended the count that it would run now; missing unless it observes, and has a plan
+ * @param observation missing unless the caller has sent one
  * @param startupSeconds time from starting a replica until it serves; null if every request failed
  * @param startupLearned whether that time was learned
  * @param capacity missing unless it is learned
@@ -51,6 +54,8 @@ public record ApplicationBody(
     @Nullable String measuredAt,
     String reason,
     boolean observing,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer recommended,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ObservationBody observation,
     @Nullable Integer startupSeconds,
     boolean startupLearned,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
@@ -119,13 +124,20 @@ public record ApplicationBody(
   static ApplicationBody of(ServingState state, Instant now) {
     Optional<ApplicationView> view = state.view();
     double promised = state.slo().map(SloStatus::serviceLevel).orElse(100.0);
+    boolean observing = state.newest().method().mode() == Mode.OBSERVE;
     return new ApplicationBody(
         now.toString(),
         ApplicationSummary.of(state, now, DAY),
         state.answer().map(last -> last.stamp().now().toString()).orElse(null),
         view.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
         state.newest().reason(),
-        state.newest().method().mode() == Mode.OBSERVE,
+        observing,
+        state
+            .projection(now)
+            .filter(any -> observing)
+            .map(PlanProjection::recommended)
+            .orElse(null),
+        view.flatMap(told -> told.reported().observation()).map(ObservationBody::of).orElse(null),
         view.map(ApplicationView::startupSeconds).orElse(null),
         view.filter(ApplicationView::startupLearned).isPresent(),
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),

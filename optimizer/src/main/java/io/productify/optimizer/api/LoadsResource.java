@@ -24,21 +24,27 @@ import org.jspecify.annotations.Nullable;
 @SecurityRequirement(name = "bearer")
 public final class LoadsResource {
 
-  private static final int MOST_LISTED = 100;
+  private static final int MAX_LISTED = 100;
 
   private final FoundLoad.Finder finder;
   private final Clock clock;
+  private final Platform platform;
   private CompletableFuture<List<FoundLoad>> search = CompletableFuture.completedFuture(List.of());
 
-  LoadsResource(FoundLoad.Finder finder, Clock clock) {
+  LoadsResource(FoundLoad.Finder finder, Clock clock, Platform platform) {
     this.finder = finder;
     this.clock = clock;
+    this.platform = platform;
   }
 
   /** The answer to {@code GET /loads}. */
   public record LoadsResponse(
       @Schema(description = "Number of loads, also of those that are not listed.") int found,
-      @Schema(description = "The 100 highest loads.") List<FoundLoadBody> loads) {}
+      @Schema(description = "The 100 highest loads.") List<FoundLoadBody> loads,
+      @Schema(
+              description =
+                  "What to do with a configuration. The name of its load ends the sentence.")
+          String instruction) {}
 
   /** A load that Prometheus has. */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -47,15 +53,18 @@ public final class LoadsResource {
       @Schema(description = "Empty unless another load has the same name.") String loadMatchers,
       double requestsPerSecond,
       @Nullable Integer scrapeIntervalSeconds,
-      @Schema(description = "The block to paste into a group of a Nomad job.") String policy) {
+      @Schema(description = "The block to paste into a group of a Nomad job.") String policy,
+      @Schema(description = "The policy, labels or resource, by optimizer.platform.")
+          String configuration) {
 
-    static FoundLoadBody of(FoundLoad found) {
+    static FoundLoadBody of(FoundLoad found, Platform platform) {
       return new FoundLoadBody(
           found.load().text(),
           LabelMatcher.text(found.matchers()),
           found.requestsPerSecond(),
           found.scrapeIntervalSeconds().stream().boxed().findAny().orElse(null),
-          PolicyBlock.of(found));
+          Platform.NOMAD.configuration(found),
+          platform.configuration(found));
     }
   }
 
@@ -75,7 +84,12 @@ public final class LoadsResource {
         .map(
             all ->
                 new LoadsResponse(
-                    all.size(), all.stream().limit(MOST_LISTED).map(FoundLoadBody::of).toList()));
+                    all.size(),
+                    all.stream()
+                        .limit(MAX_LISTED)
+                        .map(found -> FoundLoadBody.of(found, platform))
+                        .toList(),
+                    platform.instruction()));
   }
 
   /** Concurrent requests share one search, because it reads the counters of all applications. */

@@ -112,6 +112,12 @@ public record OptimizeRequest(
                 "The nodes by name, for the engine node-share. Nomad's are read if it is missing.")
         @Nullable Map<String, @Nullable NodeReport> nodes,
     @Schema(
+            description =
+                "True if something else scales the application: observe mode for this request.")
+        @Nullable Boolean observe,
+    @Schema(description = "The caller's account of observe mode, for the console.")
+        @Nullable ObservationBody observation,
+    @Schema(
             description = "The bearer token, for callers that cannot send a header.",
             deprecated = true)
         @Nullable String token) {
@@ -219,6 +225,8 @@ public record OptimizeRequest(
     addLimitViolation(violations);
     Optional<SignalReading> measured =
         Optional.ofNullable(signals).map(sent -> sent.reading(violations));
+    Optional<PlanRequest.Observation> account =
+        Optional.ofNullable(observation).flatMap(sent -> sent.read(violations));
     Map<Parameter, Object> parameters = Map.of();
     List<PluginSamples.Sample> samples = List.of();
     // A body with too many entries is refused for their number alone.
@@ -256,7 +264,9 @@ public record OptimizeRequest(
             Boolean.TRUE.equals(countReset),
             orElse(orderIntervalSeconds, 0),
             Boolean.TRUE.equals(orderRefused),
-            clusterNodes()));
+            clusterNodes(),
+            Boolean.TRUE.equals(observe),
+            account));
   }
 
   /** An empty list is missing data, not a cluster without nodes. */

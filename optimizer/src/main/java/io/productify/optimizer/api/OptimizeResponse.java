@@ -33,6 +33,11 @@ public record OptimizeResponse(
     @Schema(description = "True if the count must stay as it is when the answer is used.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Boolean noChange,
+    @Schema(
+            description =
+                "The count that it would run now, without the ramp. Only in observe mode, and if an engine has planned.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Integer recommended,
     @Schema(description = "True if the plan of the engine was replaced.") boolean fallback,
     @Schema(description = "Growth of the forecast error since the fit. 0.5 is twice the error.")
         @Nullable Double driftScore,
@@ -119,6 +124,9 @@ public record OptimizeResponse(
         decision.price().map(CostBreakdown::of).orElse(null),
         decision.route().engine(),
         decision.noChange() ? true : null,
+        decision.mode() == Decision.Mode.OBSERVE && decision.plan().plan().isPresent()
+            ? (Integer) PlanProjection.of(decision).recommended()
+            : null,
         decision.fallback(),
         orNull(health.driftScore()),
         health.regime(),

@@ -2,7 +2,6 @@ package io.productify.optimizer.api;
 
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import java.util.LinkedHashMap;
@@ -43,14 +42,6 @@ public final class PolicyBlock {
 
   private PolicyBlock() {}
 
-  /** Returns the block {@code scaling} of a group that serves a load. */
-  public static String of(FoundLoad found) {
-    String name = Identity.nameFor(found.load(), "");
-    return of(
-        ScalingTarget.of(
-            "", new Identity(name, "", "", Optional.of(found.load()), found.matchers()), ""));
-  }
-
   /** Returns the block {@code scaling} of a target. */
   public static String of(ScalingTarget target) {
     StringBuilder lines = new StringBuilder();
@@ -64,7 +55,7 @@ public final class PolicyBlock {
             .filter(NamedLoad::isQuery)
             .map(NamedLoad::name)
             .orElse("vector(0)");
-    boolean typed = NamedLoad.BUILT_IN.contains(target.identity().loadOrDefault().source());
+    boolean typed = Platform.needsCapacity(target.identity().loadOrDefault());
     return SCALING.formatted(quoted(query), lines, typed ? CAPACITY : "");
   }
 

@@ -1,11 +1,13 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.api.Platform;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.metrics.prometheus.Endpoint;
 import io.productify.optimizer.metrics.prometheus.PrometheusLoads;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
+import io.quarkus.runtime.Startup;
 import io.vertx.mutiny.core.Vertx;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
@@ -31,6 +33,13 @@ class LoadWiring {
   @Singleton
   LoadSources sources() {
     return PrometheusWiring.loadSources(config);
+  }
+
+  @Produces
+  @Singleton
+  @Startup
+  Platform platform() {
+    return Platform.of("optimizer.platform", config.platform());
   }
 
   @Produces

@@ -8,7 +8,7 @@ public final class Hold implements Engine {
 
   /** Stands in for the engine of a policy with {@code enabled: false}: not even limits apply. */
   public static final Hold SWITCHED_OFF =
-      new Hold(List.of(Plan.Note.noChange("the policy is switched off")));
+      new Hold(List.of(Plan.Note.noChange("scaling is switched off")));
 
   private final List<Plan.Note> notes;
 

@@ -90,7 +90,7 @@ public sealed interface NodeRule {
               : count == 0
                   ? ", fewer than the minimum of %d: none".formatted(minServers.orElse(0))
                   : ", at most %d".formatted(count);
-      return "%d %% of %d eligible nodes is %d%s"
+      return "node share: %d %% of %d eligible nodes is %d%s"
           .formatted(percentage, eligibleNodes, share, bound);
     }
 

@@ -35,7 +35,6 @@ public final class NodeShareEngine implements Engine {
                     new NoPlanException(
                         "the nodes cannot be read, or the policy of this application sets no"
                             + " node_percentage"));
-    return Plan.constant(
-        problem, view.replicas(), List.of(Plan.Note.grounds("node share: " + view.grounds())));
+    return Plan.constant(problem, view.replicas(), List.of(Plan.Note.grounds(view.grounds())));
   }
 }

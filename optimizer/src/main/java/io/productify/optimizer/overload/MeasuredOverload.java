@@ -146,11 +146,15 @@ final class MeasuredOverload {
     return begun.capacity(conditions.objective(), end).filter(any -> learns);
   }
 
-  /** No probe goes below the running replicas while their number or their load is in doubt. */
+  /**
+   * No probe goes below the running replicas while their number or their load is in doubt, or if
+   * nobody would follow it.
+   */
   private int probe(Fleet fleet, double load) {
     boolean steady =
         fleet.pending() == 0
             && !context.request().reported().orderRefused()
+            && !context.request().reported().observed()
             && counted.quality().isComplete()
             && counted.outcomes().isPresent();
     int lowest =

@@ -90,7 +90,16 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
   }
 
   private Decision inMode(Decision decision) {
-    return mode == Mode.OBSERVE ? decision.observed() : decision;
+    return modeOf(decision.request()) == Mode.OBSERVE ? decision.observed() : decision;
+  }
+
+  /** Returns the context from which the stages know whether their plan will be followed. */
+  PlanningContext inMode(PlanningContext context) {
+    return mode == Mode.OBSERVE ? context.asObserved() : context;
+  }
+
+  private Mode modeOf(PlanRequest request) {
+    return request.reported().observed() ? Mode.OBSERVE : mode;
   }
 
   /** Starts the cooldowns from an answer. With no running replica nothing was scaled. */
@@ -114,11 +123,15 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
         : known;
   }
 
-  /** Follows the first order of an answer, to learn the startup time. */
+  /**
+   * Follows the first order of an answer, or that of the observed autoscaler, to learn the startup
+   * time.
+   */
   private static ReplicaKnowledge after(Decision answer, ReplicaKnowledge known) {
     PlanRequest request = answer.request();
     int running = request.counts().current();
-    int[] desired = answer.desired();
+    boolean observed = request.reported().observed();
+    int[] desired = observed ? new int[] {running + request.counts().pending()} : answer.desired();
     boolean open =
         known
             .startup()
@@ -126,7 +139,8 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
             .filter(
                 order -> !Instant.ofEpochSecond(order.epochSecond()).isAfter(answer.stamp().now()))
             .isPresent();
-    if (request.reported().orderRefused() || (!open && request.counts().pending() > 0)) {
+    if (request.reported().orderRefused()
+        || (!open && !observed && request.counts().pending() > 0)) {
       return known.with(known.startup().withoutOrder());
     }
     int step =
@@ -145,7 +159,7 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
   /** Publishes a request that has no answer. */
   void fail(PlanningContext context, Throwable cause) {
     if (!context.request().options().dryRun()) {
-      listener.failed(DecisionSummary.ofFailure(context, mode, cause));
+      listener.failed(DecisionSummary.ofFailure(context, modeOf(context.request()), cause));
     }
   }
 

@@ -38,7 +38,7 @@ public record PlanningPipeline(
    * {@code InvalidCapacityException} if the size of a replica is unusable.
    */
   CompletionStage<Decision> plan(PlanningContext asked) {
-    PlanningContext context = resolver.withPolicy(asked);
+    PlanningContext context = resolver.withPolicy(committer.inMode(asked));
     context.begin(Stage.METRICS);
     return committer
         .load(context)

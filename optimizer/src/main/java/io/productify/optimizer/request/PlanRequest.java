@@ -6,6 +6,7 @@ import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.PluginSamples;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.SignalReading;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,8 @@ public record PlanRequest(
    * @param orderIntervalSeconds time from an order until the next one can take effect, at least 0
    * @param orderRefused whether the orchestrator starts no replica for the last scale-up
    * @param nodes the nodes of the cluster
+   * @param observed whether something else scales the application, so that no plan is followed
+   * @param observation the caller's account of that time
    */
   public record Reported(
       Optional<SignalReading> signals,
@@ -43,16 +46,26 @@ public record PlanRequest(
       boolean countReset,
       int orderIntervalSeconds,
       boolean orderRefused,
-      Optional<List<ClusterNode>> nodes) {
+      Optional<List<ClusterNode>> nodes,
+      boolean observed,
+      Optional<Observation> observation) {
 
-    /** Creates facts without nodes. */
+    /** Creates the facts of a caller that follows its plans, without nodes. */
     public Reported(
         Optional<SignalReading> signals,
         Optional<Allocation> allocation,
         boolean countReset,
         int orderIntervalSeconds,
         boolean orderRefused) {
-      this(signals, allocation, countReset, orderIntervalSeconds, orderRefused, Optional.empty());
+      this(
+          signals,
+          allocation,
+          countReset,
+          orderIntervalSeconds,
+          orderRefused,
+          Optional.empty(),
+          false,
+          Optional.empty());
     }
 
     /** Creates the facts of an orchestrator that takes every order. */
@@ -61,6 +74,13 @@ public record PlanRequest(
       this(signals, allocation, countReset, 0, false);
     }
   }
+
+  /**
+   * The cost of the replicas that ran and of the recommended ones, over the same time.
+   *
+   * @param since when the caller began to observe
+   */
+  public record Observation(Instant since, double replicaHours, double recommendedReplicaHours) {}
 
   /**
    * Replica counts.
@@ -96,6 +116,21 @@ public record PlanRequest(
     public Options(int cacheSeconds, Optional<String> engine, Map<Parameter, Object> overrides) {
       this(cacheSeconds, engine, overrides, Map.of(), false);
     }
+  }
+
+  /** Returns the same request for an application that something else scales. */
+  public PlanRequest asObserved() {
+    Reported facts =
+        new Reported(
+            reported.signals,
+            reported.allocation,
+            reported.countReset,
+            reported.orderIntervalSeconds,
+            reported.orderRefused,
+            reported.nodes,
+            true,
+            reported.observation);
+    return new PlanRequest(target, check, counts, options, facts);
   }
 
   /** Returns the same request as a dry run. */

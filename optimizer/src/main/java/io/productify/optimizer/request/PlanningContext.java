@@ -52,6 +52,11 @@ public record PlanningContext(
         timer);
   }
 
+  public PlanningContext asObserved() {
+    return new PlanningContext(
+        request.asObserved(), stamp, engine, route, parameters, horizon, timer);
+  }
+
   /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
   public void begin(Stage stage) {
     if (timer.remainingMillis() <= 0) {

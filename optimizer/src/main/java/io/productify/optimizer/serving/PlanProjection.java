@@ -21,6 +21,7 @@ import java.util.OptionalDouble;
  * @param replicas replicas that serve in each step, if the plan is followed
  * @param limits lowest and highest count, after calendar and schedule
  * @param served share of the load that these replicas are expected to serve, percent
+ * @param recommended the count that would run now if earlier plans had been followed too
  */
 public record PlanProjection(
     TimeGrid grid,
@@ -30,7 +31,8 @@ public record PlanProjection(
     int[] needed,
     int[] replicas,
     Limits limits,
-    OptionalDouble served) {
+    OptionalDouble served,
+    int recommended) {
 
   private static final double[] NONE = {};
 
@@ -48,7 +50,15 @@ public record PlanProjection(
             .orElse(decision.request().counts().limits());
     if (decision.loadProblem().isEmpty()) {
       return new PlanProjection(
-          grid, NONE, NONE, NONE, new int[0], replicas, limits, OptionalDouble.empty());
+          grid,
+          NONE,
+          NONE,
+          NONE,
+          new int[0],
+          replicas,
+          limits,
+          OptionalDouble.empty(),
+          decision.plan().desired()[0]);
     }
     PlanProblem problem = decision.loadProblem().get();
     Forecast forecast = decision.load().orElseThrow().forecast();
@@ -68,7 +78,19 @@ public record PlanProjection(
         needed,
         replicas,
         limits,
-        served(forecast, replicas, problem.replica().requestsPerSecond()));
+        served(forecast, replicas, problem.replica().requestsPerSecond()),
+        limits.clamp(recommended(decision, problem, needed)));
+  }
+
+  /**
+   * A plan begins at the running count, so the ramp keeps its first step near that. The need until
+   * new replicas serve does not depend on it.
+   */
+  private static int recommended(Decision decision, PlanProblem problem, int[] needed) {
+    int untilServing = decision.served().first() - problem.stepsPassed() + 1;
+    int need = Arrays.stream(needed).limit(untilServing).max().orElse(0);
+    boolean inDoubt = decision.served().doubt().isPresent();
+    return Math.max(need, inDoubt ? decision.plan().desired()[0] : decision.served().atLeast());
   }
 
   /**

@@ -92,7 +92,7 @@ class GuardEnginesHttpTest {
     optimize("node-share", "\"node_static_servers\": 6")
         .body("desired", everyItem(is(6)))
         .body("fallback", equalTo(false))
-        .body("reason", equalTo("node share: a fixed count of 6"));
+        .body("reason", equalTo("a fixed count of 6"));
   }
 
   @Test

@@ -61,4 +61,23 @@ class ObserveModeHttpTest {
         .contains("pfy_optimizer_planned_replicas{app=\"observed\",group=\"web\"} 36.0")
         .contains("pfy_optimizer_requests_total{outcome=\"planned\"}");
   }
+
+  @Test
+  void aWrongAccountOfTheCallerIsNamed() {
+    String answer =
+        given()
+            .header("Authorization", "Bearer right")
+            .contentType(ContentType.JSON)
+            .body(
+                """
+                {"check": {"name": "check", "source": "kubernetes", "app": "observed"},
+                 "current_replicas": 4, "min_replicas": 1, "max_replicas": 50,
+                 "observation": {"since": "yesterday", "replica_hours": NaN}}
+                """)
+            .post("/optimize")
+            .asString();
+
+    assertThat(answer)
+        .contains("observation.since", "was NaN", "observation.recommended_replica_hours");
+  }
 }

@@ -36,8 +36,9 @@ class NodeShareEngineTest {
   void theReasonNamesTheBoundThatChangedTheCount() {
     NodeRule bounded = new NodeRule.Share(50, OptionalInt.of(3), OptionalInt.of(5));
     assertThat(bounded.grounds(4))
-        .isEqualTo("50 % of 4 eligible nodes is 2, fewer than the minimum of 3: none");
-    assertThat(bounded.grounds(40)).isEqualTo("50 % of 40 eligible nodes is 20, at most 5");
+        .isEqualTo("node share: 50 % of 4 eligible nodes is 2, fewer than the minimum of 3: none");
+    assertThat(bounded.grounds(40))
+        .isEqualTo("node share: 50 % of 40 eligible nodes is 20, at most 5");
   }
 
   @Test

@@ -75,7 +75,7 @@ class EnginePolicyTest {
     Decision off = plan(engine, Map.of("enabled", "false", "min_replicas", 9));
     assertThat(off.desired()).containsOnly(2);
     assertThat(off.noChange()).isTrue();
-    assertThat(off.reason()).contains("the policy is switched off");
+    assertThat(off.reason()).contains("scaling is switched off");
     assertThat(warnings).isEmpty();
   }
 

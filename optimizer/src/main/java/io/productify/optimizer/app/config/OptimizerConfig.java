@@ -53,6 +53,13 @@ public interface OptimizerConfig {
   @WithDefault("serve")
   String mode();
 
+  /**
+   * The platform for which {@code optimizer doctor} and the console give advice: {@code nomad},
+   * {@code swarm} or {@code kubernetes}.
+   */
+  @WithDefault("nomad")
+  String platform();
+
   /** The canary: an engine that plans for a share of the applications. */
   CanaryKeys canary();
 

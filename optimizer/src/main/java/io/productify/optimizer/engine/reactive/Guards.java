@@ -18,7 +18,7 @@ final class Guards {
   static Optional<Recommendation> disabled(RuleInput ruleInput) {
     return ruleInput.policy().enabled()
         ? Optional.empty()
-        : Optional.of(blocked(Block.DISABLED, "the policy is switched off"));
+        : Optional.of(blocked(Block.DISABLED, "scaling is switched off"));
   }
 
   static Optional<Recommendation> stopped(RuleInput ruleInput) {

@@ -265,7 +265,7 @@ record SourceQueries(
             .toList();
     List<LabelMatcher> all = candidates().get(0).matchers();
     List<LabelMatcher> further = all.subList(1, all.size());
-    return "looked for %s in the label %s%s; check load and load_matchers in the policy: optimizer doctor lists the loads that Prometheus has"
+    return "looked for %s in the label %s%s; check the load's name and matchers: optimizer doctor lists the loads that Prometheus has"
         .formatted(
             PromQl.quoted(target.identity().loadOrDefault().name()),
             String.join(" or ", labels),

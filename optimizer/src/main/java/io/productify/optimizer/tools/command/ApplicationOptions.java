@@ -47,7 +47,10 @@ class ApplicationOptions {
       description = "Application; without --load as in the label of the default series.")
   private @Nullable String app;
 
-  @Option(names = "--namespace", paramLabel = "NAME", description = "Nomad namespace.")
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "Namespace of Nomad or Kubernetes.")
   private @Nullable String namespace;
 
   @Option(names = "--job", paramLabel = "NAME", description = "Nomad job.")

@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.command;
 
+import io.productify.optimizer.api.Platform;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsSource.Search;
@@ -23,12 +24,16 @@ import java.util.stream.Collectors;
 
 /** Checks one application with the queries that its plans would send. */
 record Diagnosis(
-    PrometheusSettings settings, SignalSettings signals, ScalingTarget target, Instant now) {
+    PrometheusSettings settings,
+    SignalSettings signals,
+    ScalingTarget target,
+    Instant now,
+    Platform platform) {
 
   /** A load is there if most of this many newest points are. */
   private static final int NEWEST_POINTS = 3;
 
-  private static final int MOST_SUGGESTIONS = 5;
+  private static final int MAX_SUGGESTIONS = 5;
   private static final int SLOWEST_SCRAPE_SECONDS = 60;
 
   /** The effect of a finding. */
@@ -84,7 +89,9 @@ record Diagnosis(
           .blindSpots()
           .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
     }
-    findings.add(allocations(reading));
+    if (platform == Platform.NOMAD) {
+      findings.add(allocations(reading));
+    }
     return findings;
   }
 
@@ -97,9 +104,9 @@ record Diagnosis(
                   String other = each.load().name().toLowerCase(Locale.ROOT);
                   return other.contains(name) || name.contains(other);
                 })
-            .map(each -> "load = \"%s\"".formatted(each.load().text()))
+            .map(each -> platform.setting("load", each.load().text()))
             .distinct()
-            .limit(MOST_SUGGESTIONS)
+            .limit(MAX_SUGGESTIONS)
             .collect(Collectors.joining(" or "));
     Search search = reading.search().orElseThrow();
     return new Finding(
@@ -136,17 +143,18 @@ record Diagnosis(
         new Finding(
             State.NOTE,
             "name",
-            "%d applications have it, and their loads add up: set load_matchers to %s"
+            "%d applications have it, and their loads add up: set %s to %s"
                 .formatted(
                     own.size(),
+                    platform.key("load_matchers"),
                     own.stream()
                         .map(each -> LabelMatcher.text(each.matchers()))
                         .filter(text -> !text.isEmpty())
-                        .limit(MOST_SUGGESTIONS)
+                        .limit(MAX_SUGGESTIONS)
                         .collect(Collectors.joining(" or ")))));
   }
 
-  private static Finding responseTime(MetricsWindow window) {
+  private Finding responseTime(MetricsWindow window) {
     return window
         .level(Series.RESPONSE_TIME)
         .map(time -> new Finding(State.OK, "response time", TextTable.four(1000 * time) + " ms"))
@@ -154,17 +162,24 @@ record Diagnosis(
             new Finding(
                 State.NOTE,
                 "response time",
-                "not measured, so requests that wait are not noticed: set requests_per_second_per_replica, or name a load that has a histogram"));
+                "not measured, so requests that wait are not noticed: set %s, or name a load that has a histogram"
+                    .formatted(platform.key("requests_per_second_per_replica"))));
   }
 
-  private static Finding pastCounts(UsageHistory newest) {
+  private Finding pastCounts(UsageHistory newest) {
     String subject = "past counts";
     return newest.has(Usage.RUNNING)
         ? new Finding(State.OK, subject, "found, so the history can tell a capacity")
         : new Finding(
             State.NOTE,
             subject,
-            "none, so the history tells no capacity: turn on the proxy's health checks, or scrape Nomad or kube-state-metrics and set namespace and job or app");
+            "none, so the history tells no capacity: turn on the proxy's health checks"
+                + switch (platform) {
+                  case NOMAD -> ", or scrape Nomad and set namespace and job";
+                  case SWARM -> "";
+                  case KUBERNETES ->
+                      ", or scrape kube-state-metrics and name the workload with --namespace and --app";
+                });
   }
 
   private static Finding histogram(UsageHistory newest) {

@@ -1,7 +1,7 @@
 package io.productify.optimizer.tools.command;
 
 import io.productify.optimizer.api.Excerpt;
-import io.productify.optimizer.api.PolicyBlock;
+import io.productify.optimizer.api.Platform;
 import io.productify.optimizer.app.PrometheusWiring;
 import io.productify.optimizer.app.SettingsCheck;
 import io.productify.optimizer.app.config.Configuration;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "doctor",
     description = {
-      "Lists the loads that Prometheus has under any source, and prints a policy to paste. Given one"
+      "Lists the loads that Prometheus has under any source, and prints the policy, labels or resource for one. Given one"
           + " application, it says what is missing and which setting mends it.",
       "It reads the same configuration as the service.",
       "Exit code: 0; 1 if Prometheus cannot be read, has no load, or a plan would fail; 2 if an"
@@ -36,7 +36,7 @@ public final class Doctor extends Tool {
 
   private static final String NO_TIME_ZONE =
       "no time zone is set, so daily patterns follow UTC, and are an hour off after the clocks"
-          + " change: set OPTIMIZER_TIMEZONE to that of your users, such as Europe/Berlin or UTC";
+          + " change: set %s to that of your users, such as Europe/Berlin or UTC";
 
   @Parameters(
       arity = "0..1",
@@ -48,6 +48,12 @@ public final class Doctor extends Tool {
 
   @Option(names = "--task", paramLabel = "NAME", description = "Nomad task.")
   private @Nullable String task;
+
+  @Option(
+      names = "--platform",
+      paramLabel = "NAME",
+      description = "nomad, swarm or kubernetes; default: optimizer.platform.")
+  private @Nullable String platformName;
 
   private final Clock clock;
 
@@ -65,16 +71,28 @@ public final class Doctor extends Tool {
     PrometheusSettings settings = checked(() -> application.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
     Optional<ScalingTarget> target = checked(() -> target(settings));
+    Platform platform =
+        checked(
+            () ->
+                platformName == null
+                    ? Platform.of("optimizer.platform", config.platform())
+                    : Platform.of("--platform", platformName));
     if (config.timezone().isEmpty()
         && target.filter(one -> config.appTimezone().containsKey(one.name())).isEmpty()) {
-      print("warning: " + NO_TIME_ZONE + "\n");
+      print(
+          "warning: "
+              + NO_TIME_ZONE.formatted(
+                  platform == Platform.KUBERNETES
+                      ? "the chart's value timezone"
+                      : "OPTIMIZER_TIMEZONE")
+              + "\n");
     }
     Instant now = clock.instant();
     try {
       List<FoundLoad> loads = PrometheusReader.loads(settings, now);
       return target
-          .map(one -> report(new Diagnosis(settings, signals, one, now), loads))
-          .orElseGet(() -> list(loads, settings));
+          .map(one -> report(new Diagnosis(settings, signals, one, now, platform), loads))
+          .orElseGet(() -> list(loads, settings, platform));
     } catch (IllegalArgumentException e) {
       return failed(e.getMessage() + "; OPTIMIZER_PROMETHEUS_URL or --prometheus names Prometheus");
     }
@@ -87,24 +105,27 @@ public final class Doctor extends Tool {
         : Optional.empty();
   }
 
-  private int list(List<FoundLoad> loads, PrometheusSettings settings) {
+  private int list(List<FoundLoad> loads, PrometheusSettings settings, Platform platform) {
     if (loads.isEmpty()) {
       return failed(
-          "Prometheus at %s has no counter of requests with two samples in the last ten minutes, under any of the sources %s. Let it scrape your proxy or service, and send a request; for other series set optimizer.load-sources-file, or load = \"query\""
+          "Prometheus at %s has no counter of requests with two samples in the last ten minutes, under any of the sources %s. Let it scrape your proxy or service, and send a request; for other series set optimizer.load-sources-file, or use a query as the load"
               .formatted(settings.endpoint().url(), settings.series().sources().names()));
     }
-    print(table(loads));
+    print(table(loads, platform));
 
     print(
-        "\nPaste this into the group that serves %s. optimizer doctor --load LOAD checks one load, and prints its block.\n\n%s"
-            .formatted(Excerpt.line(loads.get(0).load().text()), PolicyBlock.of(loads.get(0))));
+        "\n%s %s. optimizer doctor --load LOAD checks one load, and prints the same for it.\n\n%s"
+            .formatted(
+                platform.instruction(),
+                Excerpt.line(loads.get(0).load().text()),
+                platform.configuration(loads.get(0))));
     return 0;
   }
 
-  private static String table(List<FoundLoad> loads) {
+  private static String table(List<FoundLoad> loads, Platform platform) {
     boolean narrowed = loads.stream().anyMatch(each -> !each.matchers().isEmpty());
     TextTable table = new TextTable(2);
-    table.row("load", narrowed ? "load_matchers" : "", "requests/s", "scraped every");
+    table.row("load", narrowed ? platform.key("load_matchers") : "", "requests/s", "scraped every");
     for (FoundLoad each : loads) {
       table.row(
           Excerpt.line(each.load().text()),
@@ -125,7 +146,7 @@ public final class Doctor extends Tool {
     if (findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
       return failed("there would be no plan");
     }
-    print("\n" + PolicyBlock.of(diagnosis.target()));
+    print("\n" + diagnosis.platform().configuration(diagnosis.target()));
     return 0;
   }
 }

@@ -2,6 +2,8 @@ package io.productify.optimizer.tools.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.productify.optimizer.FreePorts;
 import io.productify.optimizer.metrics.prometheus.RealPrometheus;
 import io.productify.optimizer.metrics.prometheus.RemoteWrite;
@@ -119,6 +121,9 @@ class RealDoctorTest {
       value = {
         "--load traefik:shop;1;load = \"traefik:shop@nomad\"",
         "shop;1;load = \"traefik:shop@nomad\"",
+        "--platform kubernetes shop;1;load.name: \"traefik:shop@nomad\"",
+        "--platform kubernetes http:cart;0;set load.matchers to namespace=prod",
+        "--platform swarm http:cart;0;set swarmctl.load_matchers to namespace=prod",
         "--load otel:pushed;0;7.0 requests/s",
         "--load http:cart --load-matchers env=prod;1;with env=prod",
         "--load http:cart;0;set load_matchers to namespace=prod or namespace=staging"
@@ -145,6 +150,7 @@ class RealDoctorTest {
     "--load trafik:shop, known are traefik",
     "--load query, --query",
     "--load http:cart --query up, --query needs --load query",
+    "--platform k8s, swarm or kubernetes",
     "--job shop, --load"
   })
   void aWrongOptionIsNamed(String arguments, String message) {
@@ -168,5 +174,39 @@ class RealDoctorTest {
     assertThat(outcome.out().replaceAll(" +", " "))
         .as(outcome.err())
         .contains(printed.replaceAll(" +", " "));
+  }
+
+  private static JsonNode printed(String arguments, String firstKey) throws IOException {
+    String out = doctor(arguments).out();
+    assertThat(out).doesNotContain("Nomad", "policy", "strategy", " = ");
+    return new YAMLMapper().readTree(out.substring(out.indexOf("\n" + firstKey + ":")));
+  }
+
+  @Test
+  void onKubernetesItPrintsAResourceThatOnlyObserves() throws IOException {
+    JsonNode resource = printed("--platform kubernetes http:cart --namespace prod", "apiVersion");
+
+    assertThat(resource.at("/metadata/namespace").asText()).isEqualTo("prod");
+    assertThat(resource.at("/spec/mode").asText()).isEqualTo("observe");
+    assertThat(resource.at("/spec/scaleTargetRef/name").asText()).isEqualTo("cart");
+    assertThat(resource.at("/spec/load"))
+        .hasToString("{\"name\":\"http:cart\",\"serviceLevel\":99.9}");
+    assertThat(
+            printed("--platform kubernetes", "apiVersion").at("/spec/scaleTargetRef/name").asText())
+        .isEqualTo("YOUR-WORKLOAD");
+  }
+
+  @Test
+  void aNameStaysTextInTheResourceAndInTheLabels() throws IOException {
+    String load = "http:${evil}\"\u001b";
+
+    assertThat(
+            printed("--platform kubernetes " + load, "apiVersion").at("/spec/load/name").asText())
+        .isEqualTo(load);
+    assertThat(
+            printed("--platform swarm " + load, "deploy")
+                .at("/deploy/labels/swarmctl.load")
+                .asText())
+        .isEqualTo(load.replace("$", "$$"));
   }
 }

@@ -1,0 +1,145 @@
+package io.productify.optimizer.api;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.NamedLoad;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The orchestrator in whose words advice is given. Names from Prometheus stay text in it. */
+public enum Platform {
+  NOMAD("Paste this into the group that serves"),
+  SWARM("Add this to the stack file, under the service that serves"),
+  KUBERNETES("Apply this in the namespace of the workload that serves");
+
+  private static final String RESOURCE =
+      """
+      apiVersion: productify.io/v1alpha1
+      kind: ProductifyAutoscaler
+      metadata:
+        name: %1$s
+      %2$sspec:
+        # It changes no count. Set serve to let it scale.
+        mode: observe
+        # Check the kind and the name of your workload.
+        scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: %1$s}
+        minReplicas: 2
+        maxReplicas: 20
+        load:
+      %3$s""";
+
+  private static final String CAPACITY = "requests_per_second_per_replica";
+  private static final String REPLACE = "  # Replace with what one replica serves.\n";
+  private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?");
+
+  private final String instruction;
+
+  Platform(String instruction) {
+    this.instruction = instruction;
+  }
+
+  /**
+   * Returns the platform of a name.
+   *
+   * @param key the setting that has it, for the message
+   */
+  public static Platform of(String key, String name) {
+    return Arrays.stream(values())
+        .filter(platform -> platform.name().equalsIgnoreCase(name.strip()))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    key + " must be nomad, swarm or kubernetes, was " + Excerpt.line(name)));
+  }
+
+  /** Returns the beginning of a sentence, which the name of a load ends. */
+  public String instruction() {
+    return instruction;
+  }
+
+  /** Returns the spelling of a key of a policy. */
+  public String key(String key) {
+    return switch (this) {
+      case NOMAD -> key;
+      case SWARM -> "swarmctl." + key;
+      case KUBERNETES ->
+          Map.of("load", "load.name", "load_matchers", "load.matchers")
+              .getOrDefault(key, "load.parameters." + key);
+    };
+  }
+
+  /** Returns a key of a policy with its value. */
+  public String setting(String key, String value) {
+    return switch (this) {
+      case NOMAD -> key + " = " + PolicyBlock.quoted(value);
+      // A stack file expands variables.
+      case SWARM -> key(key) + ": " + yaml(value.replace("$", "$$"));
+      case KUBERNETES -> key(key) + ": " + yaml(value);
+    };
+  }
+
+  /** Returns the policy, labels or resource that scale by a load. */
+  public String configuration(FoundLoad found) {
+    String name = Identity.nameFor(found.load(), "");
+    return configuration(
+        ScalingTarget.of(
+            "", new Identity(name, "", "", Optional.of(found.load()), found.matchers()), ""));
+  }
+
+  public String configuration(ScalingTarget target) {
+    return switch (this) {
+      case NOMAD -> PolicyBlock.of(target);
+      case SWARM -> labels(target.identity());
+      case KUBERNETES -> resource(target.identity());
+    };
+  }
+
+  private String labels(Identity identity) {
+    NamedLoad load = identity.loadOrDefault();
+    Map<String, String> labels = new LinkedHashMap<>();
+    labels.put("enable", "true");
+    labels.put("load", load.text());
+    labels.put("query", load.isQuery() ? load.name() : "");
+    labels.put("load_matchers", LabelMatcher.text(identity.matchers()));
+    labels.put("service_level", "99.9");
+    labels.put("max_replicas", "20");
+    labels.values().removeIf(String::isEmpty);
+    StringBuilder lines = new StringBuilder();
+    labels.forEach((key, value) -> lines.append(setting(key, value)).append('\n'));
+    lines.append(needsCapacity(load) ? setting(CAPACITY, "100") + REPLACE : "");
+    return "deploy:\n  labels:\n" + lines.toString().indent(4);
+  }
+
+  /** A proxy may have another name for a workload. The API server refuses the placeholder. */
+  private static String resource(Identity identity) {
+    NamedLoad load = identity.loadOrDefault();
+    String lines =
+        (load.isQuery() ? field("query", load.name()) : field("name", load.text()))
+            + field("matchers", LabelMatcher.text(identity.matchers()))
+            + "serviceLevel: 99.9\n"
+            + (needsCapacity(load) ? "parameters: {" + CAPACITY + ": 100}" + REPLACE : "");
+    return RESOURCE.formatted(
+        OBJECT_NAME.matcher(identity.name()).matches() ? yaml(identity.name()) : "YOUR-WORKLOAD",
+        field("namespace", identity.namespace()).indent(2),
+        lines.indent(4));
+  }
+
+  /** Without a counter of errors no capacity is learned. */
+  static boolean needsCapacity(NamedLoad load) {
+    return NamedLoad.BUILT_IN.contains(load.source());
+  }
+
+  private static String field(String name, String value) {
+    return value.isEmpty() ? "" : name + ": " + yaml(value) + "\n";
+  }
+
+  private static String yaml(String value) {
+    return '"' + Excerpt.line(value.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+  }
+}
