@@ -3,7 +3,7 @@ apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: productifyautoscalers.productify.io
-  annotations: {helm.sh/resource-policy: keep}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: 'Delete=false,Prune=false'}
 spec:
   group: productify.io
   scope: Namespaced
@@ -28,6 +28,11 @@ spec:
         - {name: Budget, type: number, jsonPath: .status.errorBudgetLeftPercent}
         - {name: Status, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].reason'}
         - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+        - {name: Heartbeat, type: date, jsonPath: .status.lastHeartbeatTime}
+        - {name: Limited, type: string, jsonPath: '.status.conditions[?(@.type=="ScalingLimited")].reason'}
+        - {name: Recommended, type: integer, jsonPath: .status.recommendedReplicas}
+        - {name: Hours, type: number, jsonPath: .status.observation.replicaHours}
+        - {name: Recommended-Hours, type: number, jsonPath: .status.observation.recommendedReplicaHours}
         - {name: Reason, type: string, jsonPath: .status.reason, priority: 1}
       schema:
         openAPIV3Schema:
@@ -58,6 +63,10 @@ spec:
                 - rule: '!has(self.nodeShare) || !has(self.nodeShare.minServers) || !has(self.minReplicas) || self.minReplicas == 0'
                   message: 'below nodeShare.minServers no replica runs: remove minReplicas'
               properties:
+                mode:
+                  description: With observe it plans beside an HPA or KEDA, and changes no count. By default serve.
+                  type: string
+                  enum: [serve, observe]
                 scaleTargetRef:
                   description: A workload in this namespace that has the subresource scale.
                   type: object
@@ -117,7 +126,7 @@ spec:
                       additionalProperties:
                         x-kubernetes-preserve-unknown-fields: true
                 nodeShare:
-                  description: Runs replicas for a share of the schedulable nodes, and at least one.
+                  description: Runs replicas for a share of the schedulable nodes whose taints its pods tolerate, and at least one.
                   type: object
                   required: [percentageOfNodesToUse]
                   properties:
@@ -159,6 +168,15 @@ spec:
                 servedPercent: {type: number, description: Good requests in the window of the service level.}
                 measured: {type: boolean, description: False if servedPercent is an estimate.}
                 errorBudgetLeftPercent: {type: number, description: Below 0 if it is overspent.}
+                lastHeartbeatTime: {type: string, format: date-time, description: A controller that runs renews it every five minutes.}
+                recommendedReplicas: {type: integer, description: 'In observe mode, the count that it would run.'}
+                observation:
+                  description: In observe mode, the cost of the real and of the recommended count while there was a plan.
+                  type: object
+                  properties:
+                    since: {type: string, format: date-time}
+                    replicaHours: {type: number}
+                    recommendedReplicaHours: {type: number}
                 scaling:
                   description: The state of the stabilization. Missing for a static count.
                   type: object

@@ -1,5 +1,6 @@
 package io.productify.client;
 
+import io.productify.control.Limits;
 import io.productify.control.Plan;
 import java.util.Optional;
 
@@ -14,6 +15,18 @@ public record Decision(Plan plan, Json answer, String application) {
   /** Tells whether it was planned from the load in Prometheus. */
   public boolean forecast() {
     return answer.has("cost_breakdown");
+  }
+
+  /**
+   * Returns the count that the optimizer would run in observe mode; empty if it has no plan. An
+   * older optimizer ignores a request to observe, and answers with that count.
+   */
+  public Optional<Integer> recommended() {
+    return PlanJson.wholeNumber(answer.at("recommended"), Limits.MAX_COUNT)
+        .or(
+            () ->
+                Optional.of(plan.desired().get(0))
+                    .filter(any -> !plan.noChange() && !plan.fallback()));
   }
 
   /** Returns the pool that needs another machine for this application, if any. */

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /**
@@ -78,6 +79,10 @@ public final class OptimizerOptions {
     }
   }
 
+  public boolean hasTokenFile() {
+    return Files.isRegularFile(Path.of(tokenFile));
+  }
+
   public String token() {
     String token = tokenFile.isEmpty() ? env("OPTIMIZER_TOKEN", "").strip() : read(tokenFile);
     if (token.isEmpty() || token.chars().anyMatch(sign -> sign < ' ')) {
@@ -89,6 +94,11 @@ public final class OptimizerOptions {
 
   /** Returns a client, which opens no connection yet. */
   public OptimizerClient client(Log log) {
+    return client(log, this::token);
+  }
+
+  /** Returns a client whose token comes from elsewhere. */
+  public OptimizerClient client(Log log, Supplier<String> token) {
     URI address = Http.url("--optimizer", url.replaceAll("/+$", ""));
     if (!HostNames.hasHost(address)) {
       throw new Failure("--optimizer must name a host; over https, one without an underscore");
@@ -104,8 +114,7 @@ public final class OptimizerOptions {
     }
     Executor threads = Executors.newCachedThreadPool(OptimizerOptions::daemon);
     RenewedHttpClient http = new RenewedHttpClient(tls, threads, words -> log.warn("TLS", words));
-    return OptimizerClient.at(
-        address, this::token, new OptimizerConnection(http, timeouts()), threads);
+    return OptimizerClient.at(address, token, new OptimizerConnection(http, timeouts()), threads);
   }
 
   private static Thread daemon(Runnable work) {

@@ -97,7 +97,7 @@ public final class PlanJson {
     return Optional.of(counts).filter(all -> all.size() == values.size());
   }
 
-  private static Optional<Integer> wholeNumber(Json json, int max) {
+  static Optional<Integer> wholeNumber(Json json, int max) {
     double value =
         json.tree() instanceof JsonPrimitive number && number.isNumber()
             ? number.getAsDouble()

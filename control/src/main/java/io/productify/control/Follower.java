@@ -138,6 +138,13 @@ public record Follower(
         : corrected(floored, workload, now);
   }
 
+  /**
+   * Returns the state after a look at a workload whose owner has told the follower not to scale.
+   */
+  public State standingBy(State state, Workload workload, Moment now) {
+    return state.at(workload.replicas()).released().unplanned(now);
+  }
+
   /** Returns the state after the platform has taken a count. */
   public State applied(State state, int count, Moment now) {
     State next = state.withDesired(count).at(OptionalInt.of(count));

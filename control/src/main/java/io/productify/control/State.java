@@ -132,6 +132,11 @@ public record State(
     return new State(kept, floors, Role.OBSERVER, zero, orders, stabilizer);
   }
 
+  /** Returns the state once it is known, without a plan, that the follower scales the workload. */
+  public State inCharge() {
+    return new State(kept, floors, Role.IN_CHARGE, desired, orders, stabilizer);
+  }
+
   State outdated() {
     return withKept(kept.map(old -> new KeptPlan(old.plan, old.sinceNanos, old.replicas, true)));
   }

@@ -63,9 +63,9 @@ public final class Main implements Runnable {
 
   @Override
   public void run() {
-    Planner planner = settings.planner(log);
     Stabilizer.Stabilization stabilization = settings.stabilization();
     KubernetesClient client = client();
+    Planner planner = settings.planner(log, settings.token(client));
     Controller controller =
         new Controller(
             new Controller.Setup(
@@ -100,6 +100,9 @@ public final class Main implements Runnable {
   private static void stop(Controller controller, Election election) {
     try {
       controller.stop();
+      if (!election.lost().isDone()) {
+        controller.reportStop();
+      }
       election.resign();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

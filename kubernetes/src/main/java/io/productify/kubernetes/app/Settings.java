@@ -1,15 +1,18 @@
 package io.productify.kubernetes.app;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.client.OptimizerOptions;
 import io.productify.client.Seconds;
 import io.productify.control.Stabilizer;
+import io.productify.kubernetes.cluster.TokenSecret;
 import io.productify.kubernetes.reconcile.Planner;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -19,6 +22,13 @@ final class Settings {
   private static final int MAX_WINDOW_SECONDS = 86_400;
 
   @Mixin OptimizerOptions optimizer = new OptimizerOptions();
+
+  @Option(
+      names = "--token-secret",
+      paramLabel = "NAME",
+      description =
+          "A Secret that gets a random token if it has none, and is read while --token-file is missing (OPTIMIZER_TOKEN_SECRET).")
+  String tokenSecret = OptimizerOptions.env("OPTIMIZER_TOKEN_SECRET", "");
 
   @Option(
       names = "--interval",
@@ -79,10 +89,20 @@ final class Settings {
   @Option(names = "--test-clock-file", hidden = true)
   String clockFile = "";
 
-  Planner planner(Log log) {
-    optimizer.token();
+  /** Returns the source of the token. A kubelet takes a minute to mount a new one. */
+  Supplier<String> token(KubernetesClient client) {
+    if (tokenSecret.isEmpty()) {
+      optimizer.token();
+      return optimizer::token;
+    }
+    TokenSecret secret = new TokenSecret(client, tokenSecret);
+    secret.token();
+    return () -> optimizer.hasTokenFile() ? optimizer.token() : secret.token();
+  }
+
+  Planner planner(Log log, Supplier<String> token) {
     Duration interval = Duration.ofSeconds(within("--interval", intervalSeconds, 1, 3600));
-    return new Planner(optimizer.client(log), interval, allowsQueries, log);
+    return new Planner(optimizer.client(log, token), interval, allowsQueries, log);
   }
 
   Stabilizer.Stabilization stabilization() {

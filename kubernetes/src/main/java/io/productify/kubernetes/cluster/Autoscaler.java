@@ -1,15 +1,23 @@
 package io.productify.kubernetes.cluster;
 
 import io.productify.client.Json;
+import java.util.Map;
 
 /**
  * A {@code ProductifyAutoscaler}. The schema of the API server has checked it.
  *
  * @param generation rises with each change of the spec
  * @param created RFC 3339
+ * @param pauses its annotations that pause it, and misspellings of them
  */
 public record Autoscaler(
-    Name name, String uid, long generation, String created, Target target, Json spec) {
+    Name name,
+    String uid,
+    long generation,
+    String created,
+    Target target,
+    Json spec,
+    Map<String, String> pauses) {
 
   static final String API_VERSION = "productify.io/v1alpha1";
   static final String PLURAL = "productifyautoscalers";
@@ -28,13 +36,21 @@ public record Autoscaler(
   }
 
   static Autoscaler of(Json object) {
+    Map<String, String> pauses = object.texts("metadata/annotations");
+    pauses.keySet().removeIf(key -> !key.startsWith("productify.io/pause"));
     return new Autoscaler(
         new Name(object.text("metadata/namespace"), object.text("metadata/name")),
         object.text("metadata/uid"),
         object.number("metadata/generation"),
         object.text("metadata/creationTimestamp"),
         Target.of(object),
-        object.at("spec"));
+        object.at("spec"),
+        pauses);
+  }
+
+  /** Tells whether it plans beside whatever scales its target, and changes no count. */
+  public boolean observes() {
+    return spec.text("mode").equals("observe");
   }
 
   public boolean followsLoad() {
@@ -66,8 +82,8 @@ public record Autoscaler(
     return count >= min() && count <= max();
   }
 
-  /** Tells whether it follows the nodes, and one is among those that it counts. */
-  public boolean counts(Node node) {
+  /** Tells whether it follows the nodes, and one is among those that it selects. */
+  public boolean selects(Node node) {
     return followsNodes()
         && node.schedulable()
         && node.labels().entrySet().containsAll(spec.texts("nodeShare/nodeSelector").entrySet());

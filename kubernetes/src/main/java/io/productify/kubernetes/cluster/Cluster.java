@@ -26,7 +26,8 @@ public interface Cluster {
   List<Node> nodes();
 
   /**
-   * Names an HPA with the same target as a resource, or else the oldest such resource before it.
+   * Names an HPA with the same target as a resource, unless that only observes. Else it names the
+   * resource that comes before it: one that scales, and then the oldest.
    */
   Optional<String> rival(Autoscaler resource);
 

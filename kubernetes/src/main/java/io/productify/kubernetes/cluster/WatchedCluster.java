@@ -82,7 +82,7 @@ public final class WatchedCluster implements Cluster {
     podAutoscalers.onChange(other -> ofTarget.accept(other.target()));
     versions.values().forEach(cache -> cache.onChange(one -> ofTarget.accept(one.target())));
     nodes.onChange(
-        node -> autoscalers.all().stream().filter(one -> one.counts(node)).forEach(enqueue));
+        node -> autoscalers.all().stream().filter(one -> one.selects(node)).forEach(enqueue));
     autoscalers.all().forEach(enqueue);
     return CompletableFuture.anyOf(
         watches.stream()
@@ -113,13 +113,15 @@ public final class WatchedCluster implements Cluster {
   @Override
   public Optional<String> rival(Autoscaler resource) {
     return podAutoscalers.indexedBy(resource.target()).stream()
+        .filter(any -> !resource.observes())
         .map(other -> "HorizontalPodAutoscaler " + other.name())
         .min(Comparator.naturalOrder())
         .or(
             () ->
                 autoscalers.indexedBy(resource.target()).stream()
                     .min(
-                        Comparator.comparing(Autoscaler::created)
+                        Comparator.comparing(Autoscaler::observes)
+                            .thenComparing(Autoscaler::created)
                             .thenComparing(one -> one.name().name()))
                     .filter(oldest -> !oldest.name().equals(resource.name()))
                     .map(oldest -> "ProductifyAutoscaler " + oldest.name().name()));

@@ -2,8 +2,10 @@ package io.productify.kubernetes.cluster;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.productify.client.Json;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A workload as it was read.
@@ -31,9 +33,15 @@ public record Workload(
   /**
    * The pods of a workload.
    *
-   * @param unschedulable why one finds no node, if there is such a pod
+   * @param obstacle why one does not become ready, if that is known
+   * @param tolerations read only for a share of the nodes; empty if they are unknown
    */
-  public record Pods(int ready, Optional<String> unschedulable) {}
+  public record Pods(int ready, Optional<Obstacle> obstacle, Optional<List<Json>> tolerations) {
+
+    public boolean tolerate(Node node) {
+      return tolerations.map(node::admits).orElse(true);
+    }
+  }
 
   /** The CPUs and the memory that the containers of a pod request; 0 if they name none. */
   public record Size(double cpus, long memoryBytes) {}
@@ -55,7 +63,11 @@ public record Workload(
   }
 
   private static double requested(Json object, String resource) {
-    return object.list("spec/template/spec/containers").stream()
+    Json pod = object.at("spec/template/spec");
+    Stream<Json> sidecars =
+        pod.list("initContainers").stream()
+            .filter(container -> container.text("restartPolicy").equals("Always"));
+    return Stream.concat(pod.list("containers").stream(), sidecars)
         .map(container -> container.text("resources/requests/" + resource))
         .filter(amount -> !amount.isEmpty())
         .mapToDouble(amount -> new Quantity(amount).getNumericalAmount().doubleValue())
@@ -66,15 +78,19 @@ public record Workload(
   static boolean isRollingOut(Json object) {
     Json status = object.at("status");
     // Its controller has not seen the newest spec, which may have a new template.
-    if (status.decimal("observedGeneration").orElse(Double.POSITIVE_INFINITY)
-        < object.number("metadata/generation")) {
+    // An Argo Rollout has this number as text.
+    String observed = status.text("observedGeneration");
+    if (observed.matches("\\d{1,18}")
+        && Long.parseLong(observed) < object.number("metadata/generation")) {
       return true;
     }
-    boolean hasOldPods = status.number("updatedReplicas") < status.number("replicas");
+    long partition = object.number("spec/updateStrategy/rollingUpdate/partition");
+    boolean hasOldPods = partition + status.number("updatedReplicas") < status.number("replicas");
     if (status.has("updateRevision") && status.has("currentRevision")) {
-      // With OnDelete, the current revision may stay the old one after the last pod is replaced.
+      // With OnDelete or a partition, the current revision stays after the last pod is replaced.
       return !status.text("updateRevision").equals(status.text("currentRevision"))
-          && (hasOldPods || !object.text("spec/updateStrategy/type").equals("OnDelete"));
+          && (hasOldPods
+              || (partition == 0 && !object.text("spec/updateStrategy/type").equals("OnDelete")));
     }
     return (hasOldPods
             && (status.has("updatedReplicas") || object.text("kind").equals("Deployment")))

@@ -10,8 +10,6 @@ import java.util.function.Function;
 /** Reads and scales anything that has the subresource {@code scale}. Thread-safe. */
 final class Workloads {
 
-  private static final int PAGE = 100;
-
   private final Api api;
   private final Function<Target, Optional<String>> watchedVersion;
 
@@ -25,13 +23,13 @@ final class Workloads {
 
   Workload read(Autoscaler resource, Optional<Workload> known) {
     return known
-        .filter(last -> last.running() == last.replicas())
+        .filter(last -> last.running() == last.replicas() && !last.rollingOut())
         .filter(last -> watchedVersion.apply(resource.target()).equals(Optional.of(last.version())))
-        .orElseGet(() -> read(resource));
+        .orElseGet(() -> fetch(resource, known));
   }
 
   /** The object is read before its scale, so that its version is not newer than the count. */
-  private Workload read(Autoscaler resource) {
+  private Workload fetch(Autoscaler resource, Optional<Workload> known) {
     Target target = resource.target();
     String apiVersion = resource.spec().text("scaleTargetRef/apiVersion");
     String root = (target.group().isEmpty() ? "/api/" : "/apis/") + apiVersion;
@@ -42,7 +40,10 @@ final class Workloads {
     Json object = api.get(path);
     Json scale = api.get(path + "/scale");
     return Workload.of(
-        path, object, (int) scale.number("spec/replicas"), pods(target, object, scale));
+        path,
+        object,
+        (int) scale.number("spec/replicas"),
+        new PodReader(api, resource, object, scale).read(known));
   }
 
   private String plural(String root, String kind) {
@@ -66,48 +67,6 @@ final class Workloads {
                             .formatted(root, kind)));
     plurals.put(root + "/" + kind, plural);
     return plural;
-  }
-
-  /** Lists pods only for what the status of the workload does not say. */
-  private Workload.Pods pods(Target target, Json object, Json scale) {
-    String selector = scale.text("status/selector");
-    boolean counted = target.group().equals("apps") || object.has("status/readyReplicas");
-    long ready = counted ? object.number("status/readyReplicas") : scale.number("status/replicas");
-    if (selector.isEmpty() || (counted && ready >= scale.number("spec/replicas"))) {
-      return new Workload.Pods((int) ready, Optional.empty());
-    }
-    String query =
-        "/api/v1/namespaces/%s/pods?limit=%d&labelSelector=%s%s&continue="
-            .formatted(
-                target.namespace(),
-                PAGE,
-                Api.encoded(selector),
-                counted ? "&fieldSelector=spec.nodeName%3D" : "");
-    Workload.Pods listed = list(query);
-    return counted ? new Workload.Pods((int) ready, listed.unschedulable()) : listed;
-  }
-
-  private Workload.Pods list(String query) {
-    int ready = 0;
-    Optional<String> unschedulable = Optional.empty();
-    String next = "";
-    do {
-      Json page = api.get(query + Api.encoded(next));
-      for (Json pod : page.list("items")) {
-        for (Json condition :
-            pod.has("metadata/deletionTimestamp")
-                ? List.<Json>of()
-                : pod.list("status/conditions")) {
-          if (condition.text("type").equals("Ready") && condition.text("status").equals("True")) {
-            ready++;
-          } else if (condition.text("reason").equals("Unschedulable")) {
-            unschedulable = Optional.of(condition.text("message"));
-          }
-        }
-      }
-      next = page.text("metadata/continue");
-    } while (!next.isEmpty());
-    return new Workload.Pods(ready, unschedulable);
   }
 
   void scale(Workload workload, int replicas) {

@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /** Keeps a {@link Reconciler} for each resource, and runs it after changes and when it asks to. */
 public final class Controller {
@@ -47,6 +50,21 @@ public final class Controller {
   /** Returns when no reconciler runs any more. */
   public void stop() throws InterruptedException {
     queue.stop(STOP_LIMIT);
+  }
+
+  /**
+   * Says in each status that nothing reconciles it, as far as the time allows. The next leader
+   * undoes that.
+   */
+  public void reportStop() throws InterruptedException {
+    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    reconcilers.forEach(
+        (name, reconciler) ->
+            threads.execute(
+                () -> setup.cluster().autoscaler(name).ifPresent(reconciler::reportStop)));
+    threads.shutdown();
+    threads.awaitTermination(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    threads.shutdownNow();
   }
 
   private Optional<Duration> reconcile(Autoscaler.Name name) {

@@ -16,6 +16,7 @@ final class NotReady extends Failure {
     API_UNAVAILABLE("ApiUnavailable"),
     SCALED_TO_ZERO("ScaledToZero"),
     INVALID_SPEC("InvalidSpec"),
+    INVALID_ANNOTATION("InvalidAnnotation"),
     OPTIMIZER_UNAVAILABLE("OptimizerUnavailable"),
     NO_PLAN("NoPlan");
 
@@ -27,7 +28,7 @@ final class NotReady extends Failure {
 
     /** Tells whether the count is in other hands, so that the last one must not be restored. */
     boolean yields() {
-      return this == CONFLICTING_AUTOSCALER || this == SCALED_TO_ZERO;
+      return this == CONFLICTING_AUTOSCALER || this == SCALED_TO_ZERO || this == INVALID_ANNOTATION;
     }
   }
 

@@ -6,19 +6,26 @@ import io.productify.kubernetes.cluster.Node;
 import io.productify.kubernetes.cluster.Target;
 import io.productify.kubernetes.cluster.Workload;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
  * The request to the optimizer for a resource.
  *
- * @param interval time until the next one
+ * @param observes whether the controller will not follow the plan
  */
-record PlanRequest(Autoscaler resource, Workload workload, Duration interval) {
+record PlanRequest(
+    Autoscaler resource,
+    Workload workload,
+    Instant now,
+    boolean observes,
+    Optional<Observation> observation) {
 
   /** A share of the nodes and a static count jump to their target. */
   private static final int NO_RAMP = 10_000;
@@ -42,7 +49,10 @@ record PlanRequest(Autoscaler resource, Workload workload, Duration interval) {
     return check;
   }
 
-  Json body(Supplier<List<Node>> nodes) {
+  /**
+   * @param interval time until the next request
+   */
+  Json body(Duration interval, Supplier<List<Node>> nodes) {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("check", check(resource, "controller"));
     body.put("current_replicas", workload.running());
@@ -52,18 +62,28 @@ record PlanRequest(Autoscaler resource, Workload workload, Duration interval) {
     body.put("plan_interval_seconds", interval.toSeconds());
     body.put("engine", resource.followsLoad() ? "milp" : "node-share");
     body.put("overrides", overrides());
+    body.put("observe", observes);
+    observation.ifPresent(account -> body.put("observation", account.inRequest()));
     if (resource.followsLoad()) {
       // Without a size, the optimizer would look for that of a Nomad allocation.
       double cpus = workload.size().cpus() > 0 ? workload.size().cpus() : 1;
       body.put("allocation", Map.of("cpus", cpus, "memory_bytes", workload.size().memoryBytes()));
       body.put("order_interval_seconds", interval.toSeconds());
-      body.put("order_refused", workload.pods().unschedulable().isPresent());
+      body.put(
+          "order_refused",
+          workload.pods().obstacle().filter(cause -> cause.refusesOrder(now)).isPresent());
     }
     if (resource.followsNodes()) {
       Map<String, Object> eligible = new TreeMap<>();
       nodes
           .get()
-          .forEach(node -> eligible.put(node.name(), Map.of("schedulable", resource.counts(node))));
+          .forEach(
+              node ->
+                  eligible.put(
+                      node.name(),
+                      Map.of(
+                          "schedulable",
+                          resource.selects(node) && workload.pods().tolerate(node))));
       body.put("nodes", eligible);
     }
     return Json.of(body);

@@ -9,7 +9,6 @@ import io.productify.client.OptimizerClient;
 import io.productify.control.Plan;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Node;
-import io.productify.kubernetes.cluster.Workload;
 import io.productify.kubernetes.reconcile.NotReady.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +58,8 @@ public final class Planner {
   }
 
   /** Returns the count for a workload, or fails with {@link NotReady}. */
-  Decision plan(Autoscaler resource, Workload workload, Supplier<List<Node>> nodes) {
+  Decision plan(PlanRequest request, Supplier<List<Node>> nodes) {
+    Autoscaler resource = request.resource();
     if (resource.spec().has("load/query") && !allowsQueries) {
       throw new NotReady(
           Reason.INVALID_SPEC,
@@ -70,12 +70,12 @@ public final class Planner {
       throw new NotReady(
           Reason.INVALID_SPEC, "set load.serviceLevel, not load.parameters.service_level");
     }
-    Decision decision = ask(new PlanRequest(resource, workload, interval).body(nodes));
+    Decision decision = ask(request.body(interval, nodes), false);
     Plan plan = decision.plan();
     int count = plan.desired().get(0);
     if (!plan.noChange()
         && !plan.isBlind()
-        && count != workload.replicas()
+        && count != request.workload().replicas()
         && !resource.allows(count)) {
       throw new NotReady(
           Reason.NO_PLAN, "the optimizer's count " + count + " is outside the limits");
@@ -83,13 +83,26 @@ public final class Planner {
     return decision;
   }
 
-  private Decision ask(Json request) {
+  /**
+   * Tells whether the optimizer would raise a workload to its minimum: it neither observes, nor has
+   * the application switched off. The engine {@code hold} answers that without metrics.
+   */
+  boolean wouldRaise(PlanRequest request) {
+    try {
+      Plan plan = ask(request.body(interval, List::of).with("engine", "hold"), true).plan();
+      return !plan.noChange() && !plan.fallback();
+    } catch (NotReady unknown) {
+      return false;
+    }
+  }
+
+  private Decision ask(Json request, boolean dryRun) {
     Optional<Outage> recent = recentOutage();
     if (recent.isPresent()) {
       throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, recent.get().message());
     }
     try {
-      return client.plan(request, interval, false);
+      return client.plan(request, interval, dryRun);
     } catch (CallFailure failure) {
       if (failure.isUnanswered()) {
         outage = Optional.of(new Outage(System.nanoTime(), Failure.explain(failure)));

@@ -29,7 +29,6 @@ final class Reconciler {
   /** The wait after a write has met a newer version of the workload. */
   private static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
 
-  private final String uid;
   private final Controller.Setup setup;
   private final Reporter reporter;
 
@@ -37,23 +36,19 @@ final class Reconciler {
   private Optional<Workload> lastRead = Optional.empty();
   private Optional<Answer> answer = Optional.empty();
   private Optional<Instant> restoredAt = Optional.empty();
+  private Optional<Observer> observer;
+  private Autoscaler lastSeen;
 
-  /** The decision behind the follower's plan, for a generation of the spec. */
-  private record Answer(Decision decision, long generation, Instant madeAt) {}
-
-  /** The inputs of one reconciliation. */
-  private record Pass(Autoscaler resource, Follower follower, Workload workload, Moment now) {
-
-    io.productify.control.Workload seen() {
-      return FollowerInput.workload(resource, workload);
-    }
-  }
+  /** The decision behind the follower's plan. */
+  private record Answer(Decision decision, Instant madeAt) {}
 
   Reconciler(Autoscaler resource, Controller.Setup setup, Counters counters) {
     Json status = setup.cluster().status(resource);
-    this.uid = resource.uid();
     this.setup = setup;
     this.reporter = new Reporter(status, setup, counters);
+    this.lastSeen = resource;
+    this.observer =
+        Observation.of(status).map(saved -> new Observer(saved, setup.clock().instant()));
     if (status.has("desiredReplicas")) {
       state =
           FollowerInput.follower(resource, setup.stabilization())
@@ -65,11 +60,15 @@ final class Reconciler {
   }
 
   boolean isFor(Autoscaler resource) {
-    return uid.equals(resource.uid());
+    return lastSeen.uid().equals(resource.uid());
   }
 
   boolean isReady() {
     return reporter.isReady();
+  }
+
+  void reportStop(Autoscaler resource) {
+    reporter.stopped(resource);
   }
 
   /** Returns the time until it must run again. Fails if the status cannot be written. */
@@ -77,16 +76,18 @@ final class Reconciler {
     Moment now = Moment.of(setup.clock().instant().truncatedTo(ChronoUnit.MILLIS));
     Optional<Workload> workload = Optional.empty();
     Status status;
+    begin(resource, now.time());
     try {
       requireNoRival(resource);
       workload = Optional.of(read(resource));
       Follower follower = FollowerInput.follower(resource, setup.stabilization());
-      Pass pass = new Pass(resource, follower, workload.get(), now);
+      Optional<Pause> pause = Pause.of(resource).filter(any -> !resource.observes());
+      Pass pass = new Pass(resource, follower, workload.get(), pause, now);
       observe(pass);
-      if (restore(pass)) {
+      if (!pass.standsBy() && restore(pass)) {
         return setup.planner().interval();
       }
-      status = scale(pass);
+      status = pass.standsBy() ? standBy(pass) : scale(pass);
     } catch (Failure failure) {
       if (failure instanceof ApiFailure refusal && refusal.isConflict()) {
         return AFTER_CONFLICT;
@@ -96,8 +97,23 @@ final class Reconciler {
       state = (cause.reason().yields() ? state.released() : state).withoutPlan().unplanned(now);
       status = Statuses.notReady(resource, workload, state.desired(), cause);
     }
-    reporter.publish(resource, status, now.time());
+    reporter.publish(resource, status.with(observer.map(Observer::account)), now.time());
     return untilNext(status, now.time());
+  }
+
+  /** What was read and planned holds only while the resource stays the same. */
+  private void begin(Autoscaler resource, Instant now) {
+    if (!resource.equals(lastSeen)) {
+      lastRead = Optional.empty();
+      answer = Optional.empty();
+      restoredAt = Optional.empty();
+    }
+    lastSeen = resource;
+    observer =
+        observer
+            .or(() -> Optional.of(new Observer(Observation.beginning(now), now)))
+            .filter(any -> resource.observes());
+    observer.ifPresent(one -> one.advanceTo(now, setup.planner().interval()));
   }
 
   private void requireNoRival(Autoscaler resource) {
@@ -118,7 +134,7 @@ final class Reconciler {
 
   private void observe(Pass pass) {
     state = pass.follower().observe(state, pass.seen(), pass.now());
-    if (pass.follower().suspension(state, pass.seen()).isPresent()) {
+    if (!pass.standsBy() && pass.follower().suspension(state, pass.seen()).isPresent()) {
       throw new NotReady(
           Reason.SCALED_TO_ZERO,
           pass.resource().target()
@@ -126,29 +142,66 @@ final class Reconciler {
     }
   }
 
-  /**
-   * Undoes a lower count, such as that of a manifest, without waiting for the optimizer. Each write
-   * causes an event, so a fight with another tool is slowed to one write in an interval.
-   */
+  /** Undoes a lower count, such as that of a manifest, without waiting for the optimizer. */
   private boolean restore(Pass pass) {
     OptionalInt count = pass.follower().resetFrom(state, pass.seen());
     if (count.isEmpty()) {
       return false;
     }
-    if (restoredAt.filter(time -> isRecent(time, pass.now().time())).isPresent()) {
-      throw new NotReady(
-          Reason.COUNT_CONTESTED,
-          "something keeps lowering the count of %s: make it leave replicas alone"
-              .formatted(pass.resource().target()));
-    }
-    write(pass, count.getAsInt());
-    restoredAt = Optional.of(pass.now().time());
+    enforce(pass, count.getAsInt());
     reporter.restored(pass.resource(), pass.workload(), count.getAsInt());
     return true;
   }
 
+  /**
+   * Each write causes an event, so a fight with another tool is slowed to one write in an interval.
+   */
+  private void enforce(Pass pass, int count) {
+    if (restoredAt.filter(time -> isRecent(time, pass.now().time())).isPresent()) {
+      throw new NotReady(
+          Reason.COUNT_CONTESTED,
+          "something keeps changing the count of %s: make it leave replicas alone"
+              .formatted(pass.resource().target()));
+    }
+    write(pass, count);
+    restoredAt = Optional.of(pass.now().time());
+  }
+
+  private Status standBy(Pass pass) {
+    pass.pause()
+        .filter(pause -> pause.replicas().isPresent())
+        .ifPresent(pause -> keep(pass, pause));
+    Optional<NotReady> failure = plan(pass);
+    state = pass.follower().standingBy(state, pass.seen(), pass.now());
+    Optional<Decision> decision = answer.map(Answer::decision);
+    if (failure.isPresent() && observer.isPresent()) {
+      throw failure.get();
+    }
+    observer.ifPresent(
+        one ->
+            one.follow(
+                pass.follower(), decision.orElseThrow(), pass.workload().replicas(), pass.now()));
+    return Statuses.standingBy(pass, state.desired(), decision);
+  }
+
+  private void keep(Pass pass, Pause pause) {
+    int count = pause.replicas().orElseThrow();
+    if (count != pass.workload().replicas()) {
+      enforce(pass, count);
+      reporter.paused(pass.resource(), pass.workload(), pause);
+    }
+    // A pause at 0 ends with its annotation, whoever has set that count.
+    state = pass.follower().applied(state, count, pass.now());
+  }
+
   private Status scale(Pass pass) {
     Optional<NotReady> failure = plan(pass);
+    if (failure.isPresent()
+        && state.role() != State.Role.IN_CHARGE
+        && pass.workload().replicas() < pass.resource().min()
+        && setup.planner().wouldRaise(pass.request(Optional.empty()))) {
+      state = state.inCharge();
+    }
     Result result =
         pass.follower()
             .follow(state, pass.seen(), failure.map(Failure::explain).orElse(""), pass.now());
@@ -174,13 +227,16 @@ final class Reconciler {
     Moment now = pass.now();
     answer =
         answer
-            .filter(last -> resource.followsLoad() && last.generation() == resource.generation())
+            .filter(last -> resource.followsLoad())
             .filter(last -> isRecent(last.madeAt(), now.time()) && !state.needsPlan(now));
     try {
       if (answer.isEmpty()) {
         state = state.withoutPlan();
-        Decision decision = setup.planner().plan(resource, pass.workload(), setup.cluster()::nodes);
-        answer = Optional.of(new Answer(decision, resource.generation(), now.time()));
+        Decision decision =
+            setup
+                .planner()
+                .plan(pass.request(observer.map(Observer::account)), setup.cluster()::nodes);
+        answer = Optional.of(new Answer(decision, now.time()));
         state = state.keeping(decision.plan(), now);
       }
     } catch (NotReady cause) {

@@ -40,7 +40,8 @@ final class Reporter {
 
   /** Writes a status if it has changed, and makes an event of each warning that begins. */
   void publish(Autoscaler resource, Status status, Instant now) {
-    if (status.agreesWith(written, resource.followsLoad())) {
+    if (status.agreesWith(written, resource.followsLoad())
+        && !Status.needsHeartbeat(written, now)) {
       return;
     }
     List<Status.Condition> warnings = status.newWarnings(written);
@@ -80,6 +81,22 @@ final class Reporter {
     record(resource, "restore", from.running(), text);
   }
 
+  void paused(Autoscaler resource, Workload from, Pause pause) {
+    counters.scales().increment();
+    String text =
+        "%s -> %s: %s".formatted(from.replicas(), pause.replicas().orElseThrow(), pause.message());
+    tell(resource, new Cluster.Event(true, "Scaled", text));
+    record(resource, "pause", from.running(), text);
+  }
+
+  void stopped(Autoscaler resource) {
+    try {
+      setup.cluster().writeStatus(resource, Statuses.stopped(written, setup.clock().instant()));
+    } catch (Failure e) {
+      setup.log().warn("stop", "a status does not tell of it: " + Failure.explain(e));
+    }
+  }
+
   /** Reports the outcome of the last scale, as soon as it is known. */
   void follow(Workload workload) {
     open.ifPresent(
@@ -89,7 +106,7 @@ final class Reporter {
           } else if (workload.running() == workload.replicas()) {
             close(order, workload, "");
           } else {
-            workload.pods().unschedulable().ifPresent(why -> close(order, workload, why));
+            workload.pods().obstacle().ifPresent(cause -> close(order, workload, cause.message()));
           }
         });
   }

@@ -2,6 +2,7 @@ package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Json;
 import io.productify.control.Follower;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param desired the count that the controller stands for, and restores; empty if there is none
  * @param reason that of the optimizer; empty without a plan
  * @param scaling empty for a static count
+ * @param observation present in observe mode
  */
 record Status(
     long generation,
@@ -29,9 +31,18 @@ record Status(
     String reason,
     Figures figures,
     Optional<Scaling> scaling,
-    List<Condition> conditions) {
+    List<Condition> conditions,
+    Optional<Observation> observation) {
 
   static final String READY = "Ready";
+
+  private static final String HEARTBEAT = "lastHeartbeatTime";
+
+  /**
+   * An unchanged status is written as often as that of a node, so that an old one shows a dead
+   * controller.
+   */
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofMinutes(5);
 
   /** A smaller change of the load alone is not written. */
   private static final double LOAD_TOLERANCE = 0.1;
@@ -118,6 +129,18 @@ record Status(
     }
   }
 
+  Status with(Optional<Observation> account) {
+    return new Status(generation, current, desired, reason, figures, scaling, conditions, account);
+  }
+
+  static boolean needsHeartbeat(Json written, Instant now) {
+    return !written.has(HEARTBEAT)
+        || Duration.between(Instant.parse(written.text(HEARTBEAT)), now)
+                .abs()
+                .compareTo(HEARTBEAT_INTERVAL)
+            >= 0;
+  }
+
   /** Returns the fields of the resource's status. A condition that still holds keeps its time. */
   Json body(Json before, Instant now) {
     Map<String, Object> body = new TreeMap<>(Map.of("observedGeneration", generation));
@@ -131,6 +154,12 @@ record Status(
             share -> body.putAll(Map.of("servedPercent", share, "measured", figures.measured())));
     figures.budget().ifPresent(left -> body.put("errorBudgetLeftPercent", left));
     scaling.ifPresent(state -> body.put("scaling", state.body()));
+    observation.ifPresent(
+        account -> {
+          body.put("observation", account.inStatus());
+          account.recommended().ifPresent(count -> body.put("recommendedReplicas", count));
+        });
+    body.put(HEARTBEAT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     body.put("conditions", conditions.stream().map(one -> body(one, before, now)).toList());
     return Json.of(body);
   }
@@ -182,7 +211,11 @@ record Status(
             written.is("measured"));
     return followsLoad
         ? figures.isNear(old) && withoutLoad(own).equals(withoutLoad(written))
-        : own.equals(written);
+        : withoutTime(own).equals(withoutTime(written));
+  }
+
+  private static Json withoutTime(Json status) {
+    return status.with(HEARTBEAT, "").with("observation", "");
   }
 
   private static List<Object> withoutLoad(Json status) {
@@ -191,13 +224,14 @@ record Status(
                 "observedGeneration",
                 "currentReplicas",
                 "desiredReplicas",
+                "recommendedReplicas",
                 "scaling/targetServers",
                 "scaling/stabilizationEnds")
             .map(status::at)
             .toList(),
         Stream.concat(
                 // The first clause describes the load; the others name what bounds the count.
-                Stream.of(status.text("reason").replaceFirst("^[^;]*", "")),
+                Stream.of(status.text("reason").replaceFirst("^(observe mode[^;]*;)?[^;]*", "")),
                 status.list("conditions").stream()
                     .map(one -> one.text("status") + one.text("reason") + one.text("message")))
             .map(text -> NUMBER.matcher(text).replaceAll("#"))

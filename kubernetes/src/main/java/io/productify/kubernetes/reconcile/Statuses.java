@@ -2,13 +2,18 @@ package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Decision;
 import io.productify.client.Failure;
+import io.productify.client.Json;
 import io.productify.control.Result;
 import io.productify.control.Result.Rule;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Workload;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /** Makes the status of a resource from the result of a reconciliation. */
 final class Statuses {
@@ -27,7 +32,45 @@ final class Statuses {
         Optional.of(scaling(result)).filter(any -> !resource.isStatic()),
         List.of(
             new Status.Condition(Status.READY, true, "Planned", "the optimizer plans the count"),
-            limit(resource, workload, result)));
+            limit(resource, workload, result.isCorrectedBy(Rule.ROLLOUT))),
+        Optional.empty());
+  }
+
+  /** Returns the status of a resource that observes or is paused. */
+  static Status standingBy(Pass pass, OptionalInt desired, Optional<Decision> decision) {
+    Autoscaler resource = pass.resource();
+    Status.Condition ready =
+        pass.pause()
+            .map(pause -> new Status.Condition(Status.READY, true, "Paused", pause.message()))
+            .orElseGet(
+                () ->
+                    new Status.Condition(
+                        Status.READY,
+                        true,
+                        "Observing",
+                        "no count is changed until the mode is serve"));
+    return new Status(
+        resource.generation(),
+        OptionalInt.of(pass.workload().running()),
+        desired,
+        decision.map(made -> made.plan().origin().reason()).orElse(""),
+        decision.map(made -> Status.Figures.of(made.answer())).orElse(Status.Figures.UNKNOWN),
+        Optional.empty(),
+        List.of(ready, limit(resource, pass.workload(), false)),
+        Optional.empty());
+  }
+
+  /** Returns a written status as a controller leaves it behind. */
+  static Json stopped(Json written, Instant now) {
+    return written.with(
+        "conditions",
+        List.of(
+            Map.of(
+                "type", Status.READY,
+                "status", "Unknown",
+                "reason", "ControllerStopped",
+                "message", "the count stays until a controller runs again",
+                "lastTransitionTime", now.truncatedTo(ChronoUnit.SECONDS).toString())));
   }
 
   static Status notReady(
@@ -40,7 +83,11 @@ final class Statuses {
         "",
         Status.Figures.UNKNOWN,
         Optional.of(Status.Scaling.failed(message)).filter(any -> !resource.isStatic()),
-        List.of(new Status.Condition(Status.READY, false, cause.reason().label, message)));
+        Stream.concat(
+                Stream.of(new Status.Condition(Status.READY, false, cause.reason().label, message)),
+                workload.flatMap(Statuses::obstacle).stream())
+            .toList(),
+        Optional.empty());
   }
 
   private static Status.Scaling scaling(Result result) {
@@ -58,23 +105,31 @@ final class Statuses {
         .orElseGet(() -> Status.Scaling.at(result.count(), wanted + " is within the tolerance"));
   }
 
-  private static Status.Condition limit(Autoscaler resource, Workload workload, Result result) {
-    if (result.isCorrectedBy(Rule.ROLLOUT)) {
-      return new Status.Condition(
-          LIMITED,
-          true,
-          "Rollout",
-          "no replica is removed until the rollout of " + resource.target() + " has ended");
-    }
-    return workload
-        .pods()
-        .unschedulable()
-        .map(
-            why ->
-                new Status.Condition(LIMITED, true, "Unschedulable", "a pod finds no node: " + why))
+  /** An obstacle comes first, because it is also what keeps a rollout from ending. */
+  private static Status.Condition limit(
+      Autoscaler resource, Workload workload, boolean heldByRollout) {
+    return obstacle(workload)
         .orElseGet(
             () ->
-                new Status.Condition(
-                    LIMITED, false, "NotLimited", "nothing in the cluster holds the count back"));
+                heldByRollout
+                    ? new Status.Condition(
+                        LIMITED,
+                        true,
+                        "Rollout",
+                        "no replica is removed until the rollout of "
+                            + resource.target()
+                            + " has ended")
+                    : new Status.Condition(
+                        LIMITED,
+                        false,
+                        "NotLimited",
+                        "nothing in the cluster holds the count back"));
+  }
+
+  private static Optional<Status.Condition> obstacle(Workload workload) {
+    return workload
+        .pods()
+        .obstacle()
+        .map(cause -> new Status.Condition(LIMITED, true, cause.reason(), cause.message()));
   }
 }

@@ -24,6 +24,7 @@ class WorkloadTest {
         "pods that end after a scale-down | StatefulSet | replicas: 3, updatedReplicas: 2, currentRevision: a, updateRevision: a | false",
         "a kind that knows no rollout | ReplicaSet | replicas: 3 | false",
         "a generation as text | Rollout | observedGeneration: x, replicas: 3, updatedReplicas: 3 | false",
+        "an older generation as text | Rollout | observedGeneration: \"1\", replicas: 3, updatedReplicas: 3 | true",
         "old pods of another kind | Rollout | replicas: 3, updatedReplicas: 1 | true"
       })
   void aRolloutIsReadFromTheStatus(String name, String kind, String status, boolean rollingOut) {
@@ -46,8 +47,21 @@ class WorkloadTest {
   void theSizeIsTheSumOfTheRequests() {
     Json object =
         Json.parse(
-            "{spec: {template: {spec: {containers: [{resources: {requests: {cpu: '250m', memory: '1Mi'}}}, {resources: {requests: {cpu: '2'}}}, {}]}}}}");
-    assertThat(Workload.of("", object, 1, new Workload.Pods(1, Optional.empty())).size())
-        .isEqualTo(new Workload.Size(2.25, 1 << 20));
+            "{spec: {template: {spec: {initContainers: [{restartPolicy: Always, resources: {requests: {cpu: '1'}}}, {resources: {requests: {cpu: '8'}}}], containers: [{resources: {requests: {cpu: '250m', memory: '1Mi'}}}, {resources: {requests: {cpu: '2'}}}, {}]}}}}");
+    assertThat(
+            Workload.of("", object, 1, new Workload.Pods(1, Optional.empty(), Optional.empty()))
+                .size())
+        .isEqualTo(new Workload.Size(3.25, 1 << 20));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void aRolloutEndsAtItsPartition(int updated, boolean rollingOut) {
+    Json object =
+        Json.parse(
+            "{spec: {updateStrategy: {rollingUpdate: {partition: 3}}}, status: {replicas: 5, updatedReplicas: %s, currentRevision: a, updateRevision: b}}"
+                .formatted(updated));
+
+    assertThat(Workload.isRollingOut(object)).isEqualTo(rollingOut);
   }
 }

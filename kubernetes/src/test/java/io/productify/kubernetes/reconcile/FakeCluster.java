@@ -5,6 +5,7 @@ import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
 import io.productify.kubernetes.cluster.Node;
+import io.productify.kubernetes.cluster.Obstacle;
 import io.productify.kubernetes.cluster.Workload;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class FakeCluster implements Cluster {
   Optional<ApiFailure> refusesScale = Optional.empty();
   Json status = Json.parse("{}");
   int statusWrites;
+  Optional<Obstacle> obstacle = Optional.empty();
 
   @Override
   public CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed) {
@@ -52,7 +54,7 @@ final class FakeCluster implements Cluster {
         "",
         "",
         replicas,
-        new Workload.Pods(replicas, Optional.empty()),
+        new Workload.Pods(replicas, obstacle, Optional.of(List.of())),
         rollingOut,
         paused,
         new Workload.Size(1, 0));

@@ -9,14 +9,17 @@ import io.productify.client.OptimizerClient;
 import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.Obstacle;
 import io.productify.kubernetes.cluster.Target;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A workload of three pods, in virtual time. The follower's own cases are in its module. */
@@ -33,7 +36,9 @@ class ReconcilerTest {
   private Instant now = START;
   private String spec = LOAD;
   private long generation = 1;
+  private Map<String, String> annotations = Map.of();
   private String answer = "";
+  private String answerOfHold = "{desired:[3],step_seconds:15,no_change:true}";
   private Reconciler reconciler = newLeader();
 
   private Autoscaler resource() {
@@ -43,7 +48,8 @@ class ReconcilerTest {
         generation,
         "",
         new Target("prod", "apps", "Deployment", "shop"),
-        Json.parse("{" + spec + "}"));
+        Json.parse("{" + spec + "}"),
+        annotations);
   }
 
   private Reconciler newLeader() {
@@ -62,7 +68,7 @@ class ReconcilerTest {
 
   private Json optimizer(String path, String application, Json body) {
     calls.add(path + " " + application + " " + body);
-    Json json = Json.parse(answer);
+    Json json = Json.parse(body.text("engine").equals("hold") ? answerOfHold : answer);
     if (json.has("error") && path.startsWith("/optimize")) {
       throw CallFailure.ofStatus(503, json);
     }
@@ -282,5 +288,165 @@ class ReconcilerTest {
     reconciler = newLeader();
 
     assertThat(List.of(at(1699, plan(5)), at(1700, plan(5)))).containsExactly(10, 5);
+  }
+
+  private static String observed(int recommended) {
+    return "{desired:[3],step_seconds:15,no_change:true,recommended:%d}".formatted(recommended);
+  }
+
+  private void repeat(long from, long to, String given) {
+    for (long second = from; second <= to; second += INTERVAL.toSeconds()) {
+      at(second, given);
+    }
+  }
+
+  @Test
+  void aWorkloadThatHasNeverHadAPlanIsRaisedToItsMinimum() {
+    change(LOAD + ",minReplicas:5");
+    answerOfHold = plan(5);
+
+    assertThat(at(0, NO_METRICS)).isEqualTo(5);
+    assertThat(condition(0)).isEqualTo("NoPlan");
+  }
+
+  @Test
+  void aResourceThatObservesNeverWritesWhateverTheOptimizerOrAnAnnotationSays() {
+    at(0, plan(3));
+    change(LOAD + ",minReplicas:5,mode:observe");
+    annotations = Map.of("productify.io/paused-replicas", "7");
+    answerOfHold = plan(5);
+    cluster.replicas = 1;
+
+    at(1, plan(8));
+    assertThat(condition(0)).isEqualTo("Observing");
+    assertThat(cluster.status.number("recommendedReplicas")).isEqualTo(8);
+    at(3600, NO_METRICS);
+
+    assertThat(cluster.scales).isEmpty();
+    assertThat(cluster.status.fields())
+        .doesNotContainKeys("desiredReplicas", "recommendedReplicas");
+  }
+
+  @Test
+  void bothReplicaHoursCoverTheTimeWithAPlanAndOutliveALeader() {
+    change(LOAD + ",mode:observe");
+    repeat(0, 3585, observed(2));
+    repeat(3600, 7200, NO_METRICS);
+    reconciler = newLeader();
+    cluster.replicas = 6;
+    repeat(9000, 10_800, observed(4));
+
+    assertThat(cluster.status.at("observation"))
+        .isEqualTo(
+            Json.parse("{since:'%s',replicaHours:6,recommendedReplicaHours:4}".formatted(START)));
+    assertThat(calls).last().asString().contains("\"observe\":true", "recommended_replica_hours");
+    assertThat(cluster.statusWrites).as("one in five minutes").isEqualTo(32);
+  }
+
+  @Test
+  void theRecommendedCountHasTheBehaviorOfTheResource() {
+    change(LOAD + ",mode:observe,behavior:{scaleDown:{stabilizationWindowSeconds:300}}");
+    at(0, observed(8));
+
+    repeat(15, 285, observed(2));
+    assertThat(cluster.status.number("recommendedReplicas")).isEqualTo(8);
+    at(300, observed(2));
+    assertThat(cluster.status.number("recommendedReplicas")).isEqualTo(2);
+  }
+
+  @Test
+  void aTakeoverScalesAtOnceAndEndsTheAccount() {
+    change(LOAD + ",mode:observe");
+    at(0, observed(5));
+    at(1, observed(5));
+    assertThat(plans()).isOne();
+
+    change(LOAD + ",mode:serve");
+
+    assertThat(at(2, plan(5))).isEqualTo(5);
+    assertThat(cluster.status.has("observation")).isFalse();
+  }
+
+  @Test
+  void aPauseLeavesTheCountToOthersUntilItEnds() {
+    at(0, plan(7));
+    annotations = Map.of("productify.io/paused", "true");
+    cluster.replicas = 2;
+
+    assertThat(List.of(at(1, plan(7)), at(3600, NO_METRICS))).containsOnly(2);
+    assertThat(condition(0)).isEqualTo("Paused");
+
+    annotations = Map.of("productify.io/paused", "false");
+    assertThat(at(3601, plan(4))).isEqualTo(4);
+  }
+
+  @Test
+  void aPauseAtACountNeedsNoPlanAndItsZeroEnds() {
+    annotations = Map.of("productify.io/paused-replicas", "20");
+    assertThat(at(0, "<html>")).isEqualTo(20);
+    cluster.replicas = 25;
+    assertThat(List.of(at(1, "<html>"), at(15, "<html>"))).containsExactly(25, 20);
+    annotations = Map.of("productify.io/paused-replicas", "0");
+    assertThat(at(16, NO_METRICS)).isZero();
+
+    reconciler = newLeader();
+    annotations = Map.of();
+    answerOfHold = plan(1);
+
+    assertThat(at(17, NO_METRICS)).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "paused, yes",
+    "pause, true",
+    "paused-replicas, -1",
+    "paused-replicas, NaN",
+    "paused-replicas, 1000000",
+    "paused-replicas, ''"
+  })
+  void aPauseThatCannotBeReadIsNamedAndTheCountStays(String key, String value) {
+    annotations = Map.of("productify.io/" + key, value);
+
+    assertThat(at(0, plan(7))).isEqualTo(3);
+    assertThat(cluster.events)
+        .singleElement()
+        .asString()
+        .startsWith("InvalidAnnotation productify.io/" + key + "=" + value);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"899, false", "900, true"})
+  void theWaitForANewNodeIsNoRefusedOrder(int second, boolean refused) {
+    cluster.obstacle = Optional.of(new Obstacle("Unschedulable", "", Optional.of(START)));
+
+    at(second, plan(3));
+
+    assertThat(calls.get(0)).contains("\"order_refused\":" + refused);
+  }
+
+  @Test
+  void anObstacleIsNamedAlsoWithoutAPlan() {
+    cluster.obstacle = Optional.of(new Obstacle("CrashLoopBackOff", "", Optional.empty()));
+
+    at(0, NO_METRICS);
+
+    assertThat(condition(1)).isEqualTo("CrashLoopBackOff");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {LOAD, SHARE})
+  void aStatusShowsWhetherAControllerRuns(String kind) {
+    change(kind);
+    repeat(0, 315, plan(3));
+    assertThat(cluster.statusWrites).isEqualTo(2);
+    assertThat(cluster.status.text("lastHeartbeatTime")).isEqualTo("2030-01-01T10:05:00Z");
+
+    reconciler.reportStop(resource());
+    assertThat(condition(0)).isEqualTo("ControllerStopped");
+
+    reconciler = newLeader();
+    at(316, plan(3));
+    assertThat(condition(0)).isEqualTo("Planned");
   }
 }

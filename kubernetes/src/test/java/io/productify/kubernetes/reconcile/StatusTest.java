@@ -27,7 +27,8 @@ class StatusTest {
         reason,
         Status.Figures.of(answer),
         Optional.of(Status.Scaling.at(3, "settled at 3")),
-        List.of(new Status.Condition(Status.READY, true, "Planned", "")));
+        List.of(new Status.Condition(Status.READY, true, "Planned", "")),
+        Optional.empty());
   }
 
   @ParameterizedTest
@@ -61,8 +62,9 @@ class StatusTest {
             "",
             Status.Figures.UNKNOWN,
             Optional.empty(),
-            List.of());
+            List.of(),
+            Optional.empty());
     assertThat(unknown.body(Json.parse(""), NOW).fields())
-        .containsOnlyKeys("observedGeneration", "conditions");
+        .containsOnlyKeys("observedGeneration", "conditions", "lastHeartbeatTime");
   }
 }

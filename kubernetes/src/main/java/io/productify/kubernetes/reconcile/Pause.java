@@ -1,0 +1,53 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.PlainText;
+import io.productify.kubernetes.cluster.Autoscaler;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The order of an annotation to stop scaling.
+ *
+ * @param replicas the count to keep; empty to leave the count alone
+ */
+record Pause(OptionalInt replicas) {
+
+  private static final String PAUSED = "productify.io/paused";
+  private static final String PAUSED_REPLICAS = "productify.io/paused-replicas";
+
+  /** The highest count of the resource's schema, which cannot check annotations. */
+  private static final int MAX_REPLICAS = 10_000;
+
+  /** Returns the pause of a resource, or fails with {@link NotReady} if it cannot be read. */
+  static Optional<Pause> of(Autoscaler resource) {
+    resource.pauses().forEach(Pause::check);
+    String count = resource.pauses().get(PAUSED_REPLICAS);
+    return count == null
+        ? Optional.of(new Pause(OptionalInt.empty()))
+            .filter(any -> Boolean.parseBoolean(resource.pauses().get(PAUSED)))
+        : Optional.of(new Pause(OptionalInt.of(Integer.parseInt(count))));
+  }
+
+  private static void check(String key, String value) {
+    boolean valid =
+        switch (key) {
+          case PAUSED -> value.matches("(?i)true|false");
+          case PAUSED_REPLICAS ->
+              value.matches("\\d{1,5}") && Integer.parseInt(value) <= MAX_REPLICAS;
+          default -> false;
+        };
+    if (!valid) {
+      throw new NotReady(
+          NotReady.Reason.INVALID_ANNOTATION,
+          "%s=%s cannot be read, so the count stays: set %s to true or false, or %s to a count from 0 to %d"
+              .formatted(
+                  key, PlainText.shortened(value, 40), PAUSED, PAUSED_REPLICAS, MAX_REPLICAS));
+    }
+  }
+
+  String message() {
+    return replicas.isPresent()
+        ? "the annotation %s keeps the count at %d".formatted(PAUSED_REPLICAS, replicas.getAsInt())
+        : "the annotation " + PAUSED + " leaves the count alone";
+  }
+}
