@@ -7,13 +7,16 @@
 groups:
   - name: productify-optimizer
     rules:
+      # Pods that are gone have no series up, so it looks back for a day.
       - alert: ProductifyOptimizerDown
-        expr: up{job="optimizer"} == 0
+        expr: |
+          up{job=~"(productify-)?optimizer"} == 0
+          or (max by (job) (last_over_time(up{job=~"(productify-)?optimizer"}[1d])) unless on () up{job=~"(productify-)?optimizer"})
         for: 2m
         labels:
           severity: page
         annotations:
-          summary: 'the optimizer {{ $labels.instance }} cannot be scraped; if it is down, replica counts are kept, not planned'
+          summary: 'the optimizer {{ or $labels.instance $labels.job }} cannot be scraped; if it is down, replica counts are kept, not planned'
           runbook: docs/runbook.md#productifyoptimizerdown
 
       # Ends after six hours, because a job may have been stopped for good. It looks back, because an
@@ -219,8 +222,9 @@ groups:
 
   - name: productify-kubernetes
     rules:
+      # It looks back for a day, because absent() would also alert where there is no Kubernetes.
       - alert: ProductifyControllerDown
-        expr: max(up{job="productify-controller"}) == 0
+        expr: max(last_over_time(up{job="productify-controller"}[1d])) unless max(up{job="productify-controller"}) == 1
         for: 5m
         labels:
           severity: page

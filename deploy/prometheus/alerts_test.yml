@@ -479,3 +479,36 @@ tests:
             exp_annotations:
               summary: 'no controller responds: no workload is scaled'
               runbook: docs/runbook.md#productifycontrollerdown
+
+  - name: pods that are replaced do not alert, and pods that are gone do
+    interval: 1m
+    input_series:
+      - series: 'up{job="productify-controller", instance="old"}'
+        values: '1x2 stale'
+      - series: 'up{job="productify-controller", instance="new"}'
+        values: '_x3 1x10 stale'
+      - series: 'up{job="productify-optimizer", instance="old"}'
+        values: '1x2 stale'
+      - series: 'up{job="productify-optimizer", instance="new"}'
+        values: '_x3 1x10 stale'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ProductifyControllerDown
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: ProductifyOptimizerDown
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: ProductifyControllerDown
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: 'no controller responds: no workload is scaled'
+              runbook: docs/runbook.md#productifycontrollerdown
+      - eval_time: 20m
+        alertname: ProductifyOptimizerDown
+        exp_alerts:
+          - exp_labels: {severity: page, job: productify-optimizer}
+            exp_annotations:
+              summary: 'the optimizer productify-optimizer cannot be scraped; if it is down, replica counts are kept, not planned'
+              runbook: docs/runbook.md#productifyoptimizerdown

@@ -1,28 +1,59 @@
+{{- $component := list . "optimizer" }}
+{{- $postgresql := .Values.optimizer.postgresql | default dict }}
+{{- $replicas := dig "replicas" 1 .Values.optimizer | int }}
+{{- if and (not $postgresql.url) (or (gt $replicas 1) $postgresql.user $postgresql.passwordSecret) }}
+{{- fail "set optimizer.postgresql.url: several optimizers need one PostgreSQL, and its user and password have no effect without it" }}
+{{- end }}
+{{- $claim := and .Values.optimizer.storage.size (not $postgresql.url) }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: productify-optimizer
-  namespace: {{ .Release.Namespace }}
+  {{- include "productify.metadata" $component | nindent 2 }}
+  {{- with .Values.optimizer.annotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 spec:
-  replicas: 1
+  replicas: {{ $replicas }}
+  {{- if $postgresql.url }}
+  strategy: {type: RollingUpdate, rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}
+  {{- else }}
   # One process writes the store. While none runs, no count falls.
   strategy: {type: Recreate}
+  {{- end }}
   selector:
     matchLabels: {app.kubernetes.io/name: productify-optimizer}
   template:
     metadata:
-      labels: {app.kubernetes.io/name: productify-optimizer}
+      {{- include "productify.podMetadata" $component | nindent 6 }}
     spec:
       automountServiceAccountToken: false
-      {{- include "productify.pod" . | nindent 6 }}
+      {{- include "productify.pod" $component | nindent 6 }}
       containers:
         - name: optimizer
-          image: "{{ .Values.image.prefix }}/optimizer:{{ include "productify.tag" . }}"
           env:
             - name: OPTIMIZER_PROMETHEUS_URL
               value: {{ required "set prometheusUrl, for example --set prometheusUrl=http://prometheus.monitoring:9090" .Values.prometheusUrl | quote }}
             - name: OPTIMIZER_TOKEN_FILE
               value: /etc/productify/token
+            - name: OPTIMIZER_PLATFORM
+              value: kubernetes
+            - name: CONTAINER_MEMORY_BYTES
+              valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: '1'}}
+            {{- with $postgresql.url }}
+            - name: OPTIMIZER_DECISIONS_URL
+              value: {{ quote . }}
+            # A pod that stops serves until it has left the Service.
+            - name: QUARKUS_SHUTDOWN_DELAY
+              value: 3S
+            {{- end }}
+            {{- with $postgresql.user }}
+            - name: OPTIMIZER_DECISIONS_USER
+              value: {{ quote . }}
+            {{- end }}
+            {{- with $postgresql.passwordSecret }}
+            - name: OPTIMIZER_DECISIONS_PASSWORD
+              valueFrom: {secretKeyRef: {name: {{ quote . }}, key: password}}
+            {{- end }}
             {{- with .Values.timezone }}
             - name: OPTIMIZER_TIMEZONE
               value: {{ quote . }}
@@ -35,13 +66,13 @@ spec:
           startupProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 2
-            failureThreshold: 60
+            timeoutSeconds: 5
+            failureThreshold: 300
           # It has no readiness probe: without Prometheus it still plans shares of the nodes, and says what it lacks.
           livenessProbe:
             httpGet: {path: /health/live, port: http}
             timeoutSeconds: 5
-          resources: {{ toJson .Values.optimizer.resources }}
-          {{- include "productify.container" . | nindent 10 }}
+          {{- include "productify.container" $component | nindent 10 }}
           volumeMounts:
             - {name: token, mountPath: /etc/productify, readOnly: true}
             - {name: data, mountPath: /data}
@@ -50,14 +81,16 @@ spec:
             - {{ toJson . }}
             {{- end }}
       volumes:
-        {{- include "productify.tokenVolume" . | nindent 8 }}
+        # With the key named, the pod waits until the Secret has a token.
+        - name: token
+          secret: {secretName: {{ include "productify.tokenSecret" . }}{{ if not .Values.tokenSecret }}, items: [{key: token, path: token}]{{ end }}}
         {{- range .Values.optimizer.volumes }}
         - {{ toJson . }}
         {{- end }}
         - name: tmp
           emptyDir: {}
         - name: data
-          {{- if .Values.optimizer.storage.size }}
+          {{- if $claim }}
           persistentVolumeClaim: {claimName: productify-optimizer}
           {{- else }}
           emptyDir: {}
@@ -66,21 +99,23 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: productify-optimizer
-  namespace: {{ .Release.Namespace }}
-  labels: {app.kubernetes.io/name: productify-optimizer}
+  {{- include "productify.metadata" $component | nindent 2 }}
 spec:
   selector: {app.kubernetes.io/name: productify-optimizer}
+  {{- if $postgresql.url }}
+  # Only the leading controller asks, so all applications stay on one optimizer until that one fails.
+  sessionAffinity: ClientIP
+  sessionAffinityConfig: {clientIP: {timeoutSeconds: 86400}}
+  {{- end }}
   ports:
     - {name: http, port: 8080, targetPort: http}
-{{- if .Values.optimizer.storage.size }}
+{{- if $claim }}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
-  name: productify-optimizer
-  namespace: {{ .Release.Namespace }}
-  annotations: {helm.sh/resource-policy: keep}
+  {{- include "productify.metadata" $component | nindent 2 }}
+  annotations: {helm.sh/resource-policy: keep, argocd.argoproj.io/sync-options: 'Delete=false,Prune=false'}
 spec:
   accessModes: [ReadWriteOnce]
   {{- with .Values.optimizer.storage.className }}

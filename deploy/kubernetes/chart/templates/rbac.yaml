@@ -16,7 +16,7 @@ rules:
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list, watch]}
   - {apiGroups: [''], resources: [nodes], verbs: [list, watch]}
   - {apiGroups: [''], resources: [pods], verbs: [list]}
-  - {apiGroups: [''], resources: [events], verbs: [create]}
+  - {apiGroups: [''], resources: [events], verbs: [create, list]}
   {{- range .Values.scaleTargets }}
   - {apiGroups: [{{ quote .apiGroup }}], resources: [{{ quote .resource }}], verbs: [get]}
   - {apiGroups: [{{ quote .apiGroup }}], resources: [{{ printf "%s/scale" .resource | quote }}], verbs: [get, patch]}
@@ -38,6 +38,9 @@ metadata:
 rules:
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [productify-controller], verbs: [get, patch]}
+  {{- if not .Values.tokenSecret }}
+  - {apiGroups: [''], resources: [secrets], resourceNames: [productify-token], verbs: [get, patch]}
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,10 +1,15 @@
 {{- if not .Values.tokenSecret }}
-{{- $known := lookup "v1" "Secret" .Release.Namespace "productify-token" }}
+# The controller fills it with a random token, so the chart renders the same each time.
 apiVersion: v1
 kind: Secret
 metadata:
-  name: productify-token
-  namespace: {{ .Release.Namespace }}
+  {{- include "productify.metadata" (list . "token") | nindent 2 }}
+{{- /* A token that an earlier chart has rendered belongs to Helm, which would remove it. */}}
+{{- $live := lookup "v1" "Secret" .Release.Namespace "productify-token" }}
+{{- if not (dig "metadata" "annotations" "productify.io/generated" "" $live) }}
+{{- with dig "data" "token" "" $live }}
 data:
-  token: {{ dig "data" "token" (randAlphaNum 40 | b64enc) $known | quote }}
+  token: {{ quote . }}
+{{- end }}
+{{- end }}
 {{- end }}
