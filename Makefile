@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes bench-hpa bench-controller test-stores bench-stores bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -50,6 +50,13 @@ test-kubernetes: ## run the scenarios on a real control plane of Kubernetes (nee
 	@e2e/parts install || test $$? = 4
 	@e2e/parts kubernetes
 	@$(MVN) verify -pl e2e -am -Dkubernetes.skip=false -Dtest='io.productify.e2e.kubernetes.*Test' -Dsurefire.failIfNoSpecifiedTests=false
+
+test-pods: ## install the chart on a real kubelet, and judge by a client: 25 minutes (needs root, Go and micromamba)
+	@e2e/parts install || test $$? = 4
+	@e2e/parts pods
+	@$(QUICK_BUILD)
+	@e2e/pods/images
+	@e2e/pods/machine $(E2E) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.kubernetes.RealPods
 
 bench-hpa: ## play five short days to the controller, to real HPAs and to the backtest's hpa: 20 minutes
 	@e2e/parts kubernetes

@@ -11,12 +11,13 @@ permissions:
 jobs:
   thorough:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 240
     # .ci/run needs root on Debian 12, and a newer Go than Debian's.
     container:
       image: golang:1.26-bookworm
       # The tests mount file systems (--privileged), wait for the end of orphans (--init), and run Chromium.
-      options: --privileged --init --shm-size 2g
+      # The kubelet needs control groups of its own, and a /tmp that is no overlay.
+      options: --privileged --init --shm-size 2g --cgroupns host --volume /tmp
     env:
       LANG: C.UTF-8
     steps:
@@ -34,3 +35,5 @@ jobs:
       - run: make soak MINUTES=60
       # Whole days from fresh seeds.
       - run: make simulate SEEDS=50
+      # The chart and the images on a real kubelet.
+      - run: make test-pods

@@ -8,6 +8,7 @@ import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -26,6 +27,8 @@ final class ControlPlane {
   /** The API server records every request of this user. */
   static final String CONTROLLER = "system:serviceaccount:productify:productify-controller";
 
+  static final String SECRET = "/api/v1/namespaces/productify/secrets/productify-token";
+
   private static final String AUDIT =
       """
       apiVersion: audit.k8s.io/v1
@@ -39,7 +42,9 @@ final class ControlPlane {
   final Api api;
 
   private final int port = FreePorts.next();
-  private final Path kubeconfig;
+  final Path kubeconfig;
+  private final boolean runsPods;
+  private final String address;
   private final AtomicInteger files = new AtomicInteger();
 
   /** The exit code and the output of a command. */
@@ -55,11 +60,20 @@ final class ControlPlane {
 
   /** Starts all parts; they end with the scene. HPAs are evaluated every 5 s. */
   ControlPlane(Scene scene) {
+    this(scene, false);
+  }
+
+  /**
+   * @param runsPods whether it is that of a {@link RealNode}, whose pods must reach it
+   */
+  ControlPlane(Scene scene, boolean runsPods) {
+    this.runsPods = runsPods;
+    this.address = runsPods ? RealNode.ADDRESS : "127.0.0.1";
     this.scene = scene;
     String token = UUID.randomUUID().toString();
     ChildProcess server = startApiServer(startEtcd(), token);
     server.awaitLine(0, "Serving securely");
-    api = new Api("https://127.0.0.1:" + port, scene.path("tls/apiserver.crt"), token);
+    api = new Api("https://" + address + ":" + port, scene.path("tls/apiserver.crt"), token);
     server.awaitReady("it was ready", () -> api.has("/readyz"));
     kubeconfig = kubeconfig("admin", token, "default");
     String shared =
@@ -71,8 +85,11 @@ final class ControlPlane {
         shared
             + " --cloud-provider= --flex-volume-plugin-dir="
             + scene.path("flex")
-            + " --horizontal-pod-autoscaler-sync-period=5s --controllers=deployment,replicaset,statefulset,"
-            + "horizontalpodautoscaling,serviceaccount,clusterrole-aggregation");
+            + " --horizontal-pod-autoscaler-sync-period=5s"
+            + (runsPods
+                ? " --root-ca-file=" + scene.path("tls/apiserver.crt")
+                : " --controllers=deployment,replicaset,statefulset,"
+                    + "horizontalpodautoscaling,serviceaccount,clusterrole-aggregation,resourcequota"));
     start("kube-scheduler", shared);
     RealParts.ran("kubernetes", api.get("/version").text("gitVersion"));
   }
@@ -98,8 +115,11 @@ final class ControlPlane {
             "--etcd-servers=" + etcd,
             "--secure-port=" + port,
             // Only without the endpoint reconciler may it advertise a loopback address.
-            "--bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none",
-            "--service-cluster-ip-range=127.0.26.0/24 --cert-dir=" + scene.path("tls"),
+            runsPods
+                ? "--service-cluster-ip-range=10.214.1.0/24 --kubelet-preferred-address-types=InternalIP"
+                : "--service-cluster-ip-range=127.0.26.0/24 --endpoint-reconciler-type=none",
+            "--bind-address=" + address + " --advertise-address=" + address,
+            "--cert-dir=" + scene.path("tls"),
             "--authorization-mode=RBAC --token-auth-file="
                 + scene.write("tokens.csv", token + ",admin,admin,system:masters"),
             "--service-account-issuer=https://127.0.0.1 --service-account-key-file=" + key,
@@ -137,11 +157,11 @@ final class ControlPlane {
         apiVersion: v1
         kind: Config
         current-context: here
-        clusters: [{name: here, cluster: {server: 'https://127.0.0.1:%s', certificate-authority: '%s'}}]
+        clusters: [{name: here, cluster: {server: 'https://%s:%s', certificate-authority: '%s'}}]
         users: [{name: here, user: {token: '%s'}}]
         contexts: [{name: here, context: {cluster: here, user: here, namespace: %s}}]
         """
-            .formatted(port, scene.path("tls/apiserver.crt"), token, namespace));
+            .formatted(address, port, scene.path("tls/apiserver.crt"), token, namespace));
   }
 
   /** Runs kubectl or helm as the administrator. Blanks separate the arguments. */
@@ -149,6 +169,22 @@ final class ControlPlane {
     ChildProcess process = start(program, "--kubeconfig=" + kubeconfig + " " + arguments);
     int code = process.awaitExit().orElseThrow();
     return new Result(code, String.join("\n", process.log().lines()));
+  }
+
+  /** Runs a command of Helm on the release, with the chart. */
+  Result helm(String command, String options) {
+    Path chart = scene.parts().home().resolve("deploy/kubernetes/chart");
+    Result result =
+        run(
+            "helm",
+            "%s productify %s --namespace productify %s".formatted(command, chart, options));
+    return new Result(result.code(), result.text().replaceAll(".*found symbolic link.*\n?", ""));
+  }
+
+  /** Returns the token in the chart's Secret; empty if it has none. */
+  String token() {
+    return new String(
+        Base64.getDecoder().decode(api.get(SECRET).text("data/token")), StandardCharsets.UTF_8);
   }
 
   /** Runs {@code kubectl apply} with a manifest. */
@@ -165,5 +201,19 @@ final class ControlPlane {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Returns the counts that controllers have set for a workload, as the API server recorded them.
+   */
+  List<Integer> scales(Workload workload) {
+    return audit().stream()
+        .filter(
+            request ->
+                request.text("verb").equals("patch")
+                    && request.number("responseStatus/code") == 200)
+        .filter(request -> request.text("requestURI").startsWith(workload.path() + "/scale"))
+        .map(request -> (int) request.number("requestObject/spec/replicas"))
+        .toList();
   }
 }

@@ -10,18 +10,17 @@ import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * The chart, installed by Helm. Its pods are only objects, so optimizer and controller run beside
- * the cluster: with the chart's token, and as its service account.
+ * the cluster, the controller as the chart's service account.
  */
 final class Installation {
 
@@ -33,8 +32,7 @@ final class Installation {
   final OptimizerService optimizer;
 
   private final Scene scene;
-  private final String token;
-  private final Path kubeconfig;
+  private final String token = UUID.randomUUID().toString();
 
   /** A controller that runs. */
   record Controller(ChildProcess process, int port) {
@@ -76,30 +74,19 @@ final class Installation {
     api.create(
         "/api/v1/namespaces",
         "metadata: {name: productify, labels: {pod-security.kubernetes.io/enforce: restricted}}");
-    helm("install", "--set prometheusUrl=" + prometheus.address()).orThrow();
-    token = token();
+    plane.helm("install", "--set prometheusUrl=" + prometheus.address()).orThrow();
     Map<String, String> all = new TreeMap<>(settings);
     all.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
     all.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
     optimizer = OptimizerService.start(scene, token, all);
+  }
+
+  private Path kubeconfig(String name) {
     Json account =
         api.create(
             "/api/v1/namespaces/productify/serviceaccounts/productify-controller/token",
             "spec: {expirationSeconds: 7200}");
-    kubeconfig = plane.kubeconfig("controller", account.text("status/token"), NAMESPACE);
-  }
-
-  ControlPlane.Result helm(String command, String options) {
-    Path chart = scene.parts().home().resolve("deploy/kubernetes/chart");
-    return plane.run(
-        "helm", "%s productify %s --namespace %s %s".formatted(command, chart, NAMESPACE, options));
-  }
-
-  /** Returns the token in the chart's Secret. */
-  String token() {
-    String encoded =
-        api.get("/api/v1/namespaces/productify/secrets/productify-token").text("data/token");
-    return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+    return plane.kubeconfig(name, account.text("status/token"), NAMESPACE);
   }
 
   /** Starts a controller, without waiting for it. */
@@ -112,7 +99,7 @@ final class Installation {
     command.addAll(List.of(options));
     Map<String, String> environment =
         Map.of(
-            "KUBECONFIG", kubeconfig.toString(),
+            "KUBECONFIG", kubeconfig("controller-" + port).toString(),
             "OPTIMIZER_URL", optimizer.address(),
             "OPTIMIZER_TOKEN_FILE", scene.write("token-" + port, token).toString(),
             "JAVA_HOME", System.getProperty("java.home"));
@@ -129,20 +116,6 @@ final class Installation {
 
   Workload deployment(String name) {
     return new Workload(api, "default", "Deployment", name);
-  }
-
-  /**
-   * Returns the counts that controllers have set for a workload, as the API server recorded them.
-   */
-  List<Integer> scales(Workload workload) {
-    return plane.audit().stream()
-        .filter(
-            request ->
-                request.text("verb").equals("patch")
-                    && request.number("responseStatus/code") == 200)
-        .filter(request -> request.text("requestURI").startsWith(workload.path() + "/scale"))
-        .map(request -> (int) request.number("requestObject/spec/replicas"))
-        .toList();
   }
 
   /** Reads a path of the optimizer's API. */

@@ -23,15 +23,24 @@ public final class PostgresqlServer {
 
   private final int port = FreePorts.next();
 
-  private PostgresqlServer() {}
+  private final String address;
+
+  private PostgresqlServer(String address) {
+    this.address = address;
+  }
 
   /** Starts one that ends with the scene. */
   public static PostgresqlServer start(Scene scene) {
-    PostgresqlServer server = new PostgresqlServer();
+    return start(scene, "127.0.0.1");
+  }
+
+  /** Starts one for the network of an address. */
+  public static PostgresqlServer start(Scene scene, String address) {
+    PostgresqlServer server = new PostgresqlServer(address);
     // Not in the scene's own directory, which the package's user may not be allowed to enter.
     Path folder = openFolder();
     scene.own(() -> delete(folder));
-    Path password = write(folder.resolve("password"));
+    Path password = write(folder.resolve("password"), PASSWORD);
     String data = folder.resolve("data").toString();
     List<String> cluster =
         List.of("-D", data, "-U", "optimizer", "-A", "scram-sha-256", "--pwfile=" + password);
@@ -48,7 +57,9 @@ public final class PostgresqlServer {
             "-k",
             folder.toString(),
             "-c",
-            "listen_addresses=127.0.0.1",
+            "listen_addresses=" + address,
+            "-c",
+            "hba_file=" + write(folder.resolve("hba.conf"), "host all all samenet scram-sha-256"),
             "-c",
             "fsync=off");
     scene
@@ -62,7 +73,7 @@ public final class PostgresqlServer {
   public Map<String, String> settings() {
     return Map.of(
         "OPTIMIZER_DECISIONS_URL",
-        "jdbc:postgresql://127.0.0.1:" + port + "/postgres",
+        "jdbc:postgresql://" + address + ":" + port + "/postgres",
         "OPTIMIZER_DECISIONS_USER",
         "optimizer",
         "OPTIMIZER_DECISIONS_PASSWORD",
@@ -100,9 +111,9 @@ public final class PostgresqlServer {
     }
   }
 
-  private static Path write(Path file) {
+  private static Path write(Path file, String text) {
     try {
-      return Files.writeString(file, PASSWORD);
+      return Files.writeString(file, text);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);
     }

@@ -28,7 +28,7 @@ public final class Client implements AutoCloseable {
   }
 
   /** Starts to send a request at each of these times, which ascend. */
-  static Client start(String address, Iterator<Instant> arrivals) {
+  public static Client start(String address, Iterator<Instant> arrivals) {
     return start(address, arrivals, TIMEOUT);
   }
 

@@ -95,13 +95,13 @@ class FaultsTest {
     standby.awaitLead();
 
     assertThat(busy.awaitEvent("Restored")).startsWith("Normal 1 -> 4");
-    assertThat(cluster.scales(busy)).isSorted();
+    assertThat(cluster.plane.scales(busy)).isSorted();
     assertThat(
             share
                 .awaitStatus(status -> !status.at("scaling").equals(held))
                 .has("scaling/stabilizationEnds"))
         .isTrue();
-    assertThat(cluster.scales(share)).isEmpty();
+    assertThat(cluster.plane.scales(share)).isEmpty();
     off.awaitReady(2);
   }
 
@@ -130,7 +130,7 @@ class FaultsTest {
 
     fixed.awaitReady(1);
     busy.awaitCondition("Planned");
-    assertThat(cluster.scales(busy)).isSorted().endsWith(4, 5);
+    assertThat(cluster.plane.scales(busy)).isSorted().endsWith(4, 5);
   }
 
   /** The optimizer stands still between the controller's read and its write. */
@@ -166,8 +166,15 @@ class FaultsTest {
   }
 
   @Test
-  void aLeaderThatIsStoppedGivesUpItsLease() {
-    startController("--lease-duration=1h").awaitLead().process().close();
+  void aLeaderThatIsStoppedSaysSoAndGivesUpItsLease() {
+    ChildProcess leader = startController("--lease-duration=1h").awaitLead().process();
+    Workload left = cluster.deployment("left").create(1, 0).autoscale("static: {numServers: 1}");
+    left.awaitCondition("Planned");
+
+    leader.signal("TERM");
+    leader.awaitExit();
+
+    assertThat(left.awaitCondition("ControllerStopped")).contains("the count stays");
 
     assertThat(cluster.api.get(LEASE).number("spec/leaseDurationSeconds")).isEqualTo(1);
   }

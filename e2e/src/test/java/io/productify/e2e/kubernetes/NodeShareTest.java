@@ -131,10 +131,10 @@ class NodeShareTest {
     assertThat(summary(row(cache, 120, 8))).isEqualTo("8 2030-01-01T10:05:00Z");
     assertThat(summary(row(cache, 180, 7))).isEqualTo("7 2030-01-01T10:05:00Z");
     assertThat(summary(row(cache, 240, 7))).isEqualTo("7 2030-01-01T10:05:00Z");
-    assertThat(cluster.scales(cache.workload)).isEmpty();
+    assertThat(cluster.plane.scales(cache.workload)).isEmpty();
     row(cache, 300, 7);
 
-    assertThat(cluster.scales(cache.workload.awaitReady(7))).containsExactly(7);
+    assertThat(cluster.plane.scales(cache.workload.awaitReady(7))).containsExactly(7);
     cache.workload.awaitStatus(status -> summary(status.at("scaling")).equals("7"));
   }
 
@@ -148,6 +148,12 @@ class NodeShareTest {
 
     cache.resize(5);
     cache.workload.awaitReady(5);
+    String taint = "{'spec':{'taints':[{'key':'%s','effect':'%s'}]}}";
+    cluster.api.patch(cache.node(4), taint.formatted("node.kubernetes.io/not-ready", "NoSchedule"));
+    cluster.api.patch(cache.node(3), taint.formatted("karpenter.sh/disrupted", "NoSchedule"));
+    cache.workload.awaitReady(4);
+    cluster.api.patch(cache.node(3), taint.formatted("spot", "PreferNoSchedule"));
+    cache.workload.awaitReady(5);
     cluster.api.patch(cache.node(0), "{'spec':{'unschedulable':true}}");
     cache.workload.awaitReady(4);
     cluster.api.patch(cache.node(1), "{'metadata':{'labels':{'example.org/pool':'another'}}}");
@@ -156,6 +162,7 @@ class NodeShareTest {
     cache.workload.awaitReady(0);
     cluster.api.patch(cache.node(0), "{'spec':{'unschedulable':false}}");
 
-    assertThat(cluster.scales(cache.workload.awaitReady(3))).containsExactly(5, 4, 3, 0, 3);
+    assertThat(cluster.plane.scales(cache.workload.awaitReady(3)))
+        .containsExactly(5, 4, 5, 4, 3, 0, 3);
   }
 }

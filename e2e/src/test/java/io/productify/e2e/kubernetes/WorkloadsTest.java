@@ -48,8 +48,6 @@ class WorkloadsTest {
                 "OPTIMIZER_TRAINING_WINDOW_MINUTES",
                 "5"));
     cluster.startController("--interval=1s", "--lease-duration=1m").awaitLead();
-    // The first plan of an optimizer may be late, and the controller would tell every resource.
-    cluster.optimizer.dryRun("milp", "reactive");
   }
 
   @AfterAll
@@ -133,7 +131,7 @@ class WorkloadsTest {
                 .orThrow()
                 .replaceAll(" +", " "))
         .matches(
-            "NAME TARGET LOAD REPLICAS DESIRED SERVED MEASURED BUDGET STATUS AGE\ncart cart [0-9.]+ \\d \\d 100 true 100 \\w+ \\w+");
+            "NAME TARGET LOAD REPLICAS DESIRED SERVED MEASURED BUDGET STATUS AGE HEARTBEAT LIMITED RECOMMENDED HOURS RECOMMENDED-HOURS\ncart cart [0-9.]+ \\d \\d 100 true 100 \\w+ \\w+ \\w+ NotLimited ?");
   }
 
   @Test
@@ -146,7 +144,7 @@ class WorkloadsTest {
     assertThat(both.awaitEvent("ConflictingAutoscaler"))
         .isEqualTo(
             "Warning HorizontalPodAutoscaler both also scales Deployment both: delete one of the two");
-    assertThat(cluster.scales(both)).isEmpty();
+    assertThat(cluster.plane.scales(both)).isEmpty();
 
     cluster.api.delete(hpa);
     assertThat(
@@ -154,6 +152,59 @@ class WorkloadsTest {
                 .awaitStatus(status -> status.number("desiredReplicas") == 1)
                 .has("scaling"))
         .isFalse();
+  }
+
+  @Test
+  void aResourceObservesBesideAnHpaAndThenTakesOver() {
+    Workload tried = cluster.deployment("tried").create(3, 0).awaitReady(3);
+    String hpa = tried.addHpa("minReplicas: 3, maxReplicas: 9", 1);
+
+    Json status =
+        tried
+            .autoscale("mode: observe, static: {numServers: 1}")
+            .awaitStatus(one -> one.has("recommendedReplicas"));
+
+    assertThat(status.number("recommendedReplicas")).isOne();
+    assertThat(status.at("observation").fields())
+        .containsOnlyKeys("since", "replicaHours", "recommendedReplicaHours");
+    assertThat(cluster.plane.scales(tried)).isEmpty();
+
+    cluster.api.patch(tried.resource(), "{'spec':{'mode':'serve'}}");
+    cluster.api.delete(hpa);
+    assertThat(tried.awaitEvent("Scaled")).isEqualTo("Normal 3 -> 1: a fixed count of 1");
+
+    cluster.api.patch(
+        tried.resource(), "{'metadata':{'annotations':{'productify.io/paused-replicas':'2'}}}");
+    assertThat(tried.awaitReady(2).awaitCondition("Paused")).endsWith("keeps the count at 2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 3", "false, 1"})
+  void aNewWorkloadWithoutSeriesGetsItsMinimumUnlessItIsSwitchedOff(boolean enabled, int count) {
+    Workload fresh = cluster.deployment("fresh-" + enabled).create(1, 0).awaitReady(1);
+
+    fresh.autoscale("minReplicas: 3, " + promise("fresh", "enabled: " + enabled));
+
+    assertThat(fresh.awaitReady(count).awaitStatus(status -> true).toString())
+        .doesNotContain("policy", "load_matchers");
+    assertThat(fresh.replicas()).isEqualTo(count);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Deployment", "StatefulSet"})
+  void aFullQuotaIsNamed(String kind) {
+    String namespace = "quota-" + kind.toLowerCase(Locale.ROOT);
+    String quotas = "/api/v1/namespaces/" + namespace + "/resourcequotas";
+    cluster.addNamespace(namespace);
+    cluster.api.create(quotas, "{metadata: {name: one}, spec: {hard: {pods: 1}}}");
+    Await.until("the quota", () -> cluster.api.get(quotas + "/one").has("status/used"));
+
+    Workload full =
+        new Workload(cluster.api, namespace, kind, "full")
+            .create(1, 0)
+            .autoscale("static: {numServers: 4}");
+
+    assertThat(full.awaitCondition("FailedCreate")).contains("quota: one");
   }
 
   @Test
@@ -172,7 +223,7 @@ class WorkloadsTest {
 
     assertThat(second.awaitCondition("ConflictingAutoscaler"))
         .startsWith("ProductifyAutoscaler twice also");
-    assertThat(cluster.scales(first)).containsExactly(3);
+    assertThat(cluster.plane.scales(first)).containsExactly(3);
   }
 
   @ParameterizedTest
@@ -190,7 +241,7 @@ class WorkloadsTest {
 
     assertThat(rolled.awaitEvent("Rollout"))
         .startsWith("Warning no replica is removed until the rollout");
-    assertThat(cluster.scales(rolled)).containsExactly(4);
+    assertThat(cluster.plane.scales(rolled)).containsExactly(4);
 
     cluster.api.patch(rolled.path(), template.formatted(0));
     // A StatefulSet does not replace a pod that has never been ready.
@@ -209,7 +260,7 @@ class WorkloadsTest {
     cluster.plane.apply(applied.manifest(1, 0)).orThrow();
 
     assertThat(applied.awaitEvent("Restored")).startsWith("Normal 1 -> 7");
-    assertThat(cluster.scales(applied.awaitReady(7))).containsExactly(7, 7);
+    assertThat(cluster.plane.scales(applied.awaitReady(7))).containsExactly(7, 7);
   }
 
   @Test
@@ -230,7 +281,7 @@ class WorkloadsTest {
       cluster.api.patch(paused.resource(), "{'spec':{'static':{'numServers':" + count + "}}}");
       paused.awaitReady(count);
     }
-    assertThat(cluster.scales(paused)).containsExactly(2, 2, 0, 3);
+    assertThat(cluster.plane.scales(paused)).containsExactly(2, 2, 0, 3);
   }
 
   @Test
@@ -280,7 +331,7 @@ class WorkloadsTest {
 
     wrong.awaitStatus(status -> status.text("scaling/message").contains(message));
     assertThat(wrong.awaitCondition(reason)).contains(message);
-    assertThat(cluster.scales(wrong)).isEmpty();
+    assertThat(cluster.plane.scales(wrong)).isEmpty();
   }
 
   @Test
@@ -333,7 +384,6 @@ class WorkloadsTest {
 
   @Test
   void anyKindWithAScaleIsScaledOnceTheChartAllowsIt() {
-    String token = cluster.token();
     cluster
         .plane
         .apply(
@@ -367,6 +417,7 @@ class WorkloadsTest {
     assertThat(resource.awaitCondition("Forbidden")).contains("scaleTargets");
 
     cluster
+        .plane
         .helm(
             "upgrade",
             "--reuse-values --set scaleTargets[0].apiGroup=example.org,scaleTargets[0].resource=geese")
@@ -374,7 +425,6 @@ class WorkloadsTest {
 
     resource.awaitEvent("Scaled");
     assertThat(cluster.api.get(geese + "/goose").number("spec/size")).isEqualTo(5);
-    assertThat(cluster.token()).isEqualTo(token);
   }
 
   @ParameterizedTest
@@ -400,16 +450,16 @@ class WorkloadsTest {
     new Workload(cluster.api, Installation.NAMESPACE, "Deployment", "productify-controller")
         .awaitReady(2);
     assertThat(cluster.api.get("/api/v1/namespaces/productify/pods").list("items")).hasSize(3);
-    assertThat(cluster.helm("template", "--kube-version 1.34.0").text())
+    assertThat(cluster.plane.helm("template", "--kube-version 1.34.0").text())
         .contains("set prometheusUrl");
-    assertThat(cluster.helm("template", "--set prometheusURL=http://a").text())
+    assertThat(cluster.plane.helm("template", "--set prometheusURL=http://a").text())
         .contains("prometheusURL");
   }
 
   @Test
   void theManifestsOfTheDocumentationAreAccepted() throws IOException {
     List<String> manifests = new ArrayList<>();
-    for (String page : List.of("tutorials/kubernetes.md", "reference/kubernetes.md")) {
+    for (String page : List.of("tutorials/kubernetes.md", "reference/kubernetes.md", "how-to/replace-an-hpa.md")) {
       Pattern.compile("(?s)```yaml\n(apiVersion: productify.*?)```")
           .matcher(Files.readString(SCENE.parts().home().resolve("docs/" + page)))
           .results()
@@ -417,6 +467,6 @@ class WorkloadsTest {
     }
     assertThat(manifests)
         .isNotEmpty()
-        .allSatisfy(one -> assertThat(cluster.plane.apply(one).text()).endsWith("created"));
+        .allSatisfy(one -> assertThat(cluster.plane.apply(one).text()).matches(".* (created|unchanged|configured)"));
   }
 }

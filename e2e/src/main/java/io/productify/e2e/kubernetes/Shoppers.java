@@ -1,0 +1,115 @@
+package io.productify.e2e.kubernetes;
+
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.process.Await;
+import io.productify.e2e.stand.Answer;
+import io.productify.e2e.stand.Client;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Sends requests to the shop of a {@link RealNode} at random times, and judges by their answers.
+ */
+final class Shoppers implements AutoCloseable {
+
+  /** Four workers of 200 ms. */
+  static final double RATE_OF_A_POD = 20;
+
+  private final Workload shop;
+  private final Client client;
+  private final Random random = new Random(1);
+  private final List<String> faults = new CopyOnWriteArrayList<>();
+  private volatile double rate;
+
+  Shoppers(Workload shop, double rate) {
+    String address = "http://" + RealNode.ADDRESS + "/";
+    Await.until("an answer of the shop", () -> Http.answers(address));
+    this.shop = shop;
+    this.rate = rate;
+    this.client = Client.start(address, Stream.iterate(Instant.now(), this::next).iterator());
+  }
+
+  private Instant next(Instant last) {
+    return last.plusNanos((long) (-1e9 * Math.log(1 - random.nextDouble()) / rate));
+  }
+
+  double rate() {
+    return rate;
+  }
+
+  /** Moves the rate evenly to another one. */
+  void play(Duration length, double to) {
+    double from = rate;
+    long begin = System.nanoTime();
+    Await.until(
+        "the end of the time",
+        length.plus(Await.LIMIT),
+        () -> {
+          double done = Math.min(1, (double) (System.nanoTime() - begin) / length.toNanos());
+          rate = from + done * (to - from);
+          return done == 1;
+        });
+  }
+
+  /**
+   * Runs a step, in which a share of the requests may fail, and no count may be above twice the
+   * need.
+   */
+  void judge(String name, double allowedShare, Runnable step) {
+    Instant begin = Instant.now();
+    CompletableFuture<Void> running =
+        CompletableFuture.runAsync(step, work -> new Thread(work, name).start());
+    List<Integer> counts = new ArrayList<>();
+    for (int last = -1; !running.isDone(); LockSupport.parkNanos(Duration.ofSeconds(1).toNanos())) {
+      int count = shop.replicas();
+      if (count != last) {
+        counts.add(count);
+        expect(
+            count <= 2 * Math.ceil(rate / RATE_OF_A_POD),
+            name + ": " + count + " pods are at most twice the need");
+      }
+      last = count;
+    }
+    running.join();
+    Instant end = Instant.now();
+    Await.until(
+        "all answers", () -> client.answers().stream().anyMatch(one -> one.due().isAfter(end)));
+    List<Answer> answers =
+        client.answers().stream().filter(one -> one.isBetween(begin, end)).toList();
+    long failed = answers.stream().filter(one -> !one.isServed()).count();
+    System.out.printf(
+        Locale.ROOT,
+        "%-20s %4d s  %3.0f requests/s  %d of %d failed  pods %s%n",
+        name,
+        Duration.between(begin, end).toSeconds(),
+        rate,
+        failed,
+        answers.size(),
+        counts);
+    expect(failed <= allowedShare * answers.size(), name + ": the requests are served");
+  }
+
+  void expect(boolean holds, String claim) {
+    if (!holds) {
+      System.out.println("NOT TRUE: " + claim);
+      faults.add(claim);
+    }
+  }
+
+  List<String> faults() {
+    return faults;
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,219 @@
+package io.productify.e2e.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.client.Json;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The chart with a real Helm and API server. Its pods run in {@link RealPods}. */
+@Tag("kubernetes")
+@Execution(ExecutionMode.SAME_THREAD)
+class ChartTest {
+
+  private static final String URL = "--set prometheusUrl=http://prometheus";
+  private static final String ALL_VALUES =
+      """
+      enabled: true
+      commonLabels: {team: platform}
+      image: {tag: 20260101, pullPolicy: Always}
+      controller: &pod
+        nodeSelector: {pool: system}
+        tolerations: [{key: system, operator: Exists}]
+        topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}]
+        priorityClassName: high
+        podAnnotations: {note: 'a: "{{ b }}"'}
+        podLabels: {app.kubernetes.io/name: other}
+      optimizer:
+        <<: *pod
+        replicas: 2
+        postgresql: {url: 'jdbc:postgresql://db/optimizer', user: optimizer, passwordSecret: db}
+      serviceMonitor: {enabled: true, labels: {release: stack}}
+      prometheusRule: {enabled: true}
+      dashboard: {enabled: true, datasourceUid: ours}
+      podDisruptionBudget: {enabled: true}
+      networkPolicy: {enabled: true, from: [{namespaceSelector: {}}]}
+      """;
+  private static final Scene SCENE = new Scene(Parts.fromSystemProperties(), "kubernetes-chart");
+
+  private static Installation cluster;
+  private static ControlPlane plane;
+
+  @BeforeAll
+  static void start() {
+    cluster = new Installation(SCENE, Duration.ofSeconds(15), Map.of());
+    plane = cluster.plane;
+    plane
+        .run("kubectl", "apply -f " + SCENE.parts().home().resolve("e2e/pods/operator.yml"))
+        .orThrow();
+  }
+
+  @AfterAll
+  static void end() {
+    SCENE.close();
+  }
+
+  private static String allValues() {
+    return " --values " + SCENE.write("values.yml", ALL_VALUES);
+  }
+
+  private static String rendered(String options) {
+    return plane.helm("template", URL + options).orThrow();
+  }
+
+  private static Json object(String api, String name) {
+    return plane.api.get(api + "/namespaces/productify/" + name);
+  }
+
+  private static void uninstall() {
+    plane.run("helm", "uninstall productify --namespace productify").orThrow();
+  }
+
+  @Test
+  void itRendersTheSameTwiceAndNoOptionalObjectByDefault() {
+    assertThat(rendered(allValues())).isEqualTo(rendered(allValues()));
+    assertThat(rendered(""))
+        .doesNotContain("coreos", "ConfigMap", "PodDisruptionBudget", "NetworkPolicy");
+  }
+
+  @Test
+  void openShiftChoosesTheUser() {
+    assertThat(rendered("")).contains("runAsUser");
+    assertThat(rendered(" --api-versions security.openshift.io/v1"))
+        .contains("runAsNonRoot")
+        .doesNotContain("10001");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "optimizer.replicas=2 | set optimizer.postgresql.url",
+        "optimizer.postgresql.url=postgres://db | jdbc:postgresql",
+        "controller.nodeSelecter.a=b | nodeSelecter",
+        "networkPolicy.enabled=true,serviceMonitor.enabled=true | networkPolicy.from"
+      })
+  void aMistakeInTheValuesIsNamed(String values, String message) {
+    assertThatThrownBy(() -> rendered("," + values)).hasMessageContaining(message);
+  }
+
+  @Test
+  void allValuesReachTheirObjectsAndCanBeTakenBack() {
+    plane.helm("upgrade", URL + allValues()).orThrow();
+
+    for (String name : List.of("productify-controller", "productify-optimizer")) {
+      Json pod = object("/apis/apps/v1", "deployments/" + name).at("spec/template");
+      Json service = object("/api/v1", "services/" + name);
+      Json monitor = object("/apis/monitoring.coreos.com/v1", "servicemonitors/" + name);
+      assertThat(pod.at("spec").fields())
+          .containsKeys(
+              "nodeSelector", "tolerations", "topologySpreadConstraints", "priorityClassName");
+      assertThat(pod.text("metadata/annotations/note")).isEqualTo("a: \"{{ b }}\"");
+      assertThat(pod.list("spec/containers").get(0).text("image")).endsWith(":20260101");
+      assertThat(pod.texts("metadata/labels")).containsAllEntriesOf(service.texts("spec/selector"));
+      assertThat(service.texts("metadata/labels"))
+          .containsAllEntriesOf(monitor.texts("spec/selector/matchLabels"));
+      assertThat(monitor.texts("metadata/labels")).containsKeys("release", "team");
+      assertThat(object("/apis/policy/v1", "poddisruptionbudgets/" + name).at("spec/selector"))
+          .isEqualTo(
+              object("/apis/networking.k8s.io/v1", "networkpolicies/" + name)
+                  .at("spec/podSelector"));
+    }
+    assertThat(
+            object("/apis/monitoring.coreos.com/v1", "prometheusrules/productify-alerts")
+                .toString())
+        .contains("ProductifyControllerDown");
+    assertThat(object("/api/v1", "configmaps/productify-dashboard").text("data/productify.json"))
+        .contains("\"ours\"")
+        .doesNotContain("productify-prometheus");
+    plane.helm("upgrade", URL).orThrow();
+  }
+
+  @Test
+  void theControllerMakesATokenThatStaysInAnUpgradeARollbackAndASync() {
+    uninstall();
+    plane.helm("install", URL).orThrow();
+    assertThat(plane.token()).isEmpty();
+
+    cluster.startController("--token-secret=productify-token").awaitLead().process().close();
+    String token = plane.token();
+    plane.helm("upgrade", "--reuse-values").orThrow();
+    plane.run("helm", "rollback productify 1 --namespace productify").orThrow();
+    plane.apply(rendered(" --show-only templates/token.yaml")).orThrow();
+
+    assertThat(plane.token()).hasSizeGreaterThan(30).isEqualTo(token);
+  }
+
+  /** Helm 3 applies on the client, and Helm 4 on the server. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theReleasedChartIsUpgradedInPlace(boolean serverSide) {
+    uninstall();
+    plane.run("kubectl", "delete crd productifyautoscalers.productify.io").orThrow();
+    Path released =
+        SCENE.parts().home().resolve("optimizer/src/test/resources/releases/9951f2bf/chart.tgz");
+    plane
+        .run(
+            "helm",
+            "install productify %s --namespace productify --server-side=%s %s"
+                .formatted(released, serverSide, URL))
+        .orThrow();
+    String token = plane.token();
+    Workload old = cluster.deployment("old-" + serverSide).create(1, 0);
+    Await.until("the definition", () -> plane.api.has(old.resources()));
+    old.autoscale("static: {numServers: 3}");
+    plane.api.patch(
+        old.resource() + "/status", "{'status':{'observedGeneration':1,'desiredReplicas':3}}");
+
+    plane.helm("upgrade", "--reuse-values").orThrow();
+    plane.helm("upgrade", URL).orThrow();
+
+    try (ChildProcess controller =
+        cluster.startController("--token-secret=productify-token").process()) {
+      assertThat(old.awaitEvent("Restored"))
+          .as(controller.log().tail(5))
+          .startsWith("Normal 1 -> 3");
+      old.awaitCondition("Planned");
+    }
+    assertThat(plane.token()).isNotEmpty().isEqualTo(token);
+  }
+
+  /** The template is the one of the manual. */
+  @Test
+  void anApplicationsChartGivesUpItsCountWithoutAFall() throws IOException {
+    String page =
+        Files.readString(SCENE.parts().home().resolve("docs/how-to/operate-kubernetes.md"));
+    String advice =
+        page.lines().filter(line -> line.contains("lookup \"")).findAny().orElseThrow().strip();
+    Workload shop = cluster.deployment("shop");
+    SCENE.write("shop/Chart.yaml", "{apiVersion: v2, name: shop, version: 1.0.0}");
+    SCENE.write("shop/templates/shop.yaml", shop.manifest(2, 0));
+    String upgrade = "upgrade --install shop " + SCENE.path("shop");
+    plane.run("helm", upgrade).orThrow();
+    shop.scale(5);
+    assertThat(plane.run("helm", upgrade).text()).contains("conflict");
+
+    SCENE.write("shop/templates/shop.yaml", shop.manifest(2, 0).replace("replicas: 2", advice));
+    plane.run("helm", upgrade).orThrow();
+
+    assertThat(shop.replicas()).isEqualTo(5);
+  }
+}
