@@ -72,9 +72,7 @@ final class Shoppers implements AutoCloseable {
       int count = shop.replicas();
       if (count != last) {
         counts.add(count);
-        expect(
-            count <= 2 * Math.ceil(rate / RATE_OF_A_POD),
-            name + ": " + count + " pods are at most twice the need");
+        expect(count <= 2 * need(), name + ": " + count + " pods are at most twice the need");
       }
       last = count;
     }
@@ -95,6 +93,14 @@ final class Shoppers implements AutoCloseable {
         answers.size(),
         counts);
     expect(failed <= allowedShare * answers.size(), name + ": the requests are served");
+  }
+
+  /**
+   * Returns the fewest pods that serve more than the load. With exactly as much, their queues
+   * overflow.
+   */
+  private int need() {
+    return (int) (rate / RATE_OF_A_POD) + 1;
   }
 
   void expect(boolean holds, String claim) {
