@@ -45,7 +45,10 @@ enum DownCondition {
       }),
   AVERAGE_MEMORY_LOW(
       (signals, policy) ->
-          below(signals, policy.averageMemory(), policy.threshold(PolicyField.SCALE_DOWN_MEM))),
+          signals.memoryIsFixed()
+              ? Optional.empty()
+              : below(
+                  signals, policy.averageMemory(), policy.threshold(PolicyField.SCALE_DOWN_MEM))),
   /** Only if a threshold for connections is set, for scaling up or down. */
   CONNECTIONS_FEW(
       (signals, policy) -> {

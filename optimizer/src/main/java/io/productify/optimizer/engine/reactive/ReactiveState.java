@@ -67,7 +67,8 @@ public record ReactiveState(
       Optional<Instant> queued,
       SignalReading samples,
       Optional<Instant> last,
-      Duration interval) {
+      Duration interval,
+      MemoryByCount memory) {
 
     private static final Since NEVER =
         new Since(
@@ -76,7 +77,8 @@ public record ReactiveState(
             Optional.empty(),
             SignalReading.NONE,
             Optional.empty(),
-            Duration.ZERO);
+            Duration.ZERO,
+            MemoryByCount.UNKNOWN);
 
     /** After a long pause every condition starts again: it may have been broken meanwhile. */
     private Since at(Instant now) {
@@ -94,7 +96,8 @@ public record ReactiveState(
           kept.queued(),
           samples,
           Optional.of(now),
-          pause.compareTo(half) > 0 ? pause : half);
+          pause.compareTo(half) > 0 ? pause : half,
+          memory);
     }
   }
 
@@ -128,6 +131,16 @@ public record ReactiveState(
                     Signal.QUEUED_SECONDS,
                     Math.max(0, seconds(Duration.between(begin, seen.now())))))
         .orElse(signals);
+  }
+
+  private Signals signals(Seen seen, ReactivePolicy policy) {
+    Signals read = signals(seen);
+    return new Signals(
+        read.running(),
+        read.pending(),
+        read.measured(),
+        read.lost(),
+        since.memory().isFixed(read, policy));
   }
 
   private Optional<Instant> queuedSince(Signals signals, Instant now) {
@@ -174,7 +187,7 @@ public record ReactiveState(
   }
 
   private ReactiveState judged(Seen seen, ReactivePolicy policy) {
-    Signals signals = signals(seen);
+    Signals signals = signals(seen, policy);
     boolean coherent = policy.incoherence().isEmpty();
     Since next =
         new Since(
@@ -187,7 +200,8 @@ public record ReactiveState(
             queuedSince(signals, seen.now()),
             seen.samples().after(since.samples()).over(since.samples()),
             since.last(),
-            since.interval());
+            since.interval(),
+            since.memory().after(signals, policy));
     return new ReactiveState(acted, target, next, triggered, trials);
   }
 
@@ -216,7 +230,7 @@ public record ReactiveState(
 
   /** Returns the input of the reactive rules. */
   public RuleInput ruleInput(Seen seen, ReactivePolicy policy) {
-    Signals signals = signals(seen);
+    Signals signals = signals(seen, policy);
     Timers timers = withoutLostAnswer(seen).timers(policy, seen.now());
     boolean underWay = onItsWay(signals.total(), policy, seen.now());
     return new RuleInput(signals, policy, timers, underWay ? Optional.empty() : target);

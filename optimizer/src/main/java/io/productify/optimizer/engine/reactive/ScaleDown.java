@@ -17,9 +17,10 @@ import java.util.stream.IntStream;
  * Removes replicas when every condition has held for long enough and the other replicas can take
  * over their load.
  *
- * <p>The CPU load of a removed replica moves to the others. Memory does not move, and response
- * times do not follow the number of replicas, so both must have room now. Every result must stay
- * below 85 % of the threshold for a scale-up: otherwise the replicas would soon be added again.
+ * <p>The CPU load of a removed replica moves to the others. Memory and response times cannot be
+ * projected, so both must have room now, unless memory is {@linkplain MemoryByCount fixed}. Every
+ * result must stay below 85 % of the threshold for a scale-up: otherwise the replicas would soon be
+ * added again.
  */
 final class ScaleDown {
 
@@ -151,7 +152,8 @@ final class ScaleDown {
 
   static Optional<Recommendation> memoryTooFull(RuleInput ruleInput) {
     double bound = MARGIN * ruleInput.policy().threshold(PolicyField.SCALE_UP_MEM_AVG);
-    return over(Block.SIMULATION_MEMORY, "average memory", averageMemory(ruleInput), bound);
+    return over(Block.SIMULATION_MEMORY, "average memory", averageMemory(ruleInput), bound)
+        .filter(any -> !ruleInput.signals().memoryIsFixed());
   }
 
   static Optional<Recommendation> responsesTooSlow(RuleInput ruleInput) {

@@ -13,8 +13,18 @@ import java.util.Set;
  * @param pending replicas requested and not running yet, at least 0
  * @param measured value of each known signal, finite and at least 0
  * @param lost signals that were known a short time ago and are missing or incomplete now
+ * @param memoryIsFixed whether memory is known not to follow the count, and so blocks no removal
  */
-public record Signals(int running, int pending, Map<Signal, Double> measured, Set<Signal> lost) {
+public record Signals(
+    int running,
+    int pending,
+    Map<Signal, Double> measured,
+    Set<Signal> lost,
+    boolean memoryIsFixed) {
+
+  public Signals(int running, int pending, Map<Signal, Double> measured, Set<Signal> lost) {
+    this(running, pending, measured, lost, false);
+  }
 
   /** Signals of which none was lost. */
   public Signals(int running, int pending, Map<Signal, Double> measured) {
@@ -64,6 +74,6 @@ public record Signals(int running, int pending, Map<Signal, Double> measured, Se
     Map<Signal, Double> changed = new EnumMap<>(Signal.class);
     changed.putAll(measured);
     changed.put(signal, value);
-    return new Signals(running, pending, changed, lost);
+    return new Signals(running, pending, changed, lost, memoryIsFixed);
   }
 }

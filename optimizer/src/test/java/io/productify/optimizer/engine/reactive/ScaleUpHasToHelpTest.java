@@ -211,4 +211,28 @@ class ScaleUpHasToHelpTest {
         .hasSize(1);
     assertThat(ReactiveRules.scaleDownBlockers(RuleInputs.of(RuleInputs.idle(2)), false)).isEmpty();
   }
+
+  @Test
+  void aHeapThatIsTheSameAtEveryCountBlocksNoRemovalAfterAPeak() {
+    IntFunction<Signals> idle = warm -> memory(sharing(warm, 10), 69 + warm % 2);
+    play(HOUR, warm -> memory(sharing(warm, 400), 70));
+    assertThat(starts.size()).isGreaterThan(5);
+    assertThat(ReactiveRules.lowestSafeCount(state.ruleInput(seen(idle), policy)))
+        .as("for a plan")
+        .isOne();
+
+    play(3 * HOUR, idle);
+
+    assertThat(starts).hasSize(1);
+  }
+
+  @Test
+  void memoryThatRisesWithEachRemovalStillBlocksTheNext() {
+    play(HOUR, warm -> memory(sharing(warm, 400), Math.min(99, 220.0 / warm)));
+
+    play(3 * HOUR, warm -> memory(sharing(warm, 10), 220.0 / warm));
+
+    assertThat(starts).hasSize(4);
+    assertThat(last().text()).contains("55.0 is not below 50.0");
+  }
 }
