@@ -31,7 +31,7 @@ demo-swarm: ## scale a real service on a swarm of three nodes on this machine (n
 	@$(QUICK_BUILD)
 	@$(E2E) io.productify.e2e.swarm.SwarmDemo
 
-test-swarm: ## run the scenarios on real Docker swarms (needs root, Go, and micromamba or traefik)
+test-swarm: ## run the scenarios on real Docker swarms (needs root, Go and micromamba)
 	@e2e/parts install || test $$? = 4
 	@e2e/swarm/parts --traefik
 	@$(MVN) verify -pl e2e -am -Dswarm.skip=false -Dtest='io.productify.e2e.swarm.*Test' -Dsurefire.failIfNoSpecifiedTests=false

@@ -189,7 +189,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Two real swarms, whose tests mostly wait, and so run side by side. They need root: make test-swarm. -->
+            <!-- Three real swarms, whose tests mostly wait, and so run side by side. They need root: make test-swarm. -->
             <id>swarm</id>
             <phase>test</phase>
             <goals>
@@ -199,7 +199,7 @@
               <groups>swarm</groups>
               <excludedGroups>${long.runs}</excludedGroups>
               <skip>${swarm.skip}</skip>
-              <forkCount>2</forkCount>
+              <forkCount>3</forkCount>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true

@@ -4,7 +4,7 @@ description: A pool of Swarm workers that swarmctl grows and shrinks. docs/opens
 parameters:
   # Heat refuses to change these four, because it would rebuild or replace every worker without a drain.
   pool: {type: string, default: default, immutable: true}
-  image: {type: string, immutable: true, description: "An image with Docker, cloud-init, systemd and curl"}
+  image: {type: string, immutable: true, description: "An image with Docker, cloud-init, systemd and curl, and os_shutdown_timeout=600"}
   flavor: {type: string, immutable: true}
   network: {type: string, immutable: true}
   manager: {type: string, description: The address of a manager that workers join}
@@ -33,7 +33,8 @@ resources:
       min_size: 1
       max_size: 10
       # If an edit of this file does replace workers, each has the time to join before the next goes.
-      rolling_updates: {min_in_service: 1, max_batch_size: 1, pause_time: 300}
+      # With a min_in_service above 0, Heat would add a worker to a small group at any update, and delete the oldest.
+      rolling_updates: {min_in_service: 0, max_batch_size: 1, pause_time: 300}
       resource:
         type: OS::Nova::Server
         properties:

@@ -212,11 +212,20 @@ public final class SimulatedSwarm implements Docker, Time {
       return task;
     }
     return new Task(
-        task.id(), task.serviceId(), task.nodeId(), true, "running", "", now, task.reservation());
+        task.id(),
+        task.serviceId(),
+        task.slot(),
+        task.nodeId(),
+        true,
+        "running",
+        "",
+        now,
+        task.reservation());
   }
 
   private Task task(String node, String state) {
-    return new Task("t" + made++, service.id(), node, true, state, "", now, service.reservation());
+    return new Task(
+        "t" + made++, service.id(), made, node, true, state, "", now, service.reservation());
   }
 
   private String placeForOneMore() {

@@ -119,7 +119,7 @@ final class Swarm {
     return docker(1, arguments);
   }
 
-  private String docker(int node, String arguments) {
+  String docker(int node, String arguments) {
     return run(command("docker", "-H " + host(node) + " " + arguments));
   }
 
@@ -147,17 +147,30 @@ final class Swarm {
   /** Starts Traefik on the manager and the network {@code web}, with its metrics on port 8082. */
   void traefik(String options) throws IOException {
     docker("network create -d overlay web");
+    traefik(
+        "traefik",
+        80,
+        "-p mode=host,published=8082,target=8080 -e TRAEFIK_PROVIDERS_SWARM_EXPOSEDBYDEFAULT=false "
+            + options);
+  }
+
+  /** Starts the program of a part as a further Traefik, on a port of the manager. */
+  void traefik(String part, int webPort, String options) throws IOException {
     docker(
         """
-        service create -d --no-resolve-image --name traefik
+        service create -d --no-resolve-image --name %s
         --constraint node.role==manager --network web --endpoint-mode dnsrr --entrypoint /traefik
-        -p mode=host,published=80,target=80 -p mode=host,published=8082,target=8080
+        -p mode=host,published=%s,target=80
         --mount type=bind,src=/run/docker.sock,dst=/var/run/docker.sock --mount type=bind,src=%s,dst=/traefik
         --mount type=bind,src=/lib,dst=/lib,ro=1 --mount type=bind,src=/lib64,dst=/lib64,ro=1
-        -e TRAEFIK_PROVIDERS_SWARM_EXPOSEDBYDEFAULT=false %s
+        %s
         -e TRAEFIK_METRICS_PROMETHEUS=true -e TRAEFIK_GLOBAL_CHECKNEWVERSION=false shop
         """
-            .formatted(scene.parts().home().resolve("e2e/.parts/traefik").toRealPath(), options));
+            .formatted(
+                part,
+                webPort,
+                scene.parts().home().resolve("e2e/.parts/" + part).toRealPath(),
+                options));
   }
 
   Cluster cluster() {

@@ -459,7 +459,8 @@ class WorkloadsTest {
   @Test
   void theManifestsOfTheDocumentationAreAccepted() throws IOException {
     List<String> manifests = new ArrayList<>();
-    for (String page : List.of("tutorials/kubernetes.md", "reference/kubernetes.md", "how-to/replace-an-hpa.md")) {
+    for (String page :
+        List.of("tutorials/kubernetes.md", "reference/kubernetes.md", "how-to/replace-an-hpa.md")) {
       Pattern.compile("(?s)```yaml\n(apiVersion: productify.*?)```")
           .matcher(Files.readString(SCENE.parts().home().resolve("docs/" + page)))
           .results()
@@ -467,6 +468,9 @@ class WorkloadsTest {
     }
     assertThat(manifests)
         .isNotEmpty()
-        .allSatisfy(one -> assertThat(cluster.plane.apply(one).text()).matches(".* (created|unchanged|configured)"));
+        .allSatisfy(
+            one ->
+                assertThat(cluster.plane.apply(one).text())
+                    .matches(".* (created|unchanged|configured)"));
   }
 }

@@ -56,7 +56,6 @@ class SwarmFilesTest {
     JsonNode updates =
         read(shipped("heat-pool.yml")).at("/resources/workers/properties/rolling_updates");
 
-    assertThat(updates.path("min_in_service").asInt()).as("workers that stay").isPositive();
     assertThat(updates.path("max_batch_size").asInt()).isOne();
     assertThat(updates.path("pause_time").asInt()).isGreaterThanOrEqualTo(300);
   }
@@ -80,7 +79,7 @@ class SwarmFilesTest {
 
     run(Map.of(), "sh", "-n", scene.write("user-data", script).toString());
     assertThat(script)
-        .contains("ExecStop=", "/hooks/pre-terminate", "enable --now swarmctl-pre-terminate")
+        .contains("ExecStop=", "swarmctl-worker post-start", "enable --now swarmctl-pre-terminate")
         .doesNotContainPattern("%\\w+%");
   }
 
@@ -147,13 +146,6 @@ class SwarmFilesTest {
     assertThat(pageOf("heat-pool.yml"))
         .doesNotContain("never goes without")
         .contains("stack update", "Nova deletes without a shutdown");
-  }
-
-  @Test
-  void thePageOnDrainsNamesTheSettingsOfTraefikThatLoseNoRequest() {
-    assertThat(scene.parts().home().resolve("docs/how-to/operate-swarm.md"))
-        .content()
-        .contains("refreshSeconds", "traefik.swarm.lbswarm", "--settle");
   }
 
   @Test

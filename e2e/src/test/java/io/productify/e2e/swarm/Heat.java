@@ -20,15 +20,15 @@ final class Heat implements AutoCloseable {
   final List<Long> removals = new CopyOnWriteArrayList<>();
 
   private final Swarm swarm;
-  private final String pool;
   private final HttpServer server = LocalServer.open();
-  private final List<Integer> members = new CopyOnWriteArrayList<>();
+  final ScalingGroup group;
 
   Heat(Swarm swarm, String pool) {
     this.swarm = swarm;
-    this.pool = pool;
+    this.group =
+        new ScalingGroup(() -> swarm.add("pool=" + pool + " lifecycle=ephemeral"), this::delete);
     on("/out", orders::incrementAndGet);
-    on("/in", this::removeOldest);
+    on("/in", group::shrink);
     server.start();
   }
 
@@ -50,13 +50,10 @@ final class Heat implements AutoCloseable {
 
   /** Boots a machine; the test chooses when an order is delivered. Returns its name. */
   String deliver() {
-    int number = swarm.add("pool=" + pool + " lifecycle=ephemeral");
-    members.add(number);
-    return "node" + number;
+    return "node" + group.grow();
   }
 
-  private void removeOldest() {
-    int oldest = members.remove(0);
+  private void delete(int oldest) {
     Cluster cluster = swarm.cluster();
     String id = cluster.requireNode("node" + oldest).id();
     removals.add(

@@ -123,12 +123,13 @@ class NodesTest {
   }
 
   @Test
-  void aPoolGrowsWhenReplicasWaitAndShrinksAfterADrain() {
+  void aPoolGrowsWhenReplicasWaitAndShrinksAfterADrain() throws IOException {
     String oldest = gpu.deliver();
     swarm.create(
         "render",
         "--constraint node.labels.pool==gpu --replicas-max-per-node 3 +engine=reactive +max_replicas=5");
     swarm.awaitRunning("render", 1);
+    gpu.group.update(ScalingGroup.shippedPolicy());
     synchronized (MOVING) {
       swarm.docker(
           "service update -d --label-add swarmctl.enable=true --label-add swarmctl.min_replicas=5 render");
@@ -188,23 +189,23 @@ class NodesTest {
             String holder =
                 swarm.docker("service ps -f desired-state=running --format {{.Node}} single");
             swarm.docker("node update --availability active " + node);
-            shutDown(holder);
+            runUnit(holder, "pre-terminate");
             Cluster after = swarm.cluster();
             assertThat(after.tasksOn(after.requireNode(holder))).isEmpty();
-            swarm.docker("node update --availability active " + holder);
+            runUnit(holder, "post-start");
+            assertThat(swarm.cluster().requireNode(holder).takesTasks()).isTrue();
           });
     }
     swarm.docker("service rm six single");
   }
 
   /** Runs what the shutdown unit of a worker runs. */
-  private static void shutDown(String node) {
+  private static void runUnit(String node, String command) {
     ChildProcess unit =
         SCENE.start(
             "shutdown",
             List.of(
-                SCENE.parts().home().resolve("deploy/swarm/swarmctl-worker").toString(),
-                "pre-terminate"),
+                SCENE.parts().home().resolve("deploy/swarm/swarmctl-worker").toString(), command),
             Map.of(
                 "DOCKER_HOST",
                 swarm.host(Integer.parseInt(node.substring("node".length()))),
@@ -269,8 +270,7 @@ class NodesTest {
 
   private static int status(String url) {
     try {
-      HttpURLConnection request =
-          io.productify.client.Http.open(URI.create(url), Duration.ofSeconds(30));
+      HttpURLConnection request = io.productify.client.Http.open(URI.create(url), Await.LIMIT);
       return request.getResponseCode();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

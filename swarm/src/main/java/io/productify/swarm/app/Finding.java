@@ -5,6 +5,7 @@ import io.productify.client.Json;
 import io.productify.client.Log;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
+import io.productify.swarm.labels.TraefikLabels;
 import io.productify.swarm.watch.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,14 +40,25 @@ record Finding(String part, String state, String text) {
                     + service.cpus()
                     + " CPUs: set deploy.resources.limits.cpus"));
     row.ifPresent(seen -> all.addAll(measurements(seen, labels.app())));
-    if (labels.losesRequestsAtAStop()) {
+    all.addAll(proxy(new TraefikLabels(service)));
+    row.flatMap(Row::decision).ifPresent(decision -> all.addAll(blockers(decision.rules())));
+    return all;
+  }
+
+  private static List<Finding> proxy(TraefikLabels traefik) {
+    List<Finding> all = new ArrayList<>();
+    traefik.fault().ifPresent(fault -> all.add(new Finding("Traefik", MISSING, fault)));
+    String loss =
+        "until its next refresh it may call a replica that has stopped: add a retry middleware ";
+    if (traefik.hasUnknownRouters()) {
+      all.add(new Finding("Traefik", HINT, loss + "to the routers, which no label here defines"));
+    } else if (!traefik.missingRetry().isEmpty()) {
       all.add(
           new Finding(
               "Traefik",
               HINT,
-              "until its next refresh it sends requests to a replica that has stopped: add a retry middleware, or set traefik.swarm.lbswarm=true"));
+              loss + "with the labels " + String.join(" ", traefik.missingRetry())));
     }
-    row.flatMap(Row::decision).ifPresent(decision -> all.addAll(blockers(decision.rules())));
     return all;
   }
 

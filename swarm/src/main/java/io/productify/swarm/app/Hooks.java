@@ -50,7 +50,7 @@ final class Hooks {
   private volatile long moves;
   private volatile List<String> warnings = Variables.warnings();
 
-  /** Prepares the routes. With an empty secret both hooks refuse. */
+  /** Prepares the routes. With an empty secret all hooks refuse. */
   Hooks(WatchLoop loop, Machines machines, Settings settings, String secret) {
     this.loop = loop;
     this.machines = machines;
@@ -132,7 +132,9 @@ final class Hooks {
                 200,
                 hook(exchange, () -> scaleIn(parameter(exchange, "pool").orElse("default"), body)));
         case "POST /hooks/pre-terminate" ->
-            send(exchange, 200, hook(exchange, () -> drain(body.text("node_name"))));
+            send(exchange, 200, hook(exchange, () -> drain(nodeName(body))));
+        case "POST /hooks/post-start" ->
+            send(exchange, 200, hook(exchange, () -> machines.reactivate(nodeName(body))));
         default -> send(exchange, 404, Json.of(Map.of("error", "not_found")));
       }
     }
@@ -173,10 +175,15 @@ final class Hooks {
     }
   }
 
-  private String drain(String name) {
+  private static String nodeName(Json body) {
+    String name = body.text("node_name");
     if (name.isEmpty()) {
       throw new Failure("the body must be {\"node_name\": \"NAME\"}");
     }
+    return name;
+  }
+
+  private String drain(String name) {
     machines.release(name, loop.measured(), Instant.now());
     return name + " is drained";
   }

@@ -1,11 +1,13 @@
 package io.productify.swarm.docker;
 
 import io.productify.client.Failure;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The swarm at one moment. */
@@ -72,8 +74,7 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
    */
   public boolean keepsServing(Service service, int count) {
     List<Task> wanted =
-        tasksOf(service)
-            .filter(Task::wanted)
+        Stream.concat(tasksOf(service).filter(Task::wanted), givenUp(service))
             .sorted(Comparator.comparing(task -> !task.serves()))
             .toList();
     Map<String, Integer> onNode = new HashMap<>();
@@ -94,11 +95,21 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
             .limit(count)
             .filter(Task::serves)
             .count();
-    // Swarm also counts a task that it has given up, and has yet to replace those of a drained
-    // node.
+    // Swarm may have yet to create tasks, or to replace those of a drained node.
     return wanted.size() == service.replicas()
         && nodes.stream().noneMatch(node -> node.isDrained() && onNode.containsKey(node.id()))
         && kept >= Math.min(count, running(service));
+  }
+
+  /** Returns the last task of each slot that has used up its restarts. Swarm still counts it. */
+  private Stream<Task> givenUp(Service service) {
+    if (tasksOf(service).filter(Task::wanted).count() >= service.replicas()) {
+      return Stream.empty();
+    }
+    return tasksOf(service).collect(Collectors.groupingBy(Task::slot)).values().stream()
+        .filter(slot -> slot.stream().noneMatch(Task::wanted))
+        .map(slot -> Collections.max(slot, Comparator.comparing(Task::since)))
+        .filter(Task::failed);
   }
 
   /** Returns the reason of a task that no node can take. */

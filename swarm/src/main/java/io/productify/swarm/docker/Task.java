@@ -7,6 +7,7 @@ import java.util.List;
 /**
  * One replica, or what is left of one.
  *
+ * @param slot the number of the replica, which the task that replaces it has too
  * @param nodeId empty until it has a node
  * @param wanted whether Swarm wants it to run
  * @param error why it waits or has failed; may be empty
@@ -15,6 +16,7 @@ import java.util.List;
 public record Task(
     String id,
     String serviceId,
+    long slot,
     String nodeId,
     boolean wanted,
     String state,
@@ -37,6 +39,7 @@ public record Task(
     return new Task(
         json.text("ID"),
         json.text("ServiceID"),
+        json.number("Slot"),
         json.text("NodeID"),
         desired.equals("running") || desired.equals("ready") || runningJob,
         json.text("Status/State"),
@@ -68,6 +71,6 @@ public record Task(
   public Task placed(String node, long memoryBytes) {
     Resources size =
         new Resources(reservation.nanoCpus(), Math.max(reservation.memoryBytes(), memoryBytes));
-    return new Task(id, serviceId, node, wanted, state, error, since, size);
+    return new Task(id, serviceId, slot, node, wanted, state, error, since, size);
   }
 }

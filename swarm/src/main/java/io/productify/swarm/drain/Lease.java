@@ -119,7 +119,9 @@ final class Lease {
     String note =
         left.isEmpty()
             ? ""
-            : Json.of(new Move(move.node(), move.drains(), move.availability(), left)).toString();
+            : Json.of(new Move(move.node(), move.drains(), move.availability(), left))
+                .with("until", time.now().getEpochSecond() - 1)
+                .toString();
     patiently(
         () -> {
           Node node = of(docker.nodes());

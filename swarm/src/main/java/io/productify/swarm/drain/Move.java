@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The plan of a drain or a rebalance. While it runs it stands in a label of a node, so that another
@@ -135,14 +136,7 @@ public record Move(String node, boolean drains, String availability, List<Surge>
   }
 
   private static Surge surge(Service service, int more, Cluster cluster, Instant now) {
-    Optional<String> mount = service.writableMount();
-    if (mount.isPresent() && !new Labels(service).has("movable")) {
-      throw new Failure(
-          service.name()
-              + " can write to "
-              + mount.get()
-              + ", and its data would stay behind: if it needs none, add the label swarmctl.movable=true");
-    }
+    new Labels(service).requireMovable();
     if (!service.restarts()) {
       throw new Failure(
           service.name() + " has the restart condition none, so Swarm would not replace a replica");
@@ -174,12 +168,24 @@ public record Move(String node, boolean drains, String availability, List<Surge>
         .filter(move -> note.has("node"));
   }
 
-  /** Tells whether a move has raised the count of a service, which nobody else may then change. */
+  /** Tells whether a move has raised the count of a service, which nobody else may then lower. */
   public static boolean concerns(Service service, Cluster cluster) {
-    return cluster.nodes().stream()
+    return concerns(service, cluster.nodes().stream());
+  }
+
+  private static boolean concerns(Service service, Stream<Node> nodes) {
+    return nodes
         .flatMap(node -> notedOn(node).stream())
         .flatMap(move -> move.surges.stream())
         .anyMatch(surge -> surge.service.equals(service.name()));
+  }
+
+  /**
+   * Tells whether a process still works on a move of a service, so that its count must not rise
+   * either.
+   */
+  public static boolean isUnderWay(Service service, Cluster cluster, Instant now) {
+    return concerns(service, cluster.nodes().stream().filter(node -> !Lease.hasRunOut(node, now)));
   }
 
   /** Returns the counts in words. */

@@ -15,13 +15,16 @@ import java.util.function.Consumer;
 
 /**
  * Runs the moves of this process, one at a time, and ends those that others have left. A move is
- * finished or undone; until then its note keeps the old counts, and no other move begins.
+ * finished, undone or given up; until then its note keeps the old counts, and no other move begins.
  * Thread-safe.
  */
 public final class Mover {
 
   /** The stack gives a process a minute to stop. */
   private static final Duration STOP_LIMIT = Duration.ofSeconds(55);
+
+  /** A move whose counts cannot go back ends after this time. Its alert comes after half of it. */
+  private static final Duration STUCK_LIMIT = Duration.ofHours(1);
 
   private final Docker docker;
   private final Timing timing;
@@ -112,7 +115,7 @@ public final class Mover {
     if (!paused
         && !move.surges().isEmpty()
         && move.surges().stream().noneMatch(surge -> MoveSteps.mayLower(surge, cluster, now))) {
-      log.warn("move of " + node.name(), MoveSteps.stillRaised(move.surges()));
+      waitOrGiveUp(move, node, now);
     } else if (!stopping && moving.tryLock()) {
       try {
         MoveSteps steps = new MoveSteps(docker, move, timing);
@@ -125,6 +128,20 @@ public final class Mover {
       } finally {
         moving.unlock();
       }
+    }
+  }
+
+  private void waitOrGiveUp(Move move, Node node, Instant now) {
+    if (Lease.hasRunOut(node, now.minus(STUCK_LIMIT))) {
+      docker.update(node, node.withLabel(Move.LABEL, "").spec());
+      ended(
+          move,
+          node.name(),
+          "given up after an hour, so these counts stay raised: "
+              + move.text()
+              + "; see docker service ps");
+    } else {
+      log.warn("move of " + node.name(), MoveSteps.stillRaised(move.surges()));
     }
   }
 

@@ -1,11 +1,11 @@
 package io.productify.swarm.labels;
 
+import io.productify.client.Failure;
 import io.productify.control.Limits;
 import io.productify.swarm.docker.Constraint;
 import io.productify.swarm.docker.Service;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -71,6 +71,16 @@ public final class Labels {
     return service.isReplicated() && "true".equalsIgnoreCase(values.get(flag));
   }
 
+  /** Fails if a replica can write data that would stay on its node, unless a label allows that. */
+  public void requireMovable() {
+    Optional<String> mount = service.writableMount();
+    if (mount.isPresent() && !"true".equalsIgnoreCase(values.get("movable"))) {
+      throw new Failure(
+          "%s can write to %s, and its data would stay behind: if it needs none, add the label swarmctl.movable=true"
+              .formatted(service.name(), mount.get()));
+    }
+  }
+
   public boolean enabled() {
     return has("enable");
   }
@@ -82,7 +92,7 @@ public final class Labels {
       return Optional.of("labels on the container have no effect: move them under deploy.labels");
     }
     if (!values.containsKey("enable")
-        && !Set.of("rebalance", "pool").containsAll(values.keySet())) {
+        && !Set.of("rebalance", "movable", "pool").containsAll(values.keySet())) {
       return Optional.of(
           "the labels %s have no effect (did you mean swarmctl.enable=true?)"
               .formatted(values.keySet()));
@@ -116,17 +126,6 @@ public final class Labels {
     return get("app")
         .map(List::of)
         .orElse(ofTraefik.isEmpty() ? List.of(service.name()) : ofTraefik);
-  }
-
-  /**
-   * Tells whether Traefik may send requests to a replica that has stopped: it polls Docker, and no
-   * label has it use Swarm's own balancer or try again.
-   */
-  public boolean losesRequestsAtAStop() {
-    return all.keySet().stream().anyMatch(TRAEFIK_SERVICE.asMatchPredicate())
-        && all.entrySet().stream()
-            .map(label -> label.toString().toLowerCase(Locale.ROOT))
-            .noneMatch(label -> label.matches("traefik\\..*(lbswarm=true|retry.*)"));
   }
 
   /** Returns the name of the engine. */

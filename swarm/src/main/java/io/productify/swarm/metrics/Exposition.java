@@ -22,8 +22,15 @@ record Exposition(Map<Key, Sum> series, long readAt) {
   /** cAdvisor looks at an idle container at least once a minute. */
   private static final long STALE_MILLIS = 120_000;
 
-  private static final int MOST_SERIES = 100_000;
+  private static final int MAX_SERIES = 100_000;
   private static final Set<String> STREAMS = Set.of("websocket", "sse");
+
+  /** DeadlineExceeded, Internal, Unavailable and DataLoss. */
+  private static final Set<String> GRPC_ERRORS = Set.of("4", "13", "14", "15");
+
+  /** Refusals and other quick answers, which would hide slow ones. */
+  private static final Set<String> WITHOUT_WORK = Set.of("401", "403", "404", "405", "429", "8");
+
   private static final Map<String, List<Metric>> BY_SERIES =
       Stream.of(Metric.values()).collect(Collectors.groupingBy(metric -> metric.series));
 
@@ -34,6 +41,7 @@ record Exposition(Map<Key, Sum> series, long readAt) {
     MEMORY_BYTES("container_memory_working_set_bytes"),
     REQUESTS("traefik_service_requests_total"),
     ERRORS("traefik_service_requests_total"),
+    RESPONSES("traefik_service_requests_total"),
     RESPONSE_SECONDS("traefik_service_request_duration_seconds_sum"),
     /** Only Traefik 2 has it. */
     CONNECTIONS("traefik_service_open_connections");
@@ -44,12 +52,19 @@ record Exposition(Map<Key, Sum> series, long readAt) {
       this.series = series;
     }
 
-    /** A WebSocket or a stream of events is no request: its duration is its lifetime. */
+    /**
+     * The rules are those of the optimizer's source {@code traefik}. The duration of a stream is
+     * its lifetime.
+     */
     private boolean counts(Sample sample) {
-      boolean stream = STREAMS.contains(sample.label("protocol"));
+      String protocol = sample.label("protocol");
+      String code = sample.label("code");
       return switch (this) {
-        case REQUESTS, RESPONSE_SECONDS -> !stream;
-        case ERRORS -> sample.label("code").startsWith("5");
+        case RESPONSES, RESPONSE_SECONDS ->
+            !STREAMS.contains(protocol) && !WITHOUT_WORK.contains(code);
+        case ERRORS ->
+            (code.length() == 3 && code.startsWith("5"))
+                || (protocol.startsWith("grpc") && GRPC_ERRORS.contains(code));
         default -> true;
       };
     }
@@ -113,8 +128,8 @@ record Exposition(Map<Key, Sum> series, long readAt) {
     lines.forEach(
         line -> {
           add(line, now, sums);
-          if (sums.size() > MOST_SERIES) {
-            throw new Failure("it has more than " + MOST_SERIES + " series");
+          if (sums.size() > MAX_SERIES) {
+            throw new Failure("it has more than " + MAX_SERIES + " series");
           }
         });
     series.forEach((key, before) -> sums.computeIfPresent(key, (same, sum) -> sum.after(before)));

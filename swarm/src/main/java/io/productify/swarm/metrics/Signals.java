@@ -121,7 +121,8 @@ public final class Signals {
       rates(Metric.RESPONSE_SECONDS, apps)
           .reduce(Double::sum)
           .ifPresent(
-              seconds -> signals.put("response_ms", 1000 * seconds / requests.getAsDouble()));
+              seconds ->
+                  signals.put("response_ms", 1000 * seconds / rates(Metric.RESPONSES, apps).sum()));
     }
   }
 

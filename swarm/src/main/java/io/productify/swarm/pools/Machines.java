@@ -96,9 +96,10 @@ public record Machines(
 
   /**
    * Copies the pool of a new machine from its engine into a node label, which a worker cannot set
-   * itself.
+   * itself. A machine that is back loses the note of its departure.
    */
   public void welcome(Cluster cluster) {
+    Departure.forget(docker, cluster);
     for (Pool pool : pools.values()) {
       for (Node node : pool.members(cluster)) {
         if (node.label("pool").isEmpty()) {
@@ -146,6 +147,7 @@ public record Machines(
     Cluster cluster = docker.cluster();
     Node victim = victim(pool, cluster, now);
     requireNoGrowth(name, growing, cluster);
+    requireNoData(victim, cluster);
     Backoff.requireOver(victim, now);
     Move move = Move.drain(victim, cluster, measured, now);
     Stream<Node> others = pool.members(cluster).stream().filter(Node::takesTasks);
@@ -154,6 +156,7 @@ public record Machines(
         .requireScaleIn(question(victim, others, cluster, measured).with("pool", name));
     mover.run(move, victim.name());
     recorded("scale-in", name, () -> giveBack(pool.scaleIn().orElseThrow(), victim, now));
+    Departure.RETURNED.note(docker, victim);
     return victim.name();
   }
 
@@ -194,6 +197,7 @@ public record Machines(
     if (node.isManager()) {
       throw new Failure(name + " is a manager: demote it first");
     }
+    requireNoData(node, cluster);
     Move move = Move.drain(node, cluster, measured, now);
     if (!move.surges().isEmpty()) {
       Backoff.requireOver(node, now);
@@ -204,7 +208,39 @@ public record Machines(
           .client()
           .requireScaleIn(question(node, others, cluster, measured).with("capacity_only", true));
     }
-    mover.run(move, node.name());
+    try {
+      mover.run(move, node.name());
+    } finally {
+      if (node.takesTasks()) {
+        Departure.SHUTDOWN.note(docker, node);
+      }
+    }
+  }
+
+  /** Makes a machine active that was drained for its shutdown, and says what it has done. */
+  public String reactivate(String name) {
+    Node node = docker.cluster().requireNode(name);
+    if (Move.notedOn(node).filter(Move::drains).isPresent()
+        && !node.takesTasks()
+        && !Departure.SHUTDOWN.isNotedOn(node)) {
+      throw new Failure("the drain of " + node.name() + " has not ended");
+    }
+    if (!Departure.SHUTDOWN.isNotedOn(node)) {
+      return node.name() + " keeps the availability " + node.availability();
+    }
+    docker.update(node, node.withAvailability("active").spec());
+    return node.name() + " is active again";
+  }
+
+  /**
+   * A drain moves no task of a global service. Its data is on the node also after it has stopped.
+   */
+  private static void requireNoData(Node node, Cluster cluster) {
+    cluster.services().stream()
+        .filter(service -> service.spec().has("Mode/Global"))
+        .filter(
+            service -> cluster.tasksOf(service).anyMatch(task -> task.nodeId().equals(node.id())))
+        .forEach(service -> new Labels(service).requireMovable());
   }
 
   private static Json question(
@@ -230,9 +266,10 @@ public record Machines(
         .anyMatch(node -> node.isManager() && node.anyLabel("pool").equals(pool.name()))) {
       throw new Failure("a machine of the pool is a manager, and Heat might remove it: demote it");
     }
-    // A drained node that is down was given back before.
     List<Node> members =
-        pool.members(cluster).stream().filter(node -> node.isReady() || !node.isDrained()).toList();
+        pool.members(cluster).stream()
+            .filter(node -> node.isReady() || !Departure.RETURNED.isNotedOn(node))
+            .toList();
     for (Node node : members) {
       if (!node.isReady()) {
         throw new Failure(

@@ -200,6 +200,9 @@ public final class WatchLoop {
     }
     Result result = one.follower.follow(service, workload, decision.plan(), now);
     result.stabilized().ifPresent(held -> recordHold(question, held.remark()));
+    if (result.count() < service.replicas() && Move.concerns(service, question.cluster())) {
+      throw new Failure("an unfinished drain or rebalance lets the count only rise");
+    }
     return new Scaler.Order(result.count(), result.reason(), Optional.of(decision));
   }
 
@@ -258,7 +261,7 @@ public final class WatchLoop {
       return Optional.of("active_deployment: its update is in the state " + rollout.get() + ghost);
     }
     return Optional.of("a drain or rebalance moves its replicas")
-        .filter(why -> Move.concerns(service, cluster));
+        .filter(why -> Move.isUnderWay(service, cluster, now));
   }
 
   /** Returns the newest row of each labelled service, by name. */

@@ -6,6 +6,7 @@ import io.productify.client.Decision;
 import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.docker.Service;
+import io.productify.swarm.labels.Labels;
 import io.productify.swarm.watch.Row;
 import java.util.List;
 import java.util.Map;
@@ -69,15 +70,21 @@ class CommandsTest {
   @ParameterizedTest
   @CsvSource({
     "traefik.enable, true, 1",
-    "traefik.swarm.lbswarm, true, 0",
-    "traefik.http.middlewares.again.retry.attempts, 3, 0"
+    "traefik.swarm.lbswarm, true, 1",
+    "traefik.docker.lbswarm, true, 0",
+    "traefik.http.routers.shop.middlewares, 'auth, retry@file', 0",
+    "traefik.http.middlewares.unused.retry.attempts, 3, 1"
   })
   void theDoctorSaysIfTraefikLosesRequestsAtAStop(String label, String value, int hints) {
-    assertThat(
-            doctor(
-                Map.of("traefik.http.services.shop.loadbalancer.server.port", "80", label, value),
-                ""))
+    assertThat(doctor(Map.of("traefik.http.routers.shop.rule", "Path(`/`)", label, value), ""))
         .filteredOn(finding -> finding.text().contains("retry middleware"))
         .hasSize(hints);
+  }
+
+  @Test
+  void theLabelThatADrainAsksForIsNoMistake() {
+    Json database = Made.service(1).with("Spec/Labels", Map.of("swarmctl.movable", "true"));
+
+    assertThat(new Labels(Service.of(database)).mistake()).isEmpty();
   }
 }

@@ -226,4 +226,22 @@ class MoverTest {
 
     assertThat(lines).noneMatch(line -> line.contains("abandoned"));
   }
+
+  @Test
+  void aStuckMoveEndsAfterAnHourAndRemovesNoReplica() {
+    SimulatedSwarm swarm = swarm("aa");
+    swarm.startsOn = "a"::equals;
+    assertThatThrownBy(() -> mover(swarm).run(drainOfA(swarm), "a"))
+        .hasMessageContaining("not over");
+
+    swarm.sleep(Duration.ofMinutes(59));
+    mover(swarm).recover(swarm.state());
+    assertThat(Move.notedOn(swarm.node("a"))).isPresent();
+    swarm.sleep(Duration.ofMinutes(1));
+    mover(swarm).recover(swarm.state());
+
+    assertThat(Move.notedOn(swarm.node("a"))).isEmpty();
+    assertThat(swarm.fewestKnown()).isEqualTo(2);
+    assertThat(lines).last().asString().contains("given up", "shop_web 2 -> 4 -> 2");
+  }
 }

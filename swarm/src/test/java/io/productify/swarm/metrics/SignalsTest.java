@@ -15,10 +15,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +118,8 @@ class SignalsTest {
                     "request_duration_seconds_sum" + stream + 300)))
         .containsEntry("response_ms", 25.0);
     assertThat(signals(Exposition.NONE, second("requests_total" + stream + 1)))
-        .containsEntry("request_rate", 0.0);
+        .containsEntry("request_rate", 1.0)
+        .doesNotContainKey("response_ms");
   }
 
   @ParameterizedTest
@@ -228,6 +232,55 @@ class SignalsTest {
           .isTrue();
     } finally {
       server.stop(0);
+    }
+  }
+
+  /** Tells whether a selector in a field of the first source, which is Traefik, matches. */
+  private static boolean selects(List<String> sources, String field, Map<String, String> labels) {
+    String line =
+        sources.stream()
+            .filter(one -> one.strip().startsWith(field + ":"))
+            .findFirst()
+            .orElseThrow();
+    return Pattern.compile("\\{.*?}")
+        .matcher(line)
+        .results()
+        .anyMatch(
+            selector ->
+                Pattern.compile("(\\w+)([=!])~\"(.*?)\"")
+                    .matcher(selector.group())
+                    .results()
+                    .allMatch(
+                        one ->
+                            labels.getOrDefault(one.group(1), "").matches(one.group(3))
+                                == one.group(2).equals("=")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"http", "grpc", "grpc-web", "websocket", "sse"})
+  void everyStatusCountsAsInTheSourcesOfTheOptimizer(String protocol) throws IOException {
+    List<String> sources =
+        Files.readAllLines(Path.of("../optimizer/src/main/resources/load-sources.yml"));
+    for (int code = 0; code < 600; code++) {
+      Map<String, String> labels = Map.of("code", "" + code, "protocol", protocol);
+      String series =
+          "{code=\"%d\",protocol=\"%s\",service=\"shop_web\"} 1".formatted(code, protocol);
+
+      Map<String, Double> signals =
+          signals(
+              Exposition.NONE,
+              second("requests_total" + series, "request_duration_seconds_sum" + series));
+
+      assertThat(signals)
+          .as(series)
+          .containsEntry("request_rate", 1.0)
+          .containsEntry("error_rate", selects(sources, "errors", labels) ? 1.0 : 0.0);
+      assertThat(signals.containsKey("response_ms"))
+          .as(series)
+          .isEqualTo(
+              selects(sources, "histogram", labels)
+                  && !selects(sources, "refused", labels)
+                  && !selects(sources, "without_work", labels));
     }
   }
 }

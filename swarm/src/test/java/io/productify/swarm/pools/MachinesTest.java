@@ -162,4 +162,41 @@ class MachinesTest {
     machines.warnOfUnmeasured(swarm.state(), ofA, Made.NOW.plusSeconds(121));
     assertThat(server.lines).singleElement().asString().contains("cAdvisor on b", "pull");
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMachineWithTheDataOfAGlobalServiceStaysUnlessThatIsMovable(boolean alarm) {
+    server.answers.put(QUESTION, "{approved:true}");
+    Json store =
+        swarm
+            .service()
+            .spec()
+            .with("Mode", Map.of("Global", Map.of()))
+            .with(
+                "TaskTemplate/ContainerSpec/Mounts",
+                List.of(Map.of("Type", "volume", "Target", "/data")));
+    swarm.deploy(store, "");
+
+    assertThatThrownBy(() -> hook(alarm)).hasMessageContainingAll("/data", "swarmctl.movable=true");
+    assertThat(swarm.node("a").takesTasks()).isTrue();
+
+    swarm.deploy(store.with("Labels/swarmctl.movable", "true"), "");
+    hook(alarm);
+    assertThat(swarm.node("a").isDrained()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBootUndoesOnlyTheDrainOfAShutdown(boolean givenBack) {
+    server.answers.put(QUESTION, "{approved:true}");
+    hook(givenBack);
+    hook(false);
+
+    machines.reactivate("a");
+    assertThat(swarm.node("a").isDrained()).isEqualTo(givenBack);
+
+    machines.welcome(swarm.state());
+    swarm.update(swarm.node("a"), swarm.node("a").withAvailability("drain").spec());
+    assertThat(machines.reactivate("a")).isEqualTo("a keeps the availability drain");
+  }
 }

@@ -51,7 +51,8 @@ class PoolTest {
     Cluster cluster =
         of(
             Made.node("other").with("Spec/Labels/pool", "gpu"),
-            down.with("Spec/Availability", "drain"),
+            down.with("Spec/Availability", "drain")
+                .with("Spec/Labels/swarmctl.departure", "returned"),
             joined("young", -100),
             joined("old", -500));
 
@@ -62,6 +63,9 @@ class PoolTest {
             () -> Machines.victim(POOL, of(Made.node("m").with("Spec/Role", "manager")), Made.NOW))
         .hasMessageContaining("manager");
     assertThatThrownBy(() -> Machines.victim(POOL, of(down, joined("old", -500)), Made.NOW))
+        .hasMessageContaining("is down");
+    Json poweredOff = down.with("Spec/Availability", "drain");
+    assertThatThrownBy(() -> Machines.victim(POOL, of(poweredOff, joined("old", -500)), Made.NOW))
         .hasMessageContaining("is down");
   }
 

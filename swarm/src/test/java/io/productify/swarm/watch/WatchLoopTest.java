@@ -7,6 +7,8 @@ import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
+import io.productify.swarm.drain.Move;
+import io.productify.swarm.drain.Mover;
 import io.productify.swarm.metrics.Signals;
 import java.time.Duration;
 import java.time.Instant;
@@ -204,5 +206,17 @@ class WatchLoopTest {
         .singleElement()
         .asString()
         .contains("scale_down_connections", "Traefik 2");
+  }
+
+  @Test
+  void aStuckMoveLetsTheCountRiseButNotFall() {
+    swarm.startsOn = "a"::equals;
+    Mover mover =
+        new Mover(
+            swarm, new Mover.Timing(INTERVAL, Duration.ZERO, swarm), optimizer.log, event -> {});
+    Move drain = Move.drain(swarm.node("a"), swarm.state(), Signals.NONE, swarm.now());
+    assertThatThrownBy(() -> mover.run(drain, "a")).hasMessageContaining("not over");
+
+    assertThat(List.of(cycle(5), cycle(20))).containsExactly(14, 20);
   }
 }

@@ -1,0 +1,150 @@
+package io.productify.e2e.swarm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Follows what swarmctl advises, on a real swarm with Traefik 3.7 on port 80 and 2.11 on port 81.
+ */
+@Tag("swarm")
+class AdviceTest {
+
+  private static final Scene SCENE = new Scene(Parts.fromSystemProperties(), "swarm-advice");
+  private static final List<Integer> PORTS = List.of(80, 81);
+
+  private static Swarm swarm;
+  private static OptimizerService optimizer;
+
+  @BeforeAll
+  static void start() throws IOException {
+    swarm = new Swarm(SCENE, 5);
+    String dial = " -e TRAEFIK_SERVERSTRANSPORT_FORWARDINGTIMEOUTS_DIALTIMEOUT=1s";
+    swarm.traefik("-e TRAEFIK_PROVIDERS_SWARM_REFRESHSECONDS=5" + dial);
+    swarm.traefik(
+        "traefik2",
+        81,
+        "-e TRAEFIK_PROVIDERS_DOCKER_SWARMMODE=true -e TRAEFIK_PROVIDERS_DOCKER_SWARMMODEREFRESHSECONDS=5"
+            + " -e TRAEFIK_PROVIDERS_DOCKER_EXPOSEDBYDEFAULT=false"
+            + dial);
+    optimizer = swarm.optimizer(Map.of());
+  }
+
+  @AfterAll
+  static void end() {
+    SCENE.close();
+  }
+
+  private static String swarmctl(String arguments) {
+    ChildProcess command = swarm.start(optimizer, arguments);
+    command.awaitExit();
+    return command.log().tail(100);
+  }
+
+  private static String url(int port, String name) {
+    return "http://%s:%d/%s".formatted(swarm.address(1), port, name);
+  }
+
+  /** Creates a service whose router has a middleware already. */
+  private static void serve(String name, String options) {
+    swarm.create(
+        name,
+        """
+        --network web --constraint node.role==manager -e GRACEFUL=1 -l traefik.enable=true %2$s
+        -l traefik.http.routers.%1$s.rule=Path(`/%1$s`) -l traefik.http.routers.%1$s.middlewares=%1$s-zip
+        -l traefik.http.middlewares.%1$s-zip.compress=true -l traefik.http.services.%1$s.loadbalancer.server.port=80
+        """
+            .formatted(name, options));
+    awaitAnswers(name);
+  }
+
+  private static void awaitAnswers(String path) {
+    PORTS.forEach(
+        port -> swarm.await("an answer on " + port, any -> Http.answers(url(port, path))));
+  }
+
+  /** Changes a service. A new path of its router shows when both proxies have read the change. */
+  private static void update(String name, String options, String path) {
+    swarm.docker(
+        "service update -d %2$s --label-add traefik.http.routers.%1$s.rule=Path(`/%1$s`)||Path(`/%3$s`) %1$s"
+            .formatted(name, options, path));
+    awaitAnswers(path);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vip", "dnsrr"})
+  void withTheLabelsOfTheDoctorAScaleDownLosesNoRequest(String mode) {
+    serve(mode, "--replicas 3 -l traefik.docker.network=web --endpoint-mode " + mode);
+    swarm.awaitRunning(mode, 3);
+    String labels =
+        swarmctl("doctor " + mode).replaceFirst("(?s).*with the labels([^\n]*).*", "$1");
+    assertThat(labels).contains("=" + mode + "-zip,");
+
+    update(mode, labels.replace(" ", " --label-add "), mode + "-advised");
+    CompletableFuture<Void> scaleDown =
+        CompletableFuture.runAsync(
+            () -> update(mode, "--replicas 2", mode + "-scaled"), work -> new Thread(work).start());
+
+    Await.until(
+        "the scale-down",
+        () -> {
+          assertThat(PORTS).allMatch(port -> Http.answers(url(port, mode)));
+          return scaleDown.isDone();
+        });
+    scaleDown.join();
+    assertThat(swarmctl("doctor " + mode)).doesNotContain("retry middleware");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mixed, -l traefik.docker.network=web, traefik.swarm.network, web, write all of them with traefik.docker",
+    "balanced, -l a=b, traefik.swarm.lbswarm, true, remove traefik.swarm.lbswarm"
+  })
+  void labelsWithWhichTraefikDropsAServiceAreNamed(
+      String name, String options, String label, String value, String remedy) {
+    serve(name, "--endpoint-mode dnsrr " + options);
+
+    swarm.docker("service update -d --label-add %s=%s %s".formatted(label, value, name));
+    swarm.await("Traefik 3 drops it", any -> !Http.answers(url(80, name)));
+
+    assertThat(swarmctl("doctor " + name)).containsPattern("missing +Traefik .*" + remedy);
+    update(name, "--label-rm " + label, name + "-mended");
+  }
+
+  /** The folder exists on one node only, so the additional replica uses up its attempts. */
+  @Test
+  void aMovableServiceWhoseAdditionalReplicaIsGivenUpGetsItsCountBack() {
+    swarm.docker(2, "run -d --network none -v /run/only-here:/data -e BROKEN=1 shop");
+    swarm.docker("node update --label-add fragile=true node2");
+    swarm.create(
+        "fragile",
+        "--constraint node.labels.fragile==true --restart-max-attempts 1 --restart-delay 1s --mount type=bind,src=/run/only-here,dst=/data");
+    swarm.awaitRunning("fragile", 1);
+    String replica = swarm.docker("service ps -q fragile");
+    swarm.docker("node update --label-add fragile=true node3");
+    String label = swarmctl("drain node2").replaceFirst("(?s).*add the label (\\S+).*", "$1");
+    swarm.docker("service update -d --label-add " + label + " fragile");
+
+    assertThat(swarmctl("services")).doesNotContain("have no effect");
+    assertThat(swarmctl("drain node2 --settle 1 --move-timeout 15")).contains("it is undone");
+
+    swarm.awaitRunning("fragile", 1);
+    assertThat(swarm.docker("service ps -q -f desired-state=running fragile")).isEqualTo(replica);
+  }
+}
