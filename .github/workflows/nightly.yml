@@ -37,3 +37,5 @@ jobs:
       - run: make simulate SEEDS=50
       # The chart and the images on a real kubelet.
       - run: make test-pods
+      # The images in Docker, and the tutorial for Swarm on three managers.
+      - run: deploy/check-images

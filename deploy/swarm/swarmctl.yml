@@ -8,7 +8,8 @@ x-on-a-manager: &on-a-manager
   # Clients use the address of the replica, so nothing depends on the kernel's load balancer.
   endpoint_mode: dnsrr
   placement:
-    constraints: [node.role == manager]
+    # With several managers, PLACEMENT keeps the services with their volumes: node.hostname==NAME.
+    constraints: [node.role == manager, '${PLACEMENT:-node.role == manager}']
 
 services:
   swarmctl:
