@@ -63,6 +63,7 @@ public final class ApiDocument implements OASFilter {
           OptimizeRequest.Sample.class,
           OptimizeRequest.AllocationBody.class,
           SignalsBody.class,
+          ObservationBody.class,
           HostsResource.NodeBody.class,
           NodeReport.class,
           EventsResource.EventReport.class,

@@ -115,7 +115,7 @@ public record OptimizeRequest(
             description =
                 "True if something else scales the application: observe mode for this request.")
         @Nullable Boolean observe,
-    @Schema(description = "The caller's account of observe mode, for the console.")
+    @Schema(description = "The caller's account of observe mode, for the console.") @Valid
         @Nullable ObservationBody observation,
     @Schema(
             description = "The bearer token, for callers that cannot send a header.",

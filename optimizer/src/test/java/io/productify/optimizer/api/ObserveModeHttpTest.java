@@ -72,7 +72,7 @@ class ObserveModeHttpTest {
                 """
                 {"check": {"name": "check", "source": "kubernetes", "app": "observed"},
                  "current_replicas": 4, "min_replicas": 1, "max_replicas": 50,
-                 "observation": {"since": "yesterday", "replica_hours": NaN}}
+                 "observation": {"since": "yesterday", "replica_hours": NaN, "recommended_replica_hours": -1}}
                 """)
             .post("/optimize")
             .asString();
