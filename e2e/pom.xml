@@ -211,7 +211,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Two real control planes, whose tests mostly wait, and so run side by side: make test-kubernetes. -->
+            <!-- Real control planes, whose tests mostly wait, and so run side by side: make test-kubernetes. -->
             <id>kubernetes</id>
             <phase>test</phase>
             <goals>
@@ -221,7 +221,7 @@
               <groups>kubernetes</groups>
               <excludedGroups>${long.runs}</excludedGroups>
               <skip>${kubernetes.skip}</skip>
-              <forkCount>2</forkCount>
+              <forkCount>3</forkCount>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true

@@ -218,6 +218,7 @@ class NodesTest {
 
   /** Traefik polls every 15 s, as it does by default, and so does swarmctl wait by default. */
   @Test
+  @Tag("nightly")
   void aServiceOfOneReplicaIsDrainedUnderRequestsAndNoneFails() {
     String node = "node" + swarm.add("lifecycle=ephemeral");
     swarm.docker("node update --label-add edge=true " + node);
@@ -320,6 +321,7 @@ class NodesTest {
    * ten minutes to start.
    */
   @Test
+  @Tag("nightly")
   void aDailyLoadFindsItsMachineThere() {
     books.deliver();
     swarm.create(

@@ -377,14 +377,15 @@ class ServicesTest {
     daemon.restart();
     daemon.settle("kept", 3);
 
-    daemon.optimizer.process().signal("STOP");
+    int mark = daemon.process.log().mark();
+    daemon.optimizer.kill();
     try {
       update("--label-add swarmctl.max_replicas=2 kept");
-      daemon.process.awaitLine(0, "not scaled: the optimizer");
+      daemon.process.awaitLine(mark, "not scaled: the optimizer");
       assertThat(swarm.service("kept").replicas()).isEqualTo(3);
       socket.hangs = true;
     } finally {
-      daemon.optimizer.process().signal("CONT");
+      daemon.optimizer.restart();
     }
     daemon.process.awaitLine(0, "all counts stay: Docker .* does not answer");
     assertThat(swarm.service("kept").replicas()).isEqualTo(3);

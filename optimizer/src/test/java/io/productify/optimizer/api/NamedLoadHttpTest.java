@@ -100,7 +100,7 @@ class NamedLoadHttpTest {
     post(request(1, Map.of("load", "haproxy:gone")))
         .statusCode(503)
         .body("series", contains("haproxy_backend_http_requests_total"))
-        .body("message", containsString("\"gone\" in the label proxy; check load"));
+        .body("message", containsString("\"gone\" in the label proxy; check the load's name"));
     post(request(1, Map.of("metric_app_name", "gone")))
         .statusCode(503)
         .body("message", containsString("pfy_total_requests{app=~\"gone\"}; set load"));

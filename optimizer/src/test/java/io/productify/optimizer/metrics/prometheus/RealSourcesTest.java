@@ -570,7 +570,7 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
         .satisfies(
             search ->
                 assertThat(search.remedy())
-                    .contains("\"shop\"", "service", "env=prod", "load_matchers"));
+                    .contains("\"shop\"", "service", "env=prod", "name and matchers"));
   }
 
   @Test
