@@ -87,7 +87,7 @@ final class CapacityModel {
 
   private void prove(double rate, long epochSecond) {
     // A limit that grows while responses are slow shows that their time is no worker's.
-    double kept = Math.min(1, concurrencyLimit / (rate * unloaded.seconds()));
+    double kept = rate > 0 ? Math.min(1, concurrencyLimit / (rate * unloaded.seconds())) : 1;
     highestRate = Math.max(rate, Math.min(highestRate, Math.max(capacity, kept * highestRate)));
     concurrencyLimit = rate * unloaded.seconds();
     capacity = Math.max(capacity, rate);

@@ -203,4 +203,14 @@ class CapacityModelTest {
     assertModel(14, 14);
     assertThat(model.limit().isKnown()).isFalse();
   }
+
+  @Test
+  void withoutALoadNothingIsProven() {
+    CapacityModel idle = new CapacityModel();
+
+    idle.begin(0, 5, 0.1, now);
+
+    assertThat(idle.proven()).isZero();
+    assertThat(idle.hasBegun()).isFalse();
+  }
 }
