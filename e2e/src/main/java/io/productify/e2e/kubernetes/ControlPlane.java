@@ -178,7 +178,8 @@ final class ControlPlane {
         run(
             "helm",
             "%s productify %s --namespace productify %s".formatted(command, chart, options));
-    return new Result(result.code(), result.text().replaceAll(".*found symbolic link.*\n?", ""));
+    return new Result(
+        result.code(), result.text().replaceAll("(?m)^.*found symbolic link.*\n?", ""));
   }
 
   /** Returns the token in the chart's Secret; empty if it has none. */

@@ -15,16 +15,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The invariants of the capacity. Each compares random services with themselves. */
@@ -101,7 +103,7 @@ class HealingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.003, false", "0.003, true", "0.03, true", "0.3, false", "1, true"})
+  @MethodSource("errors")
   void soTheyDoForASingleServiceWheneverTheyBegin(double share, boolean later) {
     ServiceProfile service = new ServiceProfile().workers(4, 1).timeout(20);
     Scenario scenario = new Scenario().service(service);
@@ -147,5 +149,15 @@ class HealingTest {
     assertThat(countAfter(run, 7200))
         .as("%s", drawn.scenario)
         .isCloseTo(need, within(Math.ceil(0.3 * need)));
+  }
+
+  static Stream<Arguments> errors() {
+    return Stream.of(
+            Arguments.of(0.003, "false"),
+            Arguments.of(0.003, "true"),
+            Arguments.of(0.03, "true"),
+            Arguments.of(0.3, "false"),
+            Arguments.of(1, "true"))
+        .limit(RandomCases.of(5));
   }
 }

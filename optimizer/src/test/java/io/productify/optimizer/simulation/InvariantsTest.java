@@ -3,6 +3,7 @@ package io.productify.optimizer.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.simulation.fault.Fault;
 import java.util.function.Consumer;
@@ -37,7 +38,8 @@ class InvariantsTest {
 
   static LongStream seeds() {
     long first = Long.getLong("simulation.seed", 1);
-    return LongStream.range(first, first + Integer.getInteger("simulation.seeds", 10));
+    return LongStream.range(
+        first, first + Integer.getInteger("simulation.seeds", Math.max(3, RandomCases.of(10))));
   }
 
   /**
