@@ -15,7 +15,7 @@ prometheusUrl: ''
 timezone: ''
 
 # A Secret with the optimizer's token in the key "token". Without one the controller makes a random token at its
-# first start, which stays in upgrades. Name one if you install with controller.replicas=0.
+# first start, which stays in upgrades. With controller.replicas=0, Helm makes the token.
 tokenSecret: ''
 
 # Kinds to scale beside Deployments and StatefulSets, for example {apiGroup: argoproj.io, resource: rollouts}.

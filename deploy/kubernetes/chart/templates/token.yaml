@@ -7,7 +7,8 @@ metadata:
 {{- /* A token that an earlier chart has rendered belongs to Helm, which would remove it. */}}
 {{- $live := lookup "v1" "Secret" .Release.Namespace "productify-token" }}
 {{- if not (dig "metadata" "annotations" "productify.io/generated" "" $live) }}
-{{- with dig "data" "token" "" $live }}
+{{- /* Without a controller, nobody else would make one. */}}
+{{- with dig "data" "token" (ternary (randAlphaNum 40 | b64enc) "" (eq (int .Values.controller.replicas) 0)) $live }}
 data:
   token: {{ quote . }}
 {{- end }}

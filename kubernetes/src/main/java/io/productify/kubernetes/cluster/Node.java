@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * What a share of the nodes depends on. Heartbeats and conditions are no part of it.
+ * The fields of a node that a share of the nodes depends on, without heartbeats and conditions.
  *
  * @param taints those that keep pods away, without those that only mirror a condition
  */

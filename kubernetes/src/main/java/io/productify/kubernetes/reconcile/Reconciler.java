@@ -101,7 +101,7 @@ final class Reconciler {
     return untilNext(status, now.time());
   }
 
-  /** What was read and planned holds only while the resource stays the same. */
+  /** Forgets the workload and the plan if the resource has changed. */
   private void begin(Autoscaler resource, Instant now) {
     if (!resource.equals(lastSeen)) {
       lastRead = Optional.empty();
