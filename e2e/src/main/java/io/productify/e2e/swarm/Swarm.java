@@ -286,4 +286,23 @@ final class Swarm {
             .toString());
     return OptimizerService.start(scene, TOKEN, all);
   }
+
+  /** Starts a Prometheus that scrapes each second, and returns its address. */
+  String prometheus(String... targets) {
+    String address = "127.0.0.1:" + FreePorts.next();
+    Path config =
+        scene.write(
+            "prometheus.yml",
+            "scrape_configs: [{job_name: traefik, scrape_interval: 1s, static_configs: [{targets: ['%s']}]}]"
+                .formatted(String.join("', '", targets)));
+    scene.start(
+        "prometheus",
+        List.of(
+            "prometheus",
+            "--config.file=" + config,
+            "--web.listen-address=" + address,
+            "--storage.tsdb.path=" + scene.path("tsdb")),
+        Map.of());
+    return "http://" + address;
+  }
 }

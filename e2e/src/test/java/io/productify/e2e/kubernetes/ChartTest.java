@@ -216,4 +216,9 @@ class ChartTest {
 
     assertThat(shop.replicas()).isEqualTo(5);
   }
+
+  @Test
+  void withoutAControllerHelmMakesTheToken() {
+    assertThat(rendered(",controller.replicas=0")).containsPattern("token: \".{56}\"");
+  }
 }

@@ -2,6 +2,7 @@ package io.productify.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
@@ -9,9 +10,12 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows what swarmctl advises, on a real swarm with Traefik 3.7 on port 80 and 2.11 on port 81.
+ * Follows what swarmctl and the optimizer advise, on a real swarm with Traefik 3.7 on port 80 and
+ * 2.11 on port 81.
  */
 @Tag("swarm")
 class AdviceTest {
@@ -30,6 +35,7 @@ class AdviceTest {
   private static final List<Integer> PORTS = List.of(80, 81);
 
   private static Swarm swarm;
+  private static String prometheus;
   private static OptimizerService optimizer;
 
   @BeforeAll
@@ -41,9 +47,13 @@ class AdviceTest {
         "traefik2",
         81,
         "-e TRAEFIK_PROVIDERS_DOCKER_SWARMMODE=true -e TRAEFIK_PROVIDERS_DOCKER_SWARMMODEREFRESHSECONDS=5"
-            + " -e TRAEFIK_PROVIDERS_DOCKER_EXPOSEDBYDEFAULT=false"
+            + " -e TRAEFIK_PROVIDERS_DOCKER_EXPOSEDBYDEFAULT=false -p mode=host,published=8083,target=8080"
             + dial);
-    optimizer = swarm.optimizer(Map.of());
+    prometheus = swarm.prometheus(swarm.address(1) + ":8082", swarm.address(1) + ":8083");
+    optimizer =
+        swarm.optimizer(
+            Map.of(
+                "OPTIMIZER_PROMETHEUS_URL", prometheus, "OPTIMIZER_TRAINING_WINDOW_MINUTES", "5"));
   }
 
   @AfterAll
@@ -146,5 +156,60 @@ class AdviceTest {
 
     swarm.awaitRunning("fragile", 1);
     assertThat(swarm.docker("service ps -q -f desired-state=running fragile")).isEqualTo(replica);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"swarm, 80", "docker, 81"})
+  void withTheLabelsOfTheOptimizersDoctorTheLoadIsPlannedFor(String provider, int port)
+      throws IOException {
+    String name = "by" + provider;
+    serve(name, "--endpoint-mode dnsrr");
+    SCENE.own(new Load(() -> List.of(url(port, name)), "", () -> 2));
+    Await.until("a rate in Prometheus", () -> hasRate(name + "@" + provider));
+    ChildProcess doctor =
+        SCENE.start(
+            "doctor",
+            List.of(
+                SCENE.parts().optimizer().toString(),
+                "doctor",
+                "--platform=swarm",
+                "--prometheus=" + prometheus,
+                "traefik:" + name + "@" + provider),
+            Map.of("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "2"));
+    doctor.awaitExit();
+    String advice = doctor.log().tail(100);
+    assertThat(advice).contains("deploy:");
+
+    update(
+        name,
+        new YAMLMapper()
+                .readTree(advice.substring(advice.indexOf("deploy:")))
+                .at("/deploy/labels")
+                .properties()
+                .stream()
+                .map(label -> "--label-add " + label.getKey() + "=" + label.getValue().asText())
+                .collect(Collectors.joining(" ")),
+        name + "-advised");
+
+    Await.until(
+        "a plan from the load",
+        () -> swarmctl("doctor " + name).contains("Prometheus has the load"));
+    assertThat(swarmctl("doctor " + name)).doesNotContain("is ignored");
+    assertThat(PORTS).allMatch(each -> Http.answers(url(each, name)));
+  }
+
+  private static boolean hasRate(String service) {
+    String query =
+        "rate(traefik_service_requests_total{service='%s'}[1m] offset 3s)".formatted(service);
+    try {
+      return Http.get(
+              prometheus
+                  + "/api/v1/query?query="
+                  + URLEncoder.encode(query, StandardCharsets.UTF_8),
+              "none")
+          .contains(service);
+    } catch (IOException starting) {
+      return false;
+    }
   }
 }

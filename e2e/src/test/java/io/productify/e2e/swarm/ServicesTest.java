@@ -7,7 +7,6 @@ import io.productify.client.Json;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import io.productify.e2e.process.FreePorts;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;
@@ -61,7 +60,7 @@ class ServicesTest {
         new HashMap<>(
             Map.of(
                 "OPTIMIZER_PROMETHEUS_URL",
-                prometheus(traefik),
+                swarm.prometheus(traefik),
                 "OPTIMIZER_DAY_SECONDS",
                 "" + DAY_SECONDS,
                 "OPTIMIZER_TRAINING_WINDOW_MINUTES",
@@ -81,24 +80,6 @@ class ServicesTest {
             swarm.optimizer(settings),
             Map.of("default", heat.entry(1)),
             "--docker %s --traefik http://%s/metrics".formatted(socket.host(), traefik));
-  }
-
-  private static String prometheus(String target) {
-    String address = "127.0.0.1:" + FreePorts.next();
-    Path config =
-        SCENE.write(
-            "prometheus.yml",
-            "scrape_configs: [{job_name: traefik, scrape_interval: 1s, static_configs: [{targets: ['%s']}]}]"
-                .formatted(target));
-    SCENE.start(
-        "prometheus",
-        List.of(
-            "prometheus",
-            "--config.file=" + config,
-            "--web.listen-address=" + address,
-            "--storage.tsdb.path=" + SCENE.path("tsdb")),
-        Map.of());
-    return "http://" + address;
   }
 
   @AfterAll

@@ -1,5 +1,6 @@
 package io.productify.optimizer.state;
 
+import io.productify.optimizer.engine.reactive.MemoryByCount;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
 import io.productify.optimizer.metrics.Allocation;
@@ -107,6 +108,7 @@ public final class ApplicationRegistry {
   public void commit(ScalingTarget target, StateChanges changes, Instant now) {
     Consumer<StateRecord> save = record -> store.save(record, now);
     Entry entry = entry(target);
+    MemoryByCount memory;
     synchronized (this) {
       entry.lease = changes.lease().orElse(entry.lease);
       entry.overload = changes.overload().orElse(entry.overload);
@@ -114,6 +116,7 @@ public final class ApplicationRegistry {
 
       ReactiveState before = entry.reactive;
       entry.reactive = changes.reactive().apply(before);
+      memory = entry.reactive.since().memory();
       entry
           .reactive
           .acted()
@@ -127,8 +130,8 @@ public final class ApplicationRegistry {
         save.accept(new StateRecord.AskedCount(target, entry.answered.getAsInt()));
       }
     }
-    if (changes.measurements().isPresent()) {
-      entry.learned.commit(changes.counted(), now);
+    if (changes.measurements().isPresent() || memory.before().isPresent()) {
+      entry.learned.commit(changes.counted(), memory, now);
     }
   }
 
@@ -163,7 +166,8 @@ public final class ApplicationRegistry {
   /** Takes over a record from before a restart, or from another instance. */
   public void restore(StateRecord record) {
     if (record instanceof StateRecord.Document stored) {
-      entry(stored.target()).learned.restore(stored);
+      Entry entry = entry(stored.target());
+      entry.learned.restore(stored).ifPresent(memory -> restore(entry, memory));
       return;
     }
     synchronized (this) {
@@ -183,6 +187,10 @@ public final class ApplicationRegistry {
         entry(limit.target()).latencyLimit = Optional.of(limit);
       }
     }
+  }
+
+  private synchronized void restore(Entry entry, MemoryByCount memory) {
+    entry.reactive = entry.reactive.restored(memory);
   }
 
   /** Saves the documents that have changed, before a shutdown. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.state;
 
+import io.productify.optimizer.engine.reactive.MemoryByCount;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.headroom.HeadroomEstimator;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class LearnedState {
 
   private static final String HEADROOM = "headroom";
+  private static final String MEMORY = "memory";
   private static final int HOUR_SECONDS = 3600;
 
   private final ScalingTarget target;
@@ -24,6 +26,7 @@ final class LearnedState {
   private final StateStore store;
   private final HeadroomEstimator headroom = new HeadroomEstimator();
   private final AtomicReference<CountedState> counted = new AtomicReference<>(CountedState.NONE);
+  private MemoryByCount memory = MemoryByCount.UNKNOWN;
   private long readVersion;
   private int savedRevision;
   private long lastHour;
@@ -46,11 +49,13 @@ final class LearnedState {
   }
 
   /** Ends a request, and saves the document if that is due. */
-  synchronized void commit(Optional<StateChanges.Counted> changes, Instant now) {
+  synchronized void commit(
+      Optional<StateChanges.Counted> changes, MemoryByCount readings, Instant now) {
+    memory = readings;
     if (changes.isPresent() && counted.compareAndSet(changes.get().read(), changes.get().next())) {
       changes.get().budget().ifPresent(headroom::commit);
     }
-    if (headroom.isKnown()) {
+    if (headroom.isKnown() || memory.before().isPresent()) {
       unsaved = Optional.of(now);
       // Each application has its own second of the hour, so that they are not all written at once.
       long hour = Math.floorDiv(now.getEpochSecond() + target.hashCode(), HOUR_SECONDS);
@@ -64,6 +69,7 @@ final class LearnedState {
   private int revision() {
     return Objects.hash(
         headroom.revision(),
+        memory.before(),
         counted().replicas().revision(),
         counted().rollback().revision(),
         counted().unanswered().refusals().revision());
@@ -77,25 +83,34 @@ final class LearnedState {
           if (!counted().equals(CountedState.NONE)) {
             counted().exchange(state);
           }
+          if (memory.before().isPresent()) {
+            memory.exchange(state.part(MEMORY));
+          }
           store.save(new StateRecord.Document(target, readVersion, author, state.text()), since);
           savedRevision = revision();
         });
     unsaved = Optional.empty();
   }
 
-  /** Replaces the state by a stored document, unless that has been read already. */
-  synchronized void restore(StateRecord.Document stored) {
+  /**
+   * Replaces the state by a stored document, unless that has been read already.
+   *
+   * @return the readings of memory, if they are new
+   */
+  synchronized Optional<MemoryByCount> restore(StateRecord.Document stored) {
     if (stored.version() <= readVersion) {
-      return;
+      return Optional.empty();
     }
     Checkpoint state = Checkpoint.read(stored.text());
     headroom.restore(state.part(HEADROOM));
     counted.set(counted().replacedBy(state));
+    memory = memory.exchange(state.part(MEMORY));
     readVersion = stored.version();
     savedRevision = revision();
     unsaved = Optional.empty();
     if (!state.damaged().isEmpty()) {
       store.damaged(target, state.damaged());
     }
+    return Optional.of(memory).filter(read -> read.before().isPresent());
   }
 }

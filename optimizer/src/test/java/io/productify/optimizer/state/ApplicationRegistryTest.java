@@ -3,6 +3,7 @@ package io.productify.optimizer.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.engine.reactive.MemoryByCount;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
@@ -178,5 +179,37 @@ class ApplicationRegistryTest {
     states.restore(new StateRecord.Document(SHOP, 3, 1, "replica.startup_seconds 30"));
 
     assertThat(counted().replicas().startup().learnedSeconds()).hasValue(90);
+  }
+
+  @Test
+  void theMemoryAtTwoCountsSurvivesARestartAlsoWithoutALoad() {
+    MemoryByCount heap =
+        new MemoryByCount(
+            Optional.of(new MemoryByCount.Reading(2, 70)),
+            Optional.of(new MemoryByCount.Reading(6, 69.5)));
+    states.commit(
+        SHOP,
+        new StateChanges(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            timers -> timers.restored(heap),
+            OptionalInt.empty(),
+            Optional.empty()),
+        NOW);
+    ApplicationRegistry restarted = new ApplicationRegistry(1, (record, since) -> {});
+
+    restarted.restore(
+        new StateRecord.Document(SHOP, 1, 0, ((StateRecord.Document) saved.get(0)).text()));
+
+    assertThat(
+            restarted
+                .load(SHOP, NOW, true)
+                .toCompletableFuture()
+                .join()
+                .reactive()
+                .since()
+                .memory())
+        .isEqualTo(heap);
   }
 }

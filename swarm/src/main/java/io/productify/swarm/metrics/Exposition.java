@@ -23,6 +23,11 @@ record Exposition(Map<Key, Sum> series, long readAt) {
   private static final long STALE_MILLIS = 120_000;
 
   private static final int MAX_SERIES = 100_000;
+
+  /** The series of a router replace those of its service, which count each retry as a request. */
+  private static final String ROUTER = "traefik_router_";
+
+  private static final String SERVICE = "traefik_service_";
   private static final Set<String> STREAMS = Set.of("websocket", "sse");
 
   /** DeadlineExceeded, Internal, Unavailable and DataLoss. */
@@ -125,13 +130,19 @@ record Exposition(Map<Key, Sum> series, long readAt) {
   /** Reads the next answer of the same source. */
   Exposition next(Stream<String> lines, long now) {
     Map<Key, Sum> sums = new HashMap<>();
+    Map<Key, Sum> ofRouters = new HashMap<>();
     lines.forEach(
         line -> {
-          add(line, now, sums);
-          if (sums.size() > MAX_SERIES) {
+          if (line.startsWith(ROUTER)) {
+            add(SERVICE + line.substring(ROUTER.length()), now, ofRouters);
+          } else {
+            add(line, now, sums);
+          }
+          if (sums.size() + ofRouters.size() > MAX_SERIES) {
             throw new Failure("it has more than " + MAX_SERIES + " series");
           }
         });
+    sums.putAll(ofRouters);
     series.forEach((key, before) -> sums.computeIfPresent(key, (same, sum) -> sum.after(before)));
     return new Exposition(sums, now);
   }

@@ -6,12 +6,10 @@ import io.productify.client.Log;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
-import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;
 import io.productify.swarm.drain.Backoff;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
-import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Event;
 import io.productify.swarm.optimizer.Optimizer;
@@ -21,7 +19,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -145,28 +142,20 @@ public record Machines(
       throw new Failure("the pools file has no scale_in_url for pool " + name);
     }
     Cluster cluster = docker.cluster();
-    Node victim = victim(pool, cluster, now);
-    requireNoGrowth(name, growing, cluster);
-    requireNoData(victim, cluster);
+    Node victim = RemovalChecks.victim(pool, cluster, now);
+    RemovalChecks.requireNoGrowth(name, growing, cluster);
+    RemovalChecks.requireNoData(victim, cluster);
     Backoff.requireOver(victim, now);
     Move move = Move.drain(victim, cluster, measured, now);
     Stream<Node> others = pool.members(cluster).stream().filter(Node::takesTasks);
     optimizer
         .client()
-        .requireScaleIn(question(victim, others, cluster, measured).with("pool", name));
+        .requireScaleIn(
+            RemovalChecks.question(victim, others, cluster, measured).with("pool", name));
     mover.run(move, victim.name());
     recorded("scale-in", name, () -> giveBack(pool.scaleIn().orElseThrow(), victim, now));
     Departure.RETURNED.note(docker, victim);
     return victim.name();
-  }
-
-  /** Aodh repeats its alarm for some minutes after the load is back. */
-  private static void requireNoGrowth(String pool, List<String> growing, Cluster cluster) {
-    for (Service service : cluster.services()) {
-      if (growing.contains(service.name()) && new Labels(service).pool().equals(pool)) {
-        throw new Failure(service.name() + " is being scaled up, or its replicas warm up");
-      }
-    }
   }
 
   /** Without a clear refusal the node stays drained, because Heat may remove it. */
@@ -197,7 +186,7 @@ public record Machines(
     if (node.isManager()) {
       throw new Failure(name + " is a manager: demote it first");
     }
-    requireNoData(node, cluster);
+    RemovalChecks.requireNoData(node, cluster);
     Move move = Move.drain(node, cluster, measured, now);
     if (!move.surges().isEmpty()) {
       Backoff.requireOver(node, now);
@@ -206,7 +195,8 @@ public record Machines(
               .flatMap(surge -> cluster.nodesFor(cluster.requireService(surge.service())).stream());
       optimizer
           .client()
-          .requireScaleIn(question(node, others, cluster, measured).with("capacity_only", true));
+          .requireScaleIn(
+              RemovalChecks.question(node, others, cluster, measured).with("capacity_only", true));
     }
     try {
       mover.run(move, node.name());
@@ -230,66 +220,5 @@ public record Machines(
     }
     docker.update(node, node.withAvailability("active").spec());
     return node.name() + " is active again";
-  }
-
-  /**
-   * A drain moves no task of a global service. Its data is on the node also after it has stopped.
-   */
-  private static void requireNoData(Node node, Cluster cluster) {
-    cluster.services().stream()
-        .filter(service -> service.spec().has("Mode/Global"))
-        .filter(
-            service -> cluster.tasksOf(service).anyMatch(task -> task.nodeId().equals(node.id())))
-        .forEach(service -> new Labels(service).requireMovable());
-  }
-
-  private static Json question(
-      Node leaving, Stream<Node> others, Cluster cluster, Signals measured) {
-    Map<String, Map<String, Double>> nodes = new TreeMap<>();
-    Stream.concat(Stream.of(leaving), others)
-        .forEach(node -> nodes.put(node.name(), usage(node, cluster, measured)));
-    return Json.of(Map.of("node", leaving.name(), "nodes", nodes));
-  }
-
-  /** Returns the machine that Heat will remove: a failed one first, else the oldest. */
-  static Node victim(Pool pool, Cluster cluster, Instant now) {
-    for (Service service : cluster.services()) {
-      if (cluster.queued(service, pool.name()) > 0) {
-        throw new Failure("a replica of " + service.name() + " waits for room");
-      }
-    }
-    if (pool.justGrew(cluster, now)) {
-      throw new Failure(
-          "the pool has just grown: its cooldown is " + pool.cooldown().toSeconds() + " s");
-    }
-    if (cluster.nodes().stream()
-        .anyMatch(node -> node.isManager() && node.anyLabel("pool").equals(pool.name()))) {
-      throw new Failure("a machine of the pool is a manager, and Heat might remove it: demote it");
-    }
-    List<Node> members =
-        pool.members(cluster).stream()
-            .filter(node -> node.isReady() || !Departure.RETURNED.isNotedOn(node))
-            .toList();
-    for (Node node : members) {
-      if (!node.isReady()) {
-        throw new Failure(
-            node.name() + " is down, so it is not known which machine Heat would remove");
-      }
-    }
-    return members.stream()
-        .findFirst()
-        .orElseThrow(() -> new Failure("no worker has the label pool=" + pool.name()));
-  }
-
-  /** What is not measured is left out. */
-  private static Map<String, Double> usage(Node node, Cluster cluster, Signals measured) {
-    List<Task> serving = cluster.tasksOn(node).filter(Task::serves).toList();
-    Map<String, Double> usage = new TreeMap<>();
-    usage.put("used_bytes", serving.stream().mapToDouble(measured::memoryBytes).sum());
-    usage.put("total_bytes", (double) node.size().memoryBytes());
-    usage.put("used_cpus", serving.stream().mapToDouble(measured::cpus).sum());
-    usage.put("total_cpus", node.size().nanoCpus() / 1e9);
-    usage.values().removeIf(value -> !Double.isFinite(value));
-    return usage;
   }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -282,5 +283,23 @@ class SignalsTest {
                   && !selects(sources, "refused", labels)
                   && !selects(sources, "without_work", labels));
     }
+  }
+
+  @Test
+  void aRetriedRequestCountsOnceWhereItsRouterCountsIt() {
+    IntFunction<Stream<String>> lines =
+        second ->
+            Stream.concat(
+                traffic(second),
+                Stream.of(
+                    "traefik_router_requests_total{code=\"200\",service=\"shop_web\"} "
+                        + 9 * second));
+
+    assertThat(
+            signals(
+                Exposition.NONE,
+                Exposition.NONE.next(lines.apply(1), 1000).next(lines.apply(2), 2000)))
+        .containsEntry("request_rate", 9.0)
+        .containsEntry("error_rate", 0.0);
   }
 }

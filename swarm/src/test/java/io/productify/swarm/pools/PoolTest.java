@@ -56,16 +56,19 @@ class PoolTest {
             joined("young", -100),
             joined("old", -500));
 
-    assertThat(Machines.victim(POOL, cluster, Made.NOW).name()).isEqualTo("old");
-    assertThatThrownBy(() -> Machines.victim(POOL, cluster, Made.NOW.minusSeconds(1)))
+    assertThat(RemovalChecks.victim(POOL, cluster, Made.NOW).name()).isEqualTo("old");
+    assertThatThrownBy(() -> RemovalChecks.victim(POOL, cluster, Made.NOW.minusSeconds(1)))
         .hasMessageContaining("just grown");
     assertThatThrownBy(
-            () -> Machines.victim(POOL, of(Made.node("m").with("Spec/Role", "manager")), Made.NOW))
+            () ->
+                RemovalChecks.victim(
+                    POOL, of(Made.node("m").with("Spec/Role", "manager")), Made.NOW))
         .hasMessageContaining("manager");
-    assertThatThrownBy(() -> Machines.victim(POOL, of(down, joined("old", -500)), Made.NOW))
+    assertThatThrownBy(() -> RemovalChecks.victim(POOL, of(down, joined("old", -500)), Made.NOW))
         .hasMessageContaining("is down");
     Json poweredOff = down.with("Spec/Availability", "drain");
-    assertThatThrownBy(() -> Machines.victim(POOL, of(poweredOff, joined("old", -500)), Made.NOW))
+    assertThatThrownBy(
+            () -> RemovalChecks.victim(POOL, of(poweredOff, joined("old", -500)), Made.NOW))
         .hasMessageContaining("is down");
   }
 

@@ -1,7 +1,10 @@
 package io.productify.optimizer.engine.reactive;
 
 import io.productify.optimizer.engine.policy.PolicyField;
+import io.productify.optimizer.headroom.Checkpoint;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The mean memory of warm replicas, at the last two counts. Memory that is the same at both, as the
@@ -9,11 +12,27 @@ import java.util.Optional;
  *
  * @param before the last reading at another count than the newest
  */
-record MemoryByCount(Optional<Reading> before, Optional<Reading> newest) {
+public record MemoryByCount(Optional<Reading> before, Optional<Reading> newest) {
 
-  static final MemoryByCount UNKNOWN = new MemoryByCount(Optional.empty(), Optional.empty());
+  public static final MemoryByCount UNKNOWN = new MemoryByCount(Optional.empty(), Optional.empty());
 
-  record Reading(int replicas, double percent) {}
+  public record Reading(int replicas, double percent) {}
+
+  /** Saves both readings, or returns the saved ones. */
+  public MemoryByCount exchange(Checkpoint state) {
+    List<Reading> both =
+        state
+            .rows(
+                "readings",
+                2,
+                Stream.concat(before.stream(), newest.stream())
+                    .map(one -> new double[] {one.replicas, one.percent}))
+            .map(row -> new Reading((int) row[0], row[1]))
+            .toList();
+    return both.size() == 2
+        ? new MemoryByCount(Optional.of(both.get(0)), Optional.of(both.get(1)))
+        : this;
+  }
 
   MemoryByCount after(Signals signals, ReactivePolicy policy) {
     return reading(signals, policy)

@@ -289,6 +289,16 @@ public record ReactiveState(
     return new ReactiveState(acted, Optional.of(count), since, triggered, trials);
   }
 
+  /**
+   * Returns the state with the readings of memory from before a restart, or from another instance.
+   */
+  public ReactiveState restored(MemoryByCount memory) {
+    Since known =
+        new Since(
+            since.up, since.down, since.queued, since.samples, since.last, since.interval, memory);
+    return new ReactiveState(acted, target, known, triggered, trials);
+  }
+
   /** Only scale-ups start trigger cooldowns. */
   private Map<Trigger, Instant> times(Acted change, Set<Trigger> fired) {
     Map<Trigger, Instant> times = new EnumMap<>(Trigger.class);

@@ -243,7 +243,9 @@ final class SignalQueries {
   private void application(Map<Signal, String> queries, ScalingTarget target, int span) {
     LoadQueries load = load(target);
     queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.rateOfAll(span)));
-    load.responseTime(span)
+    // Quick refusals would hide slow answers.
+    load(target.withRefusalsApart())
+        .responseTime(span)
         .ifPresent(seconds -> queries.put(Signal.RESPONSE_MS, "1000 * " + seconds));
     settings
         .nameOf(SignalSeries.CONNECTIONS)

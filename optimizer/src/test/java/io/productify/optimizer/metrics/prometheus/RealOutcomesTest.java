@@ -10,6 +10,7 @@ import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.Signal;
 import io.productify.optimizer.metrics.SlowShare;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
@@ -118,6 +119,8 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
         .counter("grpc_server_started_total{job=backlog}", 100)
         .histogram(SERVER + "{app=scanned,status=200}", 100, 0.2)
         .histogram(SERVER + "{app=scanned,status=404}", 900, 0.002)
+        .histogram(SERVER + "{app=shedding,status=200}", 100, 0.2)
+        .histogram(SERVER + "{app=shedding,status=429}", 900, 0.002)
         .histogram(SERVER + "{app=lookup,status=200}", 60, 0.2)
         .histogram(SERVER + "{app=lookup,status=404}", 40, 0.18)
         .counter("http_requests_total{app=limited,code=200}", 100)
@@ -363,6 +366,21 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
                   .column(Usage.RUNNING)
                   .map(counts -> Math.round(counts[2])))
           .isEqualTo(Optional.ofNullable(replicas));
+    }
+  }
+
+  @Test
+  void refusalsDoNotShortenTheSignalOfTheResponseTime() {
+    try (PrometheusSignals signals =
+        new PrometheusSignals(vertx, settings, SignalSettings.defaults(), () -> {})) {
+      assertThat(
+              signals
+                  .read(target("micrometer:shedding", "", ""), NOW)
+                  .toCompletableFuture()
+                  .join()
+                  .values()
+                  .get(Signal.RESPONSE_MS))
+          .isCloseTo(200, within(1e-3));
     }
   }
 }
