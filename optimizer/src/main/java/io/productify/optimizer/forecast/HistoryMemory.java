@@ -14,6 +14,9 @@ import java.util.concurrent.Executor;
 /** A cache for the load of the last weeks of each application. Thread-safe. */
 public final class HistoryMemory {
 
+  /** One of so many reads is whole, and finds samples that were imported or deleted. */
+  private static final int READS_OF_A_ROUND = 24;
+
   private final HistorySource source;
   private final HistorySettings settings;
   private final RefreshingCache<String, LoadHistory> histories;
@@ -47,11 +50,32 @@ public final class HistoryMemory {
         .get(
             target.app(),
             now,
-            old ->
-                source
-                    .history(target, settings.gridEndingAt(now))
-                    .thenApply(HistoryMemory::historyOf))
+            old -> read(target, settings.gridEndingAt(now), old.orElse(LoadHistory.NONE)))
         .thenApply(known -> known.orElse(LoadHistory.NONE));
+  }
+
+  private CompletionStage<LoadHistory> read(ScalingTarget target, TimeGrid whole, LoadHistory old) {
+    int first = firstToRead(target, whole, old);
+    return source
+        .history(target, whole.part(first, whole.length()))
+        .thenApply(read -> first == 0 ? historyOf(read) : joined(old, read, whole));
+  }
+
+  /** A history of less than a day is cheap, and is always read whole. */
+  private int firstToRead(ScalingTarget target, TimeGrid whole, LoadHistory old) {
+    long end = old.grid().endEpochSecond();
+    boolean continues =
+        (long) old.length() * old.stepSeconds() >= LocalCalendar.DAY_SECONDS
+            && old.stepSeconds() == whole.stepSeconds()
+            && end <= whole.endEpochSecond()
+            && round(target, end) == round(target, whole.endEpochSecond());
+    return continues ? Math.max(0, whole.nearestIndex(end - settings.refreshSeconds())) : 0;
+  }
+
+  /** Each round begins with a whole read, at another time for each application. */
+  private long round(ScalingTarget target, long epochSecond) {
+    return Math.floorDiv(
+        epochSecond / settings.refreshSeconds() + target.app().hashCode(), READS_OF_A_ROUND);
   }
 
   private static LoadHistory historyOf(MetricsWindow window) {
@@ -59,6 +83,18 @@ public final class HistoryMemory {
         .column(Series.REQUEST_RATE)
         .map(rates -> LoadHistory.fromFirstRate(window.grid(), rates))
         .orElse(LoadHistory.NONE);
+  }
+
+  /** The first point of a read has none before it to be checked against, so its old value stays. */
+  private static LoadHistory joined(LoadHistory old, MetricsWindow read, TimeGrid whole) {
+    LoadHistory newest = historyOf(read);
+    double[] rates = new double[whole.length()];
+    for (int i = 0; i < rates.length; i++) {
+      long at = whole.epochSecondAt(i);
+      LoadHistory from = at > read.grid().startEpochSecond() ? newest : old;
+      rates[i] = from.rateAt(from.grid().nearestIndex(at));
+    }
+    return LoadHistory.fromFirstRate(whole, rates);
   }
 
   /**

@@ -73,7 +73,7 @@ class HistoryMemoryTest {
 
   private static double level(CompletableFuture<LoadHistory> history) {
     assertThat(history).isCompleted();
-    return history.join().requestsPerSecond()[0];
+    return history.join().rateAt(history.join().length() - 1);
   }
 
   private void given(String app, double requestsPerSecond) {
@@ -131,7 +131,7 @@ class HistoryMemoryTest {
     assertThat(source.reads).hasSize(1);
     assertThat(ask("shop", 3600).join()).isSameAs(known);
     assertThat(source.reads).hasSize(2);
-    assertThat(source.grids.get(1)).isEqualTo(TimeGrid.endingAt(NOW.plusSeconds(3600), 300, 4032));
+    assertThat(source.grids.get(1)).isEqualTo(TimeGrid.endingAt(NOW.plusSeconds(3600), 300, 25));
   }
 
   @ParameterizedTest(name = "{0} s after the read: {1} reads")
@@ -294,5 +294,22 @@ class HistoryMemoryTest {
     assertThatThrownBy(() -> memory(HistorySettings.defaults(), 0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("capacity must be at least 1, was 0");
+  }
+
+  @Test
+  void onlyItsLastTwoHoursAreReadAgainAndAllOfItOnceADay() {
+    given("shop", 100);
+    for (int hour = 1; hour <= 24; hour++) {
+      LoadHistory before = ask("shop", hour * 3600L).join();
+      source.answer(hour, 100 + hour);
+      LoadHistory after = ask("shop", hour * 3600L).join();
+
+      assertThat(after.observations()).isEqualTo(4032);
+      assertThat(after.rateAt(4032 - 24)).isEqualTo(100 + hour);
+      assertThat(after.rateAt(4032 - 25))
+          .isEqualTo(
+              source.grids.get(hour).length() == 4032 ? 100 + hour : before.rateAt(4032 - 13));
+    }
+    assertThat(source.grids).filteredOn(grid -> grid.length() == 25).hasSize(23);
   }
 }

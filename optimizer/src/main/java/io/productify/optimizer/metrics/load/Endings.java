@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +49,18 @@ public record Endings(
    */
   public record Arrivals(
       List<Selector> counters, List<Selector> retries, List<Selector> inProgress) {}
+
+  /** Returns these endings with other counters of failed and of abandoned requests. */
+  Endings withCounters(UnaryOperator<List<Selector>> change) {
+    return new Endings(
+        change.apply(errors),
+        refused,
+        change.apply(abandoned),
+        withoutWork,
+        arrivals,
+        callers,
+        remarks);
+  }
 
   /** Returns the labels that tell the endings within a counter of requests. */
   public List<String> statusLabels(Selector requests) {

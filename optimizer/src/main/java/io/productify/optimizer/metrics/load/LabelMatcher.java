@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.load;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -32,6 +33,9 @@ public record LabelMatcher(String label, String operator, String value) {
 
   /** A second matcher in a value without quotes, where the comma is missing. */
   private static final Pattern RUN_ON = Pattern.compile("[\\s;&]" + LABEL + "\\s*+(=|!=|!~)");
+
+  /** Prometheus takes a brace that begins no repetition as text, as in /orders/{id}. */
+  private static final Pattern BRACE_AS_TEXT = Pattern.compile("(?<![\\\\pP])\\{(?![0-9])");
 
   public LabelMatcher {
     requireLabel(label);
@@ -97,16 +101,20 @@ public record LabelMatcher(String label, String operator, String value) {
   }
 
   private static Pattern compiled(String regex) {
-    // Prometheus takes a brace that begins no repetition as text, as in /orders/{id}.
-    return Pattern.compile(
-        regex.replaceAll("(?<![\\\\pP])\\{(?![0-9])", "\\\\{").replace("(?P<", "(?<"));
+
+    return Pattern.compile(BRACE_AS_TEXT.matcher(regex).replaceAll("\\\\{").replace("(?P<", "(?<"));
   }
 
   /** Tells whether a value of the label meets the condition; a missing label is an empty text. */
   public boolean matches(String text) {
-    boolean equal =
-        operator.endsWith("~") ? compiled(value).matcher(text).matches() : value.equals(text);
-    return equal != operator.startsWith("!");
+    return predicate().test(text);
+  }
+
+  /** Returns {@link #matches} for many values. */
+  public Predicate<String> predicate() {
+    Predicate<String> equal =
+        operator.endsWith("~") ? compiled(value).asMatchPredicate() : value::equals;
+    return operator.startsWith("!") ? equal.negate() : equal;
   }
 
   /**

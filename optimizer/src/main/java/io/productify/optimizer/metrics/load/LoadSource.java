@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.load;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A kind of program that counts requests, such as Traefik or Micrometer.
@@ -9,8 +10,15 @@ import java.util.Optional;
  * @param name as before the colon of {@code load}
  * @param perReplica whether each replica counts its own requests; else a proxy counts for all
  * @param conventions the ways in which it names its series, at least 1; the first with data is read
+ * @param nativeHistograms whether its histograms may be native ones
  */
-public record LoadSource(String name, boolean perReplica, List<Convention> conventions) {
+public record LoadSource(
+    String name, boolean perReplica, List<Convention> conventions, boolean nativeHistograms) {
+
+  /** Creates a source with histograms of either kind. */
+  public LoadSource(String name, boolean perReplica, List<Convention> conventions) {
+    this(name, perReplica, conventions, true);
+  }
 
   public LoadSource {
     if (!NamedLoad.SOURCE.matcher(name).matches() || NamedLoad.BUILT_IN.contains(name)) {
@@ -37,6 +45,23 @@ public record LoadSource(String name, boolean perReplica, List<Convention> conve
       Endings endings,
       Optional<ResponseTime> responseTime,
       Optional<Selector> ready) {
+
+    /** Returns this convention without the conditions of its counter on a label. */
+    public Convention withoutMatchersOn(String label) {
+      List<LabelMatcher> dropped =
+          requests.matchers().stream().filter(each -> each.label().equals(label)).toList();
+      UnaryOperator<List<Selector>> wider =
+          all -> all.stream().map(each -> each.without(dropped)).toList();
+      return new Convention(
+          naming,
+          requests.without(dropped),
+          endings.withCounters(wider),
+          responseTime.map(
+              time ->
+                  new ResponseTime(
+                      wider.apply(time.series()), time.histogram(), time.unitsPerSecond())),
+          ready);
+    }
 
     public Convention with(Naming other) {
       return new Convention(other, requests, endings, responseTime, ready);

@@ -46,4 +46,9 @@ public record Selector(String metric, List<LabelMatcher> matchers) {
         ? Optional.of(matchers.stream().filter(each -> !whole.matchers.contains(each)).toList())
         : Optional.empty();
   }
+
+  /** Returns these series without some of their conditions. */
+  public Selector without(List<LabelMatcher> dropped) {
+    return new Selector(metric, matchers.stream().filter(each -> !dropped.contains(each)).toList());
+  }
 }

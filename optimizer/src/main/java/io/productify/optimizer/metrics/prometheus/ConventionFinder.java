@@ -8,6 +8,7 @@ import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import io.smallrye.mutiny.Uni;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,17 +20,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the conventions and labels in which the load of an application has series, so that the
- * other queries ask only for these. Bounded and thread-safe.
+ * Finds the conventions and labels in which the load of an application has series, and whether it
+ * has native histograms, so that the other queries ask only for these. Bounded and thread-safe.
  */
 final class ConventionFinder {
 
   /** The names of the joined queries begin with this. */
   private static final String QUERY = "convention ";
 
+  private static final String NATIVE = "native histograms";
+
   private static final int LIFETIME_SECONDS = 600;
 
-  /** A window is looked at every quarter of an hour. */
+  /** A window or a history is looked at every quarter of an hour. */
   private static final int STEP_SECONDS = 900;
 
   /**
@@ -62,12 +65,8 @@ final class ConventionFinder {
       return Uni.createFrom().item(all);
     }
     long end = now.getEpochSecond() - settings.limits().offsetSeconds();
-    int steps =
-        (int)
-            ((now.getEpochSecond() - settings.window().gridEndingAt(now).startEpochSecond())
-                / STEP_SECONDS);
-    return search(
-            client, load, new TimeGrid(end - (long) steps * STEP_SECONDS, STEP_SECONDS, steps + 1))
+    long seconds = now.getEpochSecond() - settings.window().gridEndingAt(now).startEpochSecond();
+    return search(client, load, quarters(end, seconds))
         .invoke(fresh -> fresh.ifPresent(one -> found.put(target.app(), one)))
         .map(fresh -> narrowed(load, fresh.or(() -> known)));
   }
@@ -76,8 +75,25 @@ final class ConventionFinder {
   static Uni<SeriesSettings> within(
       QueryApi client, SeriesSettings all, ScalingTarget target, TimeGrid grid) {
     return LoadQueries.of(all, target, client.dialect()) instanceof SourceQueries load
-        ? search(client, load, grid).map(fresh -> narrowed(load, fresh))
+        ? searchHistory(client, load, grid).map(fresh -> narrowed(load, fresh))
         : Uni.createFrom().item(all);
+  }
+
+  /** Only a load that never lasts for a quarter of an hour needs all points of a day or more. */
+  private static Uni<Optional<Found>> searchHistory(
+      QueryApi client, SourceQueries load, TimeGrid grid) {
+    Duration length = Duration.ofSeconds(grid.endEpochSecond() - grid.startEpochSecond());
+    if (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0) {
+      return search(client, load, grid);
+    }
+    return search(client, load, quarters(grid.endEpochSecond(), length.toSeconds()))
+        .flatMap(
+            found -> found.isPresent() ? Uni.createFrom().item(found) : search(client, load, grid));
+  }
+
+  private static TimeGrid quarters(long endEpochSecond, long seconds) {
+    int steps = (int) (seconds / STEP_SECONDS);
+    return new TimeGrid(endEpochSecond - (long) steps * STEP_SECONDS, STEP_SECONDS, steps + 1);
   }
 
   /** Tells whether the reading of a time has searched, as each does while the load is missing. */
@@ -105,11 +121,13 @@ final class ConventionFinder {
             finding
                 .map(Found::source)
                 .orElseGet(
-                    () -> with(load.source(), List.of(load.candidates().get(0).convention()))));
+                    () ->
+                        with(load.source(), List.of(load.candidates().get(0).convention()), true)));
   }
 
-  private static LoadSource with(LoadSource source, List<Convention> conventions) {
-    return new LoadSource(source.name(), source.perReplica(), conventions);
+  private static LoadSource with(
+      LoadSource source, List<Convention> conventions, boolean nativeHistograms) {
+    return new LoadSource(source.name(), source.perReplica(), conventions, nativeHistograms);
   }
 
   /** Keeps each candidate that is the first with series at some point. */
@@ -127,19 +145,24 @@ final class ConventionFinder {
                         QUERY + i))
             .collect(Collectors.joining(" or on () "));
     return client
-        .range(load.counterNames(), query, grid)
+        .range(load.counterNames(), query + orNativeHistograms(load, candidates), grid)
         .map(
             answer -> {
               List<Convention> used =
                   IntStream.range(0, candidates.size())
                       .filter(i -> !answer.series(QUERY + i).isEmpty())
-                      .mapToObj(i -> candidates.get(i).convention())
+                      .mapToObj(i -> candidates.get(i).asFound())
                       .toList();
               return used.isEmpty()
                   ? Optional.empty()
                   : Optional.of(
                       new Found(
-                          with(load.source(), used), answer.whole() ? grid.endEpochSecond() : 0));
+                          with(
+                              load.source(),
+                              used,
+                              !load.dialect().nativeHistograms()
+                                  || !answer.series(NATIVE).isEmpty()),
+                          answer.whole() ? grid.endEpochSecond() : 0));
             });
   }
 
@@ -162,5 +185,17 @@ final class ConventionFinder {
                         .map(LabelMatcher::label)
                         .noneMatch(each.statusLabels()::contains)))
         .toList();
+  }
+
+  private static String orNativeHistograms(SourceQueries load, List<SourceSeries> candidates) {
+    return candidates.stream()
+        .filter(any -> load.dialect().nativeHistograms())
+        .flatMap(SourceSeries::nativeHistograms)
+        .map(series -> SeriesSettings.withoutNegative(load.target().identity(), series))
+        .map(series -> "count(%s)".formatted(PromQl.selector(series)))
+        .distinct()
+        .reduce("%s or %s"::formatted)
+        .map(query -> " or " + PromQl.labelled(query, PromQl.SERIES, NATIVE))
+        .orElse("");
   }
 }

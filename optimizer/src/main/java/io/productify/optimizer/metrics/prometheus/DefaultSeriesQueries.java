@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,5 +70,10 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   public String remedy() {
     return "looked for %s; set load = \"SOURCE:NAME\" in the policy, as optimizer doctor prints it, or check metric_app_name and optimizer.series.total-requests"
         .formatted(PromQl.selector(selector(settings.requestCounter())));
+  }
+
+  @Override
+  public List<LabelMatcher> ownMatchers() {
+    return settings.ownOf(identity, selector(settings.requestCounter()).matchers());
   }
 }

@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.load.Endings;
 import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,7 +38,7 @@ record EndingQueries(SourceQueries load, String prefix) {
   private static final double IMPOSSIBLE = 1.05;
 
   /**
-   * Returns the queries by their names.
+   * Returns the queries of the load's own counters, by their names.
    *
    * @param counter makes the increase of a counter, given series that its known targets have
    * @param gauge makes the increase of a gauge
@@ -43,12 +46,7 @@ record EndingQueries(SourceQueries load, String prefix) {
   Map<String, String> of(
       BiFunction<Selector, Selector, String> counter, Function<Selector, String> gauge) {
     List<SourceSeries> candidates = load.candidates();
-    BiFunction<SourceSeries, Selector, String> increase =
-        (each, series) ->
-            counter.apply(
-                series,
-                SeriesSettings.withoutNegative(
-                    load.target().identity(), new Selector(series.metric(), each.matchers())));
+    BiFunction<SourceSeries, Selector, String> increase = increases(counter);
     BiFunction<SourceSeries, List<Selector>, Optional<String>> apart =
         (each, selectors) ->
             selectors.stream()
@@ -83,19 +81,45 @@ record EndingQueries(SourceQueries load, String prefix) {
               ? Optional.empty()
               : each.unanswered(series -> sum(each, increase.apply(each, series)), open);
         });
-    all.put(
-        CALLERS,
-        each ->
-            each.endings().callers().stream()
-                .flatMap(load::series)
-                .map(caller -> increase.apply(caller, caller.requests()))
-                .reduce("%s or %s"::formatted)
-                .map(query -> sum(each, query)));
     Map<String, String> queries = new LinkedHashMap<>();
     all.forEach(
         (name, query) ->
             load.firstWithData(query).ifPresent(text -> queries.put(prefix + name, text)));
     return queries;
+  }
+
+  /** Returns the query of the requests that failed at some callers, by its name. */
+  Map<String, String> ofCallers(
+      BiFunction<Selector, Selector, String> counter, Predicate<LoadSource.Convention> wanted) {
+    return load.firstWithData(
+            each ->
+                Optional.of(
+                        each.endings().callers().stream()
+                            .filter(wanted)
+                            .map(
+                                caller ->
+                                    sum(
+                                        each,
+                                        load.series(caller)
+                                            .map(
+                                                series ->
+                                                    increases(counter)
+                                                        .apply(series, series.requests()))
+                                            .collect(Collectors.joining(" or "))))
+                            .toList())
+                    .filter(sums -> !sums.isEmpty())
+                    .map(PromQl::sumOf))
+        .map(query -> Map.of(prefix + CALLERS, query))
+        .orElse(Map.of());
+  }
+
+  private BiFunction<SourceSeries, Selector, String> increases(
+      BiFunction<Selector, Selector, String> counter) {
+    return (each, series) ->
+        counter.apply(
+            series,
+            SeriesSettings.withoutNegative(
+                load.target().identity(), new Selector(series.metric(), each.matchers())));
   }
 
   private static String sum(SourceSeries each, String increases) {
@@ -121,7 +145,7 @@ record EndingQueries(SourceQueries load, String prefix) {
         .or(
             () ->
                 load.candidates().stream()
-                    .filter(any -> answer.value(prefix + CALLERS) > 0)
+                    .filter(any -> total(answer.series(prefix + CALLERS)) > 0)
                     .findFirst())
         .filter(series -> answer.whole() && series.countsErrors())
         .flatMap(series -> read(answer, series, seconds));
@@ -158,14 +182,7 @@ record EndingQueries(SourceQueries load, String prefix) {
   private static double take(List<SampleSeries> left, Stream<List<LabelMatcher>> statuses) {
     List<SampleSeries> taken =
         statuses
-            .flatMap(
-                status ->
-                    left.stream()
-                        .filter(
-                            one ->
-                                status.stream()
-                                    .allMatch(
-                                        matcher -> matcher.matches(one.label(matcher.label())))))
+            .flatMap(status -> left.stream().filter(SampleSeries.meeting(status)))
             .distinct()
             .toList();
     left.removeAll(taken);

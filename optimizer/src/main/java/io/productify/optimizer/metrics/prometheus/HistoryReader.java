@@ -59,11 +59,11 @@ final class HistoryReader {
     int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());
     LoadQueries load = asked.queries(dialect);
     Map<String, String> further =
-        OfferedLoad.queries(load, counter -> PromQl.rate(counter, span, dialect), span);
+        OfferedLoad.queries(load, counter -> PromQl.rate(counter, span, load.dialect()), span);
     load.ofCounters(counter -> "sum(%s)".formatted(PromQl.resets(counter, resetSpan)))
         .ifPresent(query -> further.put(RESETS, query));
     if (asked.target().identity().matchers().stream().anyMatch(LabelMatcher::isNegative)) {
-      load.ofReporters(counter -> "count(%s)".formatted(PromQl.rate(counter, span, dialect)))
+      load.ofReporters(counter -> "count(%s)".formatted(PromQl.rate(counter, span, load.dialect())))
           .ifPresent(query -> further.put(REPORTING, query));
     }
     return client

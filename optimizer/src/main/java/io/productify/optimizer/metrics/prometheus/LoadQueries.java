@@ -4,6 +4,7 @@ import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.load.Endings;
+import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.metrics.load.Selector;
 import java.util.List;
@@ -31,12 +32,18 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     NamedLoad load = identity.loadOrDefault();
     settings.sources().requireReadable(load);
     if (load.isQuery()) {
-      return new CheckQuery(load.name());
+      return new CheckQuery(load.name(), dialect);
     }
     return settings
         .sources()
         .named(load.source())
-        .<LoadQueries>map(source -> new SourceQueries(settings, source, target, dialect))
+        .<LoadQueries>map(
+            source ->
+                new SourceQueries(
+                    settings,
+                    source,
+                    target,
+                    source.nativeHistograms() ? dialect : dialect.classic()))
         .orElseGet(() -> new DefaultSeriesQueries(settings, identity, dialect));
   }
 
@@ -44,6 +51,17 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
    * Returns the requests per second that are surely load, as one series or as several that add up.
    */
   String requestRate(int span);
+
+  /** Returns the parts of PromQL that the store understands and this load needs. */
+  Dialect dialect();
+
+  /**
+   * Returns the matchers in which its selectors differ from those of similar applications; none if
+   * it cannot be read with others.
+   */
+  default List<LabelMatcher> ownMatchers() {
+    return List.of();
+  }
 
   /** Returns the requests per second, however they ended. */
   default String rateOfAll(int span) {

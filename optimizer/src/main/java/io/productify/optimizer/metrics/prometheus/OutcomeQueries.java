@@ -2,10 +2,14 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.metrics.load.LoadSource;
+import io.productify.optimizer.metrics.load.Selector;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * The queries for the outcomes of an application's requests, and the reading of their answer. They
@@ -29,15 +33,17 @@ record OutcomeQueries(
   /** The readiness of an order is looked at so often, however old it is. */
   private static final int ORDER_POINTS = 60;
 
-  /** Returns the queries by their names. */
+  /** Returns all queries by their names. */
   Map<String, String> of() {
-    Map<String, String> queries = replicas();
-    queries.putAll(slowQueries(NEWEST, spanSeconds()));
-    if (offsetSeconds > 0) {
-      queries.replaceAll((name, query) -> earlier(query, offsetSeconds));
-    }
-    Increase newest = new Increase(countedSeconds(), ageSeconds, spans, load.dialect());
-    queries.putAll(new EndingQueries(load, NEWEST).of(newest::ofCounter, newest::ofGauge));
+    Map<String, String> queries = unshared();
+    queries.putAll(ofNewest());
+    queries.putAll(ofCallers(any -> true));
+    return queries;
+  }
+
+  /** Returns those that are about an order, a release or a gap of this application. */
+  Map<String, String> unshared() {
+    Map<String, String> queries = withOffset(replicas());
     asked
         .backfill()
         .ifPresent(
@@ -46,6 +52,30 @@ record OutcomeQueries(
                     .forEach(
                         (name, query) -> queries.put(name, earlier(query, span.ageSeconds()))));
     return queries;
+  }
+
+  /** Returns those of the newest span, as the load's own series count it. */
+  Map<String, String> ofNewest() {
+    Map<String, String> queries = withOffset(slowQueries(NEWEST, spanSeconds()));
+    queries.putAll(new EndingQueries(load, NEWEST).of(newest()::ofCounter, newest()::ofGauge));
+    return queries;
+  }
+
+  /** Returns that of the newest span at some callers. */
+  Map<String, String> ofCallers(Predicate<LoadSource.Convention> wanted) {
+    return new EndingQueries(load, NEWEST).ofCallers(newest()::ofCounter, wanted);
+  }
+
+  private Increase newest() {
+    return new Increase(countedSeconds(), ageSeconds, spans, load.dialect());
+  }
+
+  private Map<String, String> withOffset(Map<String, String> queries) {
+    Map<String, String> moved = new LinkedHashMap<>(queries);
+    if (offsetSeconds > 0) {
+      moved.replaceAll((name, query) -> earlier(query, offsetSeconds));
+    }
+    return moved;
   }
 
   private int spanSeconds() {
@@ -64,12 +94,13 @@ record OutcomeQueries(
 
   /** An earlier span has all its samples, and replicas that have ended in it. */
   private Map<String, String> backfill(int range) {
+    EndingQueries endings = new EndingQueries(load, BACKFILL);
+    BiFunction<Selector, Selector, String> increase =
+        (counter, ofTarget) ->
+            "(%s) * %d".formatted(PromQl.rate(counter, range, load.dialect()), range);
     Map<String, String> queries =
-        new EndingQueries(load, BACKFILL)
-            .of(
-                (counter, ofTarget) ->
-                    "(%s) * %d".formatted(PromQl.rate(counter, range, load.dialect()), range),
-                gauge -> "delta(%s[%ds])".formatted(PromQl.selector(gauge), range));
+        endings.of(increase, gauge -> "delta(%s[%ds])".formatted(PromQl.selector(gauge), range));
+    queries.putAll(endings.ofCallers(increase, any -> true));
     queries.putAll(slowQueries(BACKFILL, range));
     return queries;
   }
@@ -86,8 +117,9 @@ record OutcomeQueries(
 
   private Map<String, String> replicas() {
     Map<String, String> queries = new LinkedHashMap<>();
-    load.serving(spans)
+    Optional.of(spans)
         .filter(any -> asked.ordered() > 0)
+        .flatMap(load::serving)
         .ifPresent(
             serving -> {
               queries.put(SERVING, serving);

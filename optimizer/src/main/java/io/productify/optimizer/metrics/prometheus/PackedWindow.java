@@ -25,6 +25,7 @@ final class PackedWindow {
   private final DataQuality quality;
   private final Map<Series, Column> columns = new EnumMap<>(Series.class);
   private final char[] reporters;
+  private final boolean hasGaps;
 
   PackedWindow(ScrapedLoad load) {
     MetricsWindow window = load.window();
@@ -41,13 +42,21 @@ final class PackedWindow {
       columns.put(series, new Column(grid.epochSecondAt(start), values));
     }
     this.reporters = new char[grid.length()];
+    int fewest = 1;
     for (int i = 0; i < reporters.length; i++) {
       reporters[i] = (char) Math.min(Character.MAX_VALUE, load.reporters()[i]);
+      fewest = Math.min(fewest, reporters[i]);
     }
+    this.hasGaps = fewest == 0;
   }
 
   TimeGrid grid() {
     return grid;
+  }
+
+  /** Tells whether some point has no reporter. */
+  boolean hasGaps() {
+    return hasGaps;
   }
 
   DataQuality quality() {

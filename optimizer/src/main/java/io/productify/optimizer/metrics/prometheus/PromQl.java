@@ -92,7 +92,7 @@ final class PromQl {
         : "{__name__=" + quoted(series.metric()) + (matchers.isEmpty() ? "" : ",") + matchers + "}";
   }
 
-  private static String matcher(LabelMatcher matcher) {
+  static String matcher(LabelMatcher matcher) {
     String label = matcher.hasDottedLabel() ? quoted(matcher.label()) : matcher.label();
     return label + matcher.operator() + quoted(matcher.value());
   }
@@ -270,6 +270,14 @@ final class PromQl {
       escaped.append(c);
     }
     return escaped.toString();
+  }
+
+  /** Returns the condition of a regular expression: an equality, if that matches only one text. */
+  static LabelMatcher matching(String label, String regex) {
+    String text = regex.replace("\\", "");
+    return literal(text).equals(regex)
+        ? new LabelMatcher(label, "=", text)
+        : new LabelMatcher(label, "=~", regex);
   }
 
   /** Writes a PromQL string. */

@@ -131,13 +131,20 @@ final class PrometheusClient implements QueryApi {
             "start", Long.toString(grid.startEpochSecond()),
             "end", Long.toString(grid.endEpochSecond()),
             "step", Integer.toString(grid.stepSeconds()));
-    return ask(asked, true, grid.length() >= FEWEST_COMPRESSED_POINTS, parameters);
+    return Uni.createFrom()
+        .deferred(() -> ask(asked, true, grid.length() >= FEWEST_COMPRESSED_POINTS, parameters));
   }
 
   @Override
   public Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
-    return ask(
-        asked, false, true, Map.of("query", promQl, "time", Long.toString(at.getEpochSecond())));
+    return Uni.createFrom()
+        .deferred(
+            () ->
+                ask(
+                    asked,
+                    false,
+                    true,
+                    Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()))));
   }
 
   private Uni<PrometheusAnswer> ask(

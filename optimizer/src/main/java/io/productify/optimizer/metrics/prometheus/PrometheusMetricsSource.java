@@ -19,28 +19,26 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jboss.logging.Logger;
 
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
  *
- * <p>A reading takes two queries: one for the load, and one for the allocations, the signals and
- * the scrape interval, as far as they are needed. If one fails, the reading fails, unless the plan
- * needs no allocations. If one is answered only in part, the window is partial. Now and then a
- * third one finds the convention of a named load. After each history, {@link DoubleScrapes} checks
- * the application. The stages complete on a Vert.x event loop.
+ * <p>{@link FleetReader} reads the new samples of many applications at once. Without it, a reading
+ * takes two queries: one for the load, and one for the allocations, the signals and the scrape
+ * interval, as far as they are needed. If one fails, the reading fails, unless the plan needs no
+ * allocations. If one is answered only in part, the window is partial. Now and then a third one
+ * finds the convention of a named load. After each history, {@link DoubleScrapes} checks the
+ * application. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
 
   /** With two queries each they use the 20 queries that Prometheus runs at once. */
   private static final int READINGS_AT_ONCE = 10;
 
-  private static final String JUMPING = "jumping";
   private static final String JUMPING_REMEDY =
       "its counters keep going back, as if each scrape reached another worker: export their sum (in Python, with PROMETHEUS_MULTIPROC_DIR), or name the load of a proxy";
 
@@ -51,14 +49,14 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final ScrapeIntervals intervals;
   private final ConventionFinder conventions;
   private final WindowReader windows;
+  private final FleetReader fleet;
   private final SignalReader signals;
+  private final PresentReader presents;
   private final HistoryReader histories;
   private final DoubleScrapes doubleScrapes;
 
   /** Applications whose errors the store cannot select, until their next history is read. */
   private final Map<String, Boolean> withoutErrors;
-
-  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /** Creates a source for signals with their default names. */
   public PrometheusMetricsSource(Vertx vertx, PrometheusSettings settings, Runnable onAnswer) {
@@ -87,6 +85,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.conventions = new ConventionFinder(settings);
     this.windows = new WindowReader(client, background, settings, connector);
     this.signals = new SignalReader(settings, signalNames);
+    this.fleet = new FleetReader(client, windows, settings, connector.scheduler());
+    this.presents = new PresentReader(client, settings, signals, intervals);
     this.histories = new HistoryReader(background, settings.series());
     this.withoutErrors =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
@@ -110,38 +110,29 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
             .isPresent();
   }
 
-  private TimeGrid grid(MetricsQuery query) {
-    return settings
-        .window()
-        .gridEndingAt(query.now().minusSeconds(settings.limits().offsetSeconds()));
-  }
-
-  private Optional<OutcomeQueries> outcomes(MetricsQuery query, Load load, Dialect dialect) {
-    int age = (int) (query.now().getEpochSecond() - grid(query).endEpochSecond());
-    return load.queries(dialect) instanceof SourceQueries source
-        ? query
-            .outcomes()
-            .map(
-                asked ->
-                    new OutcomeQueries(
-                        source, asked, load.spans(), age, settings.limits().offsetSeconds()))
-        : Optional.empty();
-  }
-
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
     return conventions
         .current(client, target, query.now())
-        .flatMap(series -> reading(query, new Load(target, series, intervals.spans(target.app()))))
+        .map(series -> new Load(target, series, intervals.spans(target.app())))
+        .flatMap(
+            load ->
+                fleet
+                    .resultOf(load, settings.windowAt(query.now()), query.outcomes())
+                    .flatMap(batched -> reading(query, load, batched)))
         .onFailure()
         .transform(PrometheusClient::joined);
   }
 
   /** Window and outcomes are read again if the scrape interval is not the assumed one. */
-  private Uni<MetricsReading> reading(MetricsQuery query, Load assumed) {
+  private Uni<MetricsReading> reading(
+      MetricsQuery query, Load assumed, Optional<FleetReader.Result> batched) {
+    TimeGrid grid = settings.windowAt(query.now());
+    boolean searched = conventions.hasJustSearched(assumed.app(), query.now());
     return Uni.combine()
         .all()
-        .unis(windows.read(assumed, grid(query)), present(query, assumed))
+        .unis(
+            windows.read(assumed, grid, batched), presents.read(query, assumed, batched, searched))
         .collectFailures()
         .withUni(
             (scraped, present) -> {
@@ -152,25 +143,19 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
                   .unis(
                       load.spans().seconds() == assumed.spans().seconds()
                           ? Uni.createFrom().item(scraped)
-                          : windows.readWhole(load, grid(query)),
+                          : windows.readWhole(load, grid),
                       load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
                           ? Uni.createFrom().item(present)
-                          : present(query, load))
+                          : presents.read(query, load, Optional.empty(), searched))
                   .collectFailures()
                   .with((window, answer) -> reading(query, window, answer, load));
             });
   }
 
   private MetricsReading reading(
-      MetricsQuery query, ScrapedLoad scraped, PrometheusAnswer present, Load read) {
+      MetricsQuery query, ScrapedLoad scraped, PresentReader.Present present, Load read) {
     ScalingTarget target = query.target();
-    ReplicaSizes sizes = ReplicaSizes.of(present, query.currentReplicas());
-    if (sizes.differ()) {
-      log.warn(
-          "sizes " + target.group() + " " + target.task(),
-          "Allocations of task %s in group '%s' differ by more than 1 %%; their median is used."
-              .formatted(target.task(), target.group()));
-    }
+    ReplicaSizes sizes = present.sizes();
     LoadQueries load = LoadQueries.of(settings.series(), target, client.dialect());
     MetricsWindow window = scraped.window();
     Optional<Search> search = Optional.empty();
@@ -178,72 +163,26 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
       search =
           Optional.of(
               new Search(
-                  load.counterNames(),
-                  present.value(JUMPING) > 0 ? JUMPING_REMEDY : load.remedy()));
+                  load.counterNames(), present.countersJump() ? JUMPING_REMEDY : load.remedy()));
       intervals.doubt(target.app());
       conventions.doubt(target.app());
     }
-    Optional<OutcomeQueries> outcomes = outcomes(query, read, client.dialect());
-    if (outcomes.filter(asked -> asked.lacksErrors(present)).isPresent()) {
+    Optional<OutcomeQueries> outcomes = presents.outcomes(query, read, client.dialect());
+    if (outcomes.filter(asked -> asked.lacksErrors(present.answer())).isPresent()) {
       withoutErrors.put(target.app(), true);
     }
     int memorySteps = read.spans().memorySteps(window.grid().stepSeconds());
     return new MetricsReading(
-        query.size() == Size.REQUIRED ? window.with(present.quality()) : window,
+        query.size() == Size.REQUIRED ? window.with(present.answer().quality()) : window,
         sizes.median(),
         sizes.doubt(),
         search,
         Optional.of(new Reporters(scraped.reporters(), load.isCountedByProxy(), memorySteps)),
         query.signals()
-            ? Optional.of(signals.reading(target, present, query.now()))
+            ? Optional.of(signals.reading(target, present.answer(), query.now()))
             : Optional.empty(),
-        outcomes.flatMap(queries -> queries.read(present)),
+        outcomes.flatMap(queries -> queries.read(present.answer())),
         read.queries(client.dialect()).blindSpots());
-  }
-
-  /** Reads all that is needed only of the present. */
-  private Uni<PrometheusAnswer> present(MetricsQuery query, Load load) {
-    ScalingTarget target = query.target();
-    if (query.size() == Size.REQUIRED && !new NomadSeries(target).knowsGroup()) {
-      log.warn(
-          "group " + target.task(),
-          "Task %s: the policy names no group, so allocations of every group with a task of this name are read. Set group."
-              .formatted(target.task()));
-    }
-    boolean due = intervals.isDue(target.app(), query.now());
-    Uni<PrometheusAnswer> answer =
-        signals.ask(
-            client,
-            ReplicaSizes.METRICS,
-            dialect -> presentQueries(query, load, due, dialect),
-            query.now());
-    Uni<PrometheusAnswer> learned =
-        due ? answer.invoke(read -> intervals.learn(target.app(), read, query.now())) : answer;
-    return query.size() == Size.REQUIRED ? learned : signals.orNothing("Nomad's series", learned);
-  }
-
-  private Map<String, String> presentQueries(
-      MetricsQuery query, Load load, boolean due, Dialect dialect) {
-    ScalingTarget target = query.target();
-    Map<String, String> queries = new LinkedHashMap<>();
-    if (query.size() != Size.REPORTED) {
-      queries.putAll(ReplicaSizes.queries(target));
-    }
-    if (query.signals()) {
-      queries.putAll(signals.queries(load, dialect, query.warmUp()));
-    }
-    outcomes(query, load, dialect).ifPresent(asked -> queries.putAll(asked.of()));
-    if (load.queries(dialect) instanceof SourceQueries source
-        && conventions.hasJustSearched(target.app(), query.now())) {
-      source
-          .ofCounters(counter -> "count(%s)".formatted(PromQl.jumping(counter, load.spans())))
-          .ifPresent(text -> queries.put(JUMPING, text));
-    }
-    if (due) {
-      ScrapeIntervals.query(load.queries(dialect))
-          .ifPresent(text -> queries.put(ScrapeIntervals.QUERY, text));
-    }
-    return queries;
   }
 
   @Override

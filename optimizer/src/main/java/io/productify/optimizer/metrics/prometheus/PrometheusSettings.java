@@ -1,5 +1,8 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.TimeGrid;
+import java.time.Instant;
+
 /**
  * Settings for reading Prometheus.
  *
@@ -22,5 +25,10 @@ public record PrometheusSettings(
   public static PrometheusSettings of(String url) {
     return new PrometheusSettings(
         Endpoint.of(url), WindowSettings.defaults(), SeriesSettings.defaults());
+  }
+
+  /** Returns the points of the window that a request reads. */
+  TimeGrid windowAt(Instant now) {
+    return window.gridEndingAt(now.minusSeconds(limits.offsetSeconds()));
   }
 }

@@ -225,6 +225,7 @@ public final class PrometheusSignals
             .toList();
     return Uni.join()
         .all(answers)
+        .usingConcurrencyOf(1)
         .andCollectFailures()
         .onFailure()
         .transform(PrometheusClient::joined)

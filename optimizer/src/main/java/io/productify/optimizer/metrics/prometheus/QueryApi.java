@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 
-/** Port: the query API of Prometheus. Every fault is a {@code MetricsUnavailableException}. */
+/**
+ * Port: the query API of Prometheus. A query is sent at each subscription, and not before. Every
+ * fault is a {@code MetricsUnavailableException}.
+ */
 public interface QueryApi extends AutoCloseable {
 
   /** Opens clients, and has the scheduler of their time limits. */

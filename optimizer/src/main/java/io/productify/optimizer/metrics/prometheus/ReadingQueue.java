@@ -1,6 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.RefreshingCache;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -23,6 +24,7 @@ final class ReadingQueue {
   private final long patienceMillis;
   private final Scheduler scheduler;
   private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+  private final int restPerWork;
   private int running;
 
   /**
@@ -30,6 +32,15 @@ final class ReadingQueue {
    * @param patienceMillis longest wait for the start of a reading, milliseconds
    */
   ReadingQueue(int most, long patienceMillis, Scheduler scheduler) {
+    this(most, patienceMillis, scheduler, 0);
+  }
+
+  /**
+   * @param restPerWork the pause after a reading while there is a backlog, as a multiple of its
+   *     time
+   */
+  ReadingQueue(int most, long patienceMillis, Scheduler scheduler, int restPerWork) {
+    this.restPerWork = restPerWork;
     this.scheduler = scheduler;
     this.most = most;
     this.patienceMillis = patienceMillis;
@@ -42,8 +53,27 @@ final class ReadingQueue {
         .onFailure(TimeoutException.class)
         .transform(this::tooLate)
         .flatMap(
-            permitted ->
-                Uni.createFrom().deferred(reading::get).onTermination().invoke(this::startNext));
+            permitted -> {
+              long start = scheduler.nanoTime();
+              return Uni.createFrom()
+                  .deferred(reading::get)
+                  .onTermination()
+                  .invoke(() -> restAfter(start));
+            });
+  }
+
+  private void restAfter(long startNanos) {
+    if (restPerWork > 0 && hasBacklog()) {
+      scheduler.schedule(
+          Duration.ofNanos(restPerWork * (scheduler.nanoTime() - startNanos)), this::startNext);
+    } else {
+      startNext();
+    }
+  }
+
+  /** More wait than the refreshes of a cache can explain, as after the start with a large fleet. */
+  synchronized boolean hasBacklog() {
+    return waiting.size() > RefreshingCache.MOST_REFRESHES;
   }
 
   private synchronized CompletionStage<Void> permit() {

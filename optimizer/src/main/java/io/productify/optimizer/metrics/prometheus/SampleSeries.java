@@ -1,9 +1,11 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.load.LabelMatcher;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The samples of one series from Prometheus, in any order and at any distance.
@@ -23,6 +25,16 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
   /** Returns the value of a label; empty text where the series does not have it. */
   String label(String name) {
     return labels.getOrDefault(name, "");
+  }
+
+  /** Returns a test whether a series meets all of some conditions. */
+  static Predicate<SampleSeries> meeting(List<LabelMatcher> matchers) {
+    Predicate<SampleSeries> all = any -> true;
+    for (LabelMatcher matcher : matchers) {
+      Predicate<String> matches = matcher.predicate();
+      all = all.and(series -> matches.test(series.label(matcher.label())));
+    }
+    return all;
   }
 
   /** Returns the samples at the nearest points of the grid; of two at one point the later. */

@@ -24,7 +24,8 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
   private static final String REPORTERS = "reporters";
 
   /** Returns the queries that go with the request rate, by their names. */
-  static Map<String, String> queries(LoadQueries load, RateSpans spans, Dialect dialect) {
+  static Map<String, String> queries(LoadQueries load, RateSpans spans) {
+    Dialect dialect = load.dialect();
     Map<String, String> queries = new LinkedHashMap<>();
     load.sumOfCounters(counter -> PromQl.lastRate(counter, spans, dialect))
         .ifPresent(query -> queries.put(CEILING, query));

@@ -114,6 +114,12 @@ public record SeriesSettings(
     return all;
   }
 
+  /** Returns those of {@link #matchersOf} that select the name and the namespace. */
+  List<LabelMatcher> ownOf(Identity identity, List<LabelMatcher> all) {
+    int shared = matchers.size() + identity.matchers().size();
+    return Stream.concat(all.stream().limit(1), all.stream().skip(1L + shared)).toList();
+  }
+
   /** Returns these settings with only one source. */
   SeriesSettings with(LoadSource source) {
     return new SeriesSettings(

@@ -41,8 +41,7 @@ record SourceQueries(
               String label = naming.labels().get(0);
               List<LabelMatcher> matchers =
                   settings.matchersOf(target.identity(), label, naming.namespaceLabel());
-              matchers.set(
-                  0, new LabelMatcher(label, "=~", naming.valueOf(matchers.get(0).value())));
+              matchers.set(0, PromQl.matching(label, naming.valueOf(matchers.get(0).value())));
               matchers.addAll(naming.further());
               boolean ofService =
                   label.equals(Naming.EXPORTED + "service")
@@ -56,6 +55,22 @@ record SourceQueries(
                   dialect,
                   target.refusalsApart());
             });
+  }
+
+  /** A load that is changing its convention has none. */
+  @Override
+  public List<LabelMatcher> ownMatchers() {
+    List<SourceSeries> all = candidates();
+    return all.size() == 1
+            && all.get(0).endings().callers().stream()
+                .allMatch(caller -> caller.naming().labels().size() == 1)
+        ? ownMatchers(all.get(0))
+        : List.of();
+  }
+
+  List<LabelMatcher> ownMatchers(SourceSeries series) {
+    int end = series.matchers().size() - series.convention().naming().further().size();
+    return settings.ownOf(target.identity(), series.matchers().subList(0, end));
   }
 
   Optional<String> firstWithData(Function<SourceSeries, Optional<String>> query) {

@@ -23,6 +23,15 @@ record SourceSeries(
     Dialect dialect,
     boolean refusalsApart) {
 
+  /**
+   * Returns the convention for a load that was found in it. A single name has then passed the other
+   * conditions on its label, which the store would try on all names again.
+   */
+  Convention asFound() {
+    LabelMatcher name = matchers.get(0);
+    return name.operator().equals("=") ? convention.withoutMatchersOn(name.label()) : convention;
+  }
+
   Endings endings() {
     return convention.endings();
   }
@@ -93,6 +102,15 @@ record SourceSeries(
         .map(each -> expression.apply(each.where(matchers)))
         .reduce("%s or %s"::formatted)
         .map(this::sum);
+  }
+
+  /** Returns the series that exist if its histograms are native ones. */
+  Stream<Selector> nativeHistograms() {
+    return Stream.concat(
+            Stream.concat(Stream.of(convention.requests()), endings().errors().stream())
+                .flatMap(counter -> PromQl.nativeHistogram(counter).stream()),
+            histogram().map(time -> time.series().get(0)).stream())
+        .map(series -> new Selector(series.metric(), matchers));
   }
 
   Optional<ResponseTime> histogram() {

@@ -19,6 +19,9 @@ final class WindowCache {
   /** Overlap while there is no request rate: its first samples may reach the server late. */
   private static final int OVERLAP_STEPS_WITHOUT_RATE = 40;
 
+  /** A gap may be filled later, as when remote write catches up. */
+  private static final int GAP_REFRESH_SECONDS = 600;
+
   /** A prime that scatters the hash codes of similar names. */
   private static final long SCATTER = 7919;
 
@@ -83,15 +86,18 @@ final class WindowCache {
     TimeGrid grid = known.window().grid();
     return grid.stepSeconds() == whole.stepSeconds()
         && grid.endEpochSecond() <= whole.endEpochSecond()
-        && whole.endEpochSecond() - known.wholeReadEpochSecond() < refreshSeconds(app);
+        && whole.endEpochSecond() - known.wholeReadEpochSecond()
+            < refreshSeconds(app, known.window());
   }
 
   /**
    * Returns the age at which a window is read whole again: half to all of the configured one.
    * Applications that began together would otherwise be read together, again and again.
    */
-  private int refreshSeconds(String app) {
-    return fullRefreshSeconds - Math.floorMod(app.hashCode() * SCATTER, fullRefreshSeconds / 2 + 1);
+  private int refreshSeconds(String app, PackedWindow window) {
+    int max =
+        window.hasGaps() ? Math.min(GAP_REFRESH_SECONDS, fullRefreshSeconds) : fullRefreshSeconds;
+    return max - Math.floorMod(app.hashCode() * SCATTER, max / 2 + 1);
   }
 
   /** Remembers a window that was read as a whole. */

@@ -2,12 +2,14 @@ package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -59,7 +61,15 @@ final class WindowReader {
         connector.delay(Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2));
   }
 
-  Uni<ScrapedLoad> read(Load load, TimeGrid whole) {
+  /** Returns the part of a window that is not known yet, or may still change. */
+  TimeGrid toRead(Load load, TimeGrid whole) {
+    return windows.toRead(load.app(), whole, load.spans().memorySteps(whole.stepSeconds()) - 1);
+  }
+
+  /**
+   * @param batched saves the query, if it reaches back far enough
+   */
+  Uni<ScrapedLoad> read(Load load, TimeGrid whole, Optional<FleetReader.Result> batched) {
     if (windows.isAheadOf(whole)) {
       List<String> requests = load.queries(client.dialect()).counterNames();
       return Uni.createFrom()
@@ -70,12 +80,14 @@ final class WindowReader {
                   requests));
     }
 
-    TimeGrid part =
-        windows.toRead(load.app(), whole, load.spans().memorySteps(whole.stepSeconds()) - 1);
+    TimeGrid part = toRead(load, whole);
     if (part.equals(whole)) {
       return readWhole(load, whole);
     }
-    return query(load, part)
+    return batched
+        .filter(result -> result.tail().length() >= part.length())
+        .map(result -> Uni.createFrom().item(() -> scraped(load, part, result.load())))
+        .orElseGet(() -> query(load, part))
         .flatMap(
             tail ->
                 windows
@@ -105,29 +117,33 @@ final class WindowReader {
     return Uni.createFrom()
         .deferred(
             () ->
-                wholeReads.tryAcquire()
+                !background.hasBacklog() && wholeReads.tryAcquire()
                     ? whicheverIsFirst.onTermination().invoke(() -> wholeReads.release())
                     : inParts);
   }
 
-  /** Reads the older parts of a window one after the other, the newest first. */
   private void fill(Load load, TimeGrid older) {
-    if (!filling.add(load.app())) {
-      return;
+    if (filling.add(load.app())) {
+      background
+          .run((slow, dialect) -> parts(slow, load, older, dialect))
+          .eventually(() -> filling.remove(load.app()))
+          .subscribe()
+          .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
     }
+  }
+
+  /** Reads the older parts of a window one after the other, the newest first. */
+  private Uni<Void> parts(QueryApi by, Load load, TimeGrid older, Dialect dialect) {
     Uni<Void> parts = Uni.createFrom().voidItem();
     for (int end = older.length(); end > 0; end -= PART_POINTS) {
       TimeGrid part = older.part(Math.max(0, end - PART_POINTS), end);
       parts =
           parts
-              .chain(() -> background.run((slow, dialect) -> query(slow, load, part, dialect)))
+              .chain(() -> query(by, load, part, dialect))
               .invoke(read -> windows.fill(load.app(), read))
               .replaceWithVoid();
     }
-    parts
-        .eventually(() -> filling.remove(load.app()))
-        .subscribe()
-        .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
+    return parts;
   }
 
   private void warnOfPart(String why) {
@@ -140,27 +156,32 @@ final class WindowReader {
 
   private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid, Dialect dialect) {
     LoadQueries ofLoad = load.queries(dialect);
-    SeriesSettings series = load.series();
-    Map<String, String> queries = new LinkedHashMap<>();
-    ofLoad
-        .window(load.spans().seconds())
-        .forEach((metric, text) -> queries.put(series.nameOf(metric), text));
     List<String> asked =
         ofLoad instanceof DefaultSeriesQueries
-            ? List.copyOf(queries.keySet())
+            ? Series.allMetrics().map(load.series()::nameOf).distinct().toList()
             : ofLoad.counterNames();
-    queries.putAll(ScrapedLoad.queries(ofLoad, load.spans(), dialect));
-    Uni<PrometheusAnswer> sent = by.range(asked, PromQl.together(queries), grid);
+    Uni<PrometheusAnswer> sent = by.range(asked, queryOf(load, ofLoad), grid);
     // Mutiny would log the failure of a read that another has overtaken; an emitter ignores it.
     return Uni.createFrom()
         .<PrometheusAnswer>emitter(read -> sent.subscribe().with(read::complete, read::fail))
-        .map(
-            answer -> {
-              ScrapedLoad read =
-                  ScrapedLoad.of(answer, series, grid, windows.rateBefore(load.app(), grid));
-              return ofLoad instanceof SourceQueries && load.target().refusalsApart()
-                  ? read.ofAccepted(answer, series)
-                  : read;
-            });
+        .map(answer -> scraped(load, grid, answer));
+  }
+
+  /** Returns the query of all series of a window. */
+  static String queryOf(Load load, LoadQueries ofLoad) {
+    Map<String, String> queries = new LinkedHashMap<>();
+    ofLoad
+        .window(load.spans().seconds())
+        .forEach((metric, text) -> queries.put(load.series().nameOf(metric), text));
+    queries.putAll(ScrapedLoad.queries(ofLoad, load.spans()));
+    return PromQl.together(queries);
+  }
+
+  private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {
+    ScrapedLoad read =
+        ScrapedLoad.of(answer, load.series(), grid, windows.rateBefore(load.app(), grid));
+    return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
+        ? read.ofAccepted(answer, load.series())
+        : read;
   }
 }

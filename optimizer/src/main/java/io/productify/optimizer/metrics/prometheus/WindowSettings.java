@@ -46,9 +46,9 @@ public record WindowSettings(
     }
   }
 
-  /** A scrape every 15 seconds, a window of 240 minutes, all of it read every 600 seconds. */
+  /** A scrape every 15 seconds, a window of 240 minutes, all of it read within that time. */
   public static WindowSettings defaults() {
-    return new WindowSettings(15, 240, 600);
+    return new WindowSettings(15, 240, 14_400);
   }
 
   private static int step(int scrapeIntervalSeconds, int trainingWindowMinutes) {

@@ -41,7 +41,7 @@ class LoadSourceFileTest {
             ScalingTarget.of("", shop, ""),
             Dialect.NEWEST);
 
-    assertThat(queries.requestRate(30)).contains("rate(apisix_http_status{route=~\"shop\"}[30s])");
+    assertThat(queries.requestRate(30)).contains("rate(apisix_http_status{route=\"shop\"}[30s])");
     assertThat(queries.errorRate(30).orElseThrow()).contains("code=~\"5..\"");
     assertThat(queries.responseTime(30).orElseThrow())
         .contains("apisix_http_latency_sum", "/ 1000");

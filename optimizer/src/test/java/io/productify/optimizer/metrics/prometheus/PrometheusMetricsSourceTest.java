@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import static com.github.tomakehurst.wiremock.client.WireMock.aResponse;
 import static com.github.tomakehurst.wiremock.client.WireMock.equalTo;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
+import static com.github.tomakehurst.wiremock.client.WireMock.getRequestedFor;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +20,7 @@ import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.List;
@@ -635,5 +637,20 @@ class PrometheusMetricsSourceTest {
     assertThatThrownBy(
             () -> source().history(TARGET, new TimeGrid(T0, 300, 2)).toCompletableFuture().join())
         .hasCauseInstanceOf(MetricsUnavailableException.class);
+  }
+
+  @Test
+  void aQueryIsSentByItsSubscriptionAndNotWhenItIsWritten() {
+    try (QueryApi client =
+        new PrometheusClient(
+            vertx,
+            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            () -> {})) {
+      Uni<PrometheusAnswer> range = client.range(List.of("up"), "up", new TimeGrid(T0, 15, 2));
+      range.await().indefinitely();
+      range.await().indefinitely();
+
+      prometheus.server.verify(2, getRequestedFor(urlPathEqualTo(FakePrometheus.RANGE)));
+    }
   }
 }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.simulation.VirtualScheduler;
 import io.productify.optimizer.time.SystemScheduler;
 import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,5 +55,26 @@ class ReadingQueueTest {
     assertThat(first).isCompletedWithValue("a window");
     var unused = read(queue);
     assertThat(begun).hasSize(2);
+  }
+
+  @Test
+  void itRestsAfterEachReadingOnlyWhileThereIsABacklog() {
+    VirtualScheduler time = new VirtualScheduler(Instant.EPOCH);
+    ReadingQueue queue = new ReadingQueue(1, 600_000, time, 3);
+    List<Long> ends = new ArrayList<>();
+    for (int i = 0; i < 19; i++) {
+      queue
+          .run(
+              () ->
+                  Uni.createFrom()
+                      .item(() -> time.instant().getEpochSecond())
+                      .runSubscriptionOn(time.after(Duration.ofSeconds(1))))
+          .subscribe()
+          .with(ends::add);
+    }
+
+    time.advanceTo(Instant.ofEpochSecond(60));
+
+    assertThat(ends).hasSize(19).startsWith(1L, 5L, 9L, 10L, 11L);
   }
 }

@@ -218,4 +218,16 @@ class WindowCacheTest {
         .isEmpty();
     assertThat(toRead("shop", six(1020))).isEqualTo(six(1020));
   }
+
+  @Test
+  void onlyAWindowWithAGapIsReadWholeAfterTenMinutes() {
+    WindowCache cache = new WindowCache(14_400, 2);
+    MetricsWindow window = window(new TimeGrid(0, 600, 4), 1, 2, 3, 4);
+    cache.keep("whole", new ScrapedLoad(window, new int[] {1, 1, 1, 1}));
+    cache.keep("gap", new ScrapedLoad(window, new int[] {1, 0, 1, 1}));
+    TimeGrid next = new TimeGrid(600, 600, 4);
+
+    assertThat(cache.toRead("whole", next, 0).length()).isEqualTo(2);
+    assertThat(cache.toRead("gap", next, 0)).isEqualTo(next);
+  }
 }

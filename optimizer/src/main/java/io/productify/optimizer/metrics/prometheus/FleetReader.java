@@ -1,0 +1,208 @@
+package io.productify.optimizer.metrics.prometheus;
+
+import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.Outcomes;
+import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource;
+import io.productify.optimizer.metrics.prometheus.WindowReader.Load;
+import io.productify.optimizer.time.Scheduler;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads the ends of the windows and the newest outcomes of many applications at once. Both end with
+ * the window, so they serve all requests of a step. An application asks alone for whatever its
+ * batch does not bring in time.
+ */
+final class FleetReader implements Batches.Reader<FleetReader.Question, FleetReader.Result> {
+
+  /** A longer part of a window would make the answer of a batch too large. */
+  private static final int MAX_POINTS = 32;
+
+  private final QueryApi client;
+  private final WindowReader windows;
+  private final Scheduler scheduler;
+  private final Duration patience;
+  private final Batches<Question, Result> batches;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
+
+  /**
+   * @param own the matchers that select the application
+   */
+  record Question(
+      Load load, List<LabelMatcher> own, TimeGrid window, Optional<Outcomes.Query> outcomes) {}
+
+  /**
+   * The part of a batch's answers that belongs to one application.
+   *
+   * @param tail the points of the load
+   * @param seconds the span of the outcomes; 0 without them
+   */
+  record Result(TimeGrid tail, PrometheusAnswer load, int seconds, PrometheusAnswer outcomes) {}
+
+  /**
+   * All that the queries depend on, beside name and namespace. So a bad matcher reaches only those
+   * that have it too.
+   */
+  private record Kind(
+      Optional<LoadSource> source,
+      boolean namespaced,
+      List<LabelMatcher> matchers,
+      boolean refusalsApart,
+      RateSpans spans,
+      Optional<OptionalDouble> latency) {}
+
+  FleetReader(
+      QueryApi client, WindowReader windows, PrometheusSettings settings, Scheduler scheduler) {
+    this.client = client;
+    this.windows = windows;
+    this.scheduler = scheduler;
+    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    this.batches = new Batches<>(settings.limits().applications(), this);
+  }
+
+  /** Returns the result of an application; empty if it must ask alone. Never fails. */
+  Uni<Optional<Result>> resultOf(Load load, TimeGrid window, Optional<Outcomes.Query> outcomes) {
+    List<LabelMatcher> own = load.queries(client.dialect()).ownMatchers();
+    if (own.isEmpty()) {
+      return Uni.createFrom().item(Optional.empty());
+    }
+    CompletableFuture<Optional<Result>> result =
+        batches.read(
+            load.app(), window.endEpochSecond(), new Question(load, own, window, outcomes));
+    return Uni.createFrom()
+        .completionStage(
+            result.isDone()
+                ? result
+                : scheduler.within(patience, result).exceptionally(late -> Optional.empty()));
+  }
+
+  @Override
+  public Object kind(Question question) {
+    Load load = question.load();
+    Identity identity = load.target().identity();
+    return new Kind(
+        load.series().sources().named(identity.loadOrDefault().source()),
+        !identity.namespace().isEmpty(),
+        identity.matchers(),
+        load.target().refusalsApart(),
+        load.spans(),
+        question.outcomes().map(Outcomes.Query::latencySeconds));
+  }
+
+  /**
+   * All members are read as far back as any needs it, so none may need much more than the first.
+   */
+  @Override
+  public boolean joins(Question first, Question other) {
+    int points = tail(first, first).length();
+    int ofOther = tail(first, other).length();
+    return Math.max(points, ofOther) <= Math.min(MAX_POINTS, 2 * Math.min(points, ofOther));
+  }
+
+  private TimeGrid tail(Question first, Question member) {
+    return windows.toRead(member.load(), first.window());
+  }
+
+  @Override
+  public CompletionStage<List<Optional<Result>>> read(List<Question> batch) {
+    Question first = batch.get(0);
+    LoadQueries load = first.load().queries(client.dialect());
+    int points = first.window().length();
+    int longest =
+        batch.stream().mapToInt(member -> tail(first, member).length()).max().orElseThrow();
+    TimeGrid tail = first.window().part(points - Math.min(MAX_POINTS, longest), points);
+    BatchQuery query = new BatchQuery(batch.stream().map(Question::own).toList());
+    List<Uni<List<Optional<PrometheusAnswer>>>> answers = new ArrayList<>();
+    answers.add(
+        client
+            .range(load.counterNames(), query.of(WindowReader.queryOf(first.load(), load)), tail)
+            .map(query::split));
+    if (load instanceof SourceQueries source && first.outcomes().isPresent()) {
+      answers.addAll(
+          outcomes(
+              batch,
+              query,
+              new OutcomeQueries(source, first.outcomes().get(), first.load().spans(), 0, 0)));
+    }
+    int seconds = first.outcomes().map(Outcomes.Query::seconds).orElse(0);
+    return Uni.join()
+        .all(answers)
+        .andCollectFailures()
+        .map(
+            all ->
+                IntStream.range(0, batch.size())
+                    .mapToObj(
+                        member ->
+                            result(
+                                tail, seconds, all.stream().map(one -> one.get(member)).toList()))
+                    .toList())
+        .onFailure()
+        .invoke(this::warn)
+        .subscribeAsCompletionStage();
+  }
+
+  /** Callers name an application by other labels, so each has a query of its own. */
+  private List<Uni<List<Optional<PrometheusAnswer>>>> outcomes(
+      List<Question> batch, BatchQuery ofLoad, OutcomeQueries queries) {
+    Instant end = Instant.ofEpochSecond(batch.get(0).window().endEpochSecond());
+    BiFunction<BatchQuery, Map<String, String>, Uni<List<Optional<PrometheusAnswer>>>> ask =
+        (query, named) ->
+            client
+                .instant(queries.load().counterNames(), query.of(PromQl.together(named)), end)
+                .map(query::split);
+    return Stream.concat(
+            Stream.of(ask.apply(ofLoad, queries.ofNewest())),
+            queries.load().candidates().get(0).endings().callers().stream()
+                .map(
+                    caller ->
+                        ask.apply(ofCaller(batch, caller), queries.ofCallers(caller::equals))))
+        .toList();
+  }
+
+  private BatchQuery ofCaller(List<Question> batch, LoadSource.Convention caller) {
+    return new BatchQuery(
+        batch.stream()
+            .map(member -> (SourceQueries) member.load().queries(client.dialect()))
+            .flatMap(load -> load.series(caller).map(load::ownMatchers))
+            .toList());
+  }
+
+  /** Only its own query shows that the load of an application is missing. */
+  private static Optional<Result> result(
+      TimeGrid tail, int seconds, List<Optional<PrometheusAnswer>> answers) {
+    return answers
+        .get(0)
+        .filter(load -> !load.series().isEmpty() && answers.stream().allMatch(Optional::isPresent))
+        .map(
+            load ->
+                new Result(
+                    tail,
+                    load,
+                    seconds,
+                    PrometheusAnswer.joined(
+                        load.asked(),
+                        answers.stream().skip(1).map(Optional::orElseThrow).toList())));
+  }
+
+  private void warn(Throwable failure) {
+    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
+    log.warn(
+        "batch " + why,
+        "A query for several applications failed, so they are read alone and then in smaller batches: "
+            + why);
+  }
+}
