@@ -74,10 +74,18 @@ test-stores: ## run the tests of reading on Prometheus 2, Prometheus 3 and Victo
 	@e2e/parts stores
 	@$(MVN) test -pl optimizer -Dstores -Dgroups=real-prometheus
 
-bench-stores: ## plan 200 and 2,000 applications from a real Prometheus, and count the queries: 25 minutes
+RELEASED := target/9951f2bf
+
+$(RELEASED):
+	@mkdir -p $@.new && git archive $(notdir $@) | tar -x -C $@.new
+	@cd $@.new && $(MVN) -q package -pl optimizer -Dchecker.argument=-g -Dmaven.test.skip=true -Dspotless.check.skip=true
+	@mv $@.new $@
+
+bench-stores: $(RELEASED) ## measure a plan's processor time with 200 applications, beside the last release, and with 2,000: 40 minutes
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@$(E2E) io.productify.e2e.bench.StoreLoad 200 2000
+	@$(E2E) io.productify.e2e.bench.StoreLoad 200 3 10 $(RELEASED)
+	@$(E2E) io.productify.e2e.bench.StoreLoad 2000 10 10
 
 bench-learning: ## deploy a slower release and fail a dependency on a real Nomad, with a policy of two lines: ten minutes
 	@e2e/parts install || test $$? = 4

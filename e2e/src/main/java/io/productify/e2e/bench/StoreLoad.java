@@ -1,236 +1,142 @@
 package io.productify.e2e.bench;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.productify.e2e.parts.Http;
-import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.bench.StoreGuest.Figure;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
-import io.productify.e2e.process.ChildProcess;
-import io.productify.e2e.process.FreePorts;
-import io.productify.e2e.process.ProcessStatus;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.time.Duration;
-import java.time.Instant;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
+import java.util.function.BiFunction;
+import java.util.function.ToLongFunction;
 
 /**
- * Plans many applications once a minute, then every 15 s, from a real Prometheus, half with {@code
- * milp} and half with {@code hybrid}, and counts the queries in the log of Prometheus.
+ * Plans each application of a fleet every 15 s, and measures the processor time of a plan in
+ * Prometheus and in the optimizer. Those that are compared run at the same time, each with a
+ * Prometheus of its own.
  */
 public final class StoreLoad {
 
-  private static final int WINDOW_SECONDS = 4 * 3600;
-  private static final Duration MINUTE = Duration.ofMinutes(1);
-  private static final Duration STEP = Duration.ofSeconds(WrittenFleet.STEP_SECONDS);
-  private static final int WARM_UP_ROUNDS = 4;
+  private static final int ROUNDS_PER_MINUTE = 60 / WrittenService.STEP_SECONDS;
 
-  /** Five minutes, in which every application is fitted again. */
-  private static final int MINUTE_ROUNDS = 5;
-
-  private static final int STEP_ROUNDS = 8;
-
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Scene scene;
   private final int applications;
-  private final String address = "127.0.0.1:" + FreePorts.next();
-  private long writtenUntil;
+  private final WrittenFleet unread;
 
-  private StoreLoad(Scene scene, int applications) {
+  /** The sums of each guest at the end of each minute. */
+  private final Map<StoreGuest, List<Map<Figure, Long>>> sums = new LinkedHashMap<>();
+
+  private StoreLoad(Scene scene, int applications) throws IOException, InterruptedException {
     this.scene = scene;
     this.applications = applications;
+    this.unread = new WrittenFleet(scene, applications);
   }
 
   /**
    * Measures.
    *
-   * @param sizes the numbers of applications
+   * @param arguments applications, minutes before the measurement, its minutes, and perhaps a built
+   *     checkout to compare with
    */
-  public static void main(String[] sizes) throws Exception {
-    for (String size : sizes) {
-      try (Scene scene = new Scene(Parts.fromSystemProperties(), "bench-stores-" + size)) {
-        new StoreLoad(scene, Integer.parseInt(size)).measure();
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    Parts parts = Parts.fromSystemProperties();
+    try (Scene scene = new Scene(parts, "bench-stores-" + arguments[0])) {
+      StoreLoad bench = new StoreLoad(scene, Integer.parseInt(arguments[0]));
+      if (arguments.length > 3) {
+        Path other = Path.of(arguments[3]);
+        bench.add("plain", parts, (own, fleet) -> StoreGuest.plain(fleet));
+        bench.add(
+            "other",
+            new Parts(other, parts.work()),
+            (own, fleet) -> StoreGuest.optimizer(String.valueOf(other.getFileName()), own, fleet));
       }
+      bench.add("this", parts, (own, fleet) -> StoreGuest.optimizer("this build", own, fleet));
+      bench.measure(Integer.parseInt(arguments[1]), Integer.parseInt(arguments[2]));
     }
     // The HTTP client's threads would stay for a while.
     System.exit(0);
   }
 
-  private void measure() throws IOException, InterruptedException {
-    ChildProcess prometheus = startPrometheus();
-    ScheduledExecutorService writer = writeSeries();
-    OptimizerService optimizer =
-        OptimizerService.start(
-            scene,
-            Bench.TOKEN,
-            Map.of(
-                "OPTIMIZER_PROMETHEUS_URL", "http://" + address,
-                "OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "15",
-                "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600",
-                "OPTIMIZER_JAVA_OPTS", "-Xmx640m"));
-    Bench.print(
-        applications + " applications, from the start", rounds(optimizer, WARM_UP_ROUNDS, MINUTE));
-    for (Duration every : List.of(MINUTE, STEP)) {
-      int rounds = every.equals(MINUTE) ? MINUTE_ROUNDS : STEP_ROUNDS;
-      Instant begin = Instant.now();
-      Duration byOptimizer = worked(optimizer.process());
-      Duration byStore = worked(prometheus);
-      Bench.print("every %d s".formatted(every.toSeconds()), rounds(optimizer, rounds, every));
-      Map<String, Long> sums = new LinkedHashMap<>();
-      sums.put(
-          "processor time of the optimizer, ms",
-          worked(optimizer.process()).minus(byOptimizer).toMillis());
-      sums.put("processor time of Prometheus, ms", worked(prometheus).minus(byStore).toMillis());
-      sums.putAll(queriesSince(begin));
-      sums.forEach(
-          (what, sum) ->
-              Bench.print(
-                  what,
-                  String.format(
-                      Locale.ROOT, "%.3f a request", (double) sum / rounds / applications)));
-    }
-    writer.shutdownNow();
-    Bench.print(
-        "highest resident memory",
-        ProcessStatus.of(optimizer.process().pid(), "VmHWM").orElseThrow() / 1024 + " MiB");
+  private void add(String name, Parts parts, BiFunction<Scene, WrittenFleet, StoreGuest> guest)
+      throws IOException, InterruptedException {
+    Scene own = scene.own(new Scene(parts, "bench-stores-%d-%s".formatted(applications, name)));
+    sums.put(guest.apply(own, new WrittenFleet(own, applications)), new ArrayList<>());
   }
 
-  private ChildProcess startPrometheus() {
-    String configuration = "global: {query_log_file: '%s'}\n".formatted(scene.path("queries.log"));
-    ChildProcess prometheus =
-        scene.start(
-            "prometheus",
-            List.of(
-                "prometheus",
-                "--config.file=" + scene.write("prometheus.yml", configuration),
-                "--storage.tsdb.path=" + scene.path("data"),
-                "--storage.tsdb.min-block-duration=24h",
-                "--web.enable-remote-write-receiver",
-                "--web.listen-address=" + address),
-            Map.of());
-    prometheus.awaitReady("answered", () -> Http.answers("http://" + address + "/-/ready"));
-    return prometheus;
-  }
-
-  /** Writes a whole window, and from then on the new samples. */
-  private ScheduledExecutorService writeSeries() throws IOException, InterruptedException {
-    writtenUntil = Instant.now().getEpochSecond();
-    WrittenFleet fleet = new WrittenFleet("http://" + address, writtenUntil - WINDOW_SECONDS);
-    for (int app = 0; app < applications; app++) {
-      fleet.write(List.of(app), writtenUntil - WINDOW_SECONDS, writtenUntil);
+  private void measure(int before, int minutes) throws IOException {
+    System.out.printf(
+        "%d applications; processor time of a request in ms%n%-8s %-14s %7s %10s %8s %15s %14s %8s%n",
+        applications,
+        "minutes",
+        "",
+        "store",
+        "optimizer",
+        "its JIT",
+        "without a plan",
+        "without a fit",
+        "changes");
+    long start = System.nanoTime();
+    keepSums();
+    for (int minute = 0; minute < before + minutes; minute++) {
+      playMinute(start + TimeUnit.MINUTES.toNanos(minute));
+      keepSums();
+      print(minute, minute + 1);
     }
-    ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
-    List<Integer> all = IntStream.range(0, applications).boxed().toList();
-    var unused =
-        writer.scheduleAtFixedRate(
-            () -> {
-              long now = Instant.now().getEpochSecond();
-              try {
-                fleet.write(all, writtenUntil, now);
-                writtenUntil = now;
-              } catch (IOException e) {
-                Bench.print("samples are late", e);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            },
-            0,
-            WrittenFleet.STEP_SECONDS,
-            TimeUnit.SECONDS);
-    return writer;
+    System.out.println();
+    print(before, before + minutes);
+    sums.keySet()
+        .forEach(
+            guest ->
+                guest
+                    .peakMebibytes()
+                    .ifPresent(
+                        peak ->
+                            Bench.print("peak resident memory of " + guest.name, peak + " MiB")));
   }
 
   /** Sends each request at its time, whether or not the ones before are answered. */
-  private String rounds(OptimizerService optimizer, int rounds, Duration every) {
-    double[] millis = new double[rounds * applications];
-    CompletableFuture<?>[] answers = new CompletableFuture<?>[millis.length];
-    AtomicInteger failed = new AtomicInteger();
-    long start = System.nanoTime();
-    for (int i = 0; i < millis.length; i++) {
-      int request = i;
-      long due = start + i * every.toNanos() / applications;
+  private void playMinute(long startNanos) {
+    List<StoreGuest> guests = List.copyOf(sums.keySet());
+    int requests = ROUNDS_PER_MINUTE * applications * guests.size();
+    for (int i = 0; i < requests; i++) {
+      long due = startNanos + i * TimeUnit.MINUTES.toNanos(1) / requests;
       while (due - System.nanoTime() > 0) {
         LockSupport.parkNanos(due - System.nanoTime());
       }
-      answers[i] =
-          http.sendAsync(request(optimizer, i % applications), HttpResponse.BodyHandlers.ofString())
-              .handle(
-                  (response, failure) -> {
-                    millis[request] = (System.nanoTime() - due) / 1e6;
-                    return failure == null && Throughput.isPlan(response)
-                        ? 0
-                        : failed.incrementAndGet();
-                  });
+      guests.get(i % guests.size()).ask(i / guests.size() % applications);
     }
-    CompletableFuture.allOf(answers).join();
-    return "%s, %d without a plan".formatted(new Timings(millis), failed.get());
   }
 
-  private static HttpRequest request(OptimizerService optimizer, int app) {
-    String body =
-        """
-        {"check": {"name": "bench", "source": "bench", "group": "app%1$d",
-                   "metric_app_name": "app%1$d", "task": "server"},
-         "current_replicas": %2$d, "min_replicas": 1, "max_replicas": 100, "cache_size": 15,
-         "engine": "%3$s"}
-        """
-            .formatted(app, WrittenFleet.REPLICAS, app % 2 == 0 ? "milp" : "hybrid");
-    return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
-        .header("Authorization", "Bearer " + Bench.TOKEN)
-        .header("Content-Type", "application/json")
-        .POST(HttpRequest.BodyPublishers.ofString(body))
-        .build();
-  }
-
-  private Map<String, Long> queriesSince(Instant begin) throws IOException {
-    ObjectMapper json = new ObjectMapper();
-    Map<String, Long> counts = new TreeMap<>();
-    try (BufferedReader log = Files.newBufferedReader(scene.path("queries.log"))) {
-      for (String line = log.readLine();
-          line != null && line.endsWith("}");
-          line = log.readLine()) {
-        JsonNode entry = json.readTree(line);
-        if (Instant.parse(entry.path("ts").asText()).isAfter(begin)) {
-          counts.merge(kindOf(entry.path("params")), 1L, Long::sum);
-        }
-      }
+  private void keepSums() throws IOException {
+    for (Map.Entry<StoreGuest, List<Map<Figure, Long>>> guest : sums.entrySet()) {
+      guest.getValue().add(guest.getKey().sums(unread));
     }
-    return counts;
   }
 
-  private static String kindOf(JsonNode parameters) {
-    String query = parameters.path("query").asText();
-    if (!query.contains("\"ceiling\"")) {
-      return query.contains("memory_allocated") ? "queries of the present" : "queries of histories";
-    }
-    Duration span =
-        Duration.between(
-            Instant.parse(parameters.path("start").asText()),
-            Instant.parse(parameters.path("end").asText()));
-    return span.toSeconds() > WINDOW_SECONDS / 2
-        ? "queries of a whole window"
-        : "queries of a part of a window";
-  }
-
-  private static Duration worked(ChildProcess process) {
-    return process.handle().info().totalCpuDuration().orElseThrow();
+  private void print(int from, int until) {
+    double requests = (double) (until - from) * ROUNDS_PER_MINUTE * applications;
+    sums.forEach(
+        (guest, minutes) -> {
+          ToLongFunction<Figure> grown =
+              figure ->
+                  minutes.get(until).getOrDefault(figure, 0L)
+                      - minutes.get(from).getOrDefault(figure, 0L);
+          System.out.printf(
+              Locale.ROOT,
+              "%-8s %-14s %7.2f %10.2f %8.2f %15d %14d %8d%n",
+              from + " to " + until,
+              guest.name,
+              grown.applyAsLong(Figure.STORE_MILLIS) / requests,
+              grown.applyAsLong(Figure.OPTIMIZER_MILLIS) / requests,
+              grown.applyAsLong(Figure.COMPILER_MILLIS) / requests,
+              grown.applyAsLong(Figure.WITHOUT_A_PLAN),
+              grown.applyAsLong(Figure.WITHOUT_A_FIT),
+              grown.applyAsLong(Figure.CHANGES));
+        });
   }
 }

@@ -1,0 +1,188 @@
+package io.productify.e2e.bench;
+
+import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.process.ProcessStatus;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Asks about the services of a fleet: through an optimizer, whose plans they follow, or with one
+ * plain query.
+ */
+final class StoreGuest {
+
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).executor(Runnable::run).build();
+  private static final Pattern FIRST_COUNT = Pattern.compile("\"desired\":\\[(\\d+)");
+
+  /** Heap and collector are those that the image gets in a container of 1 GiB. */
+  private static final String JAVA_OPTIONS = "-Xmx614m -XX:+UseSerialGC";
+
+  private static final int MILLIS_PER_TICK = 10;
+
+  final String name;
+  final WrittenFleet fleet;
+
+  private final Optional<OptimizerService> optimizer;
+  private final Map<Figure, Long> counted = new ConcurrentHashMap<>();
+
+  /** The sums that a run compares. */
+  enum Figure {
+    STORE_MILLIS,
+    OPTIMIZER_MILLIS,
+    COMPILER_MILLIS,
+    WITHOUT_A_PLAN,
+    WITHOUT_A_FIT,
+    CHANGES
+  }
+
+  private StoreGuest(String name, WrittenFleet fleet, Optional<OptimizerService> optimizer) {
+    this.name = name;
+    this.fleet = fleet;
+    this.optimizer = optimizer;
+  }
+
+  static StoreGuest plain(WrittenFleet fleet) {
+    return new StoreGuest("a plain query", fleet, Optional.empty());
+  }
+
+  static StoreGuest optimizer(String name, Scene scene, WrittenFleet fleet) {
+    return new StoreGuest(
+        name,
+        fleet,
+        Optional.of(
+            OptimizerService.start(
+                scene,
+                Bench.TOKEN,
+                Map.of(
+                    "OPTIMIZER_PROMETHEUS_URL",
+                    fleet.address,
+                    "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
+                    "15",
+                    "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
+                    "600",
+                    "OPTIMIZER_JAVA_OPTS",
+                    JAVA_OPTIONS))));
+  }
+
+  /** Sends the request of a service, and does not wait for the answer. */
+  void ask(int number) {
+    WrittenService service = fleet.services.get(number);
+    HttpRequest.Builder request =
+        optimizer.map(running -> plan(running, service)).orElseGet(() -> query(service));
+    var unused =
+        HTTP.sendAsync(
+                request.timeout(Duration.ofSeconds(5)).build(),
+                HttpResponse.BodyHandlers.ofString())
+            .whenComplete(
+                (response, failure) -> {
+                  boolean answered =
+                      failure == null
+                          && (optimizer.isEmpty()
+                              ? response.statusCode() == 200
+                              : Throughput.isPlan(response));
+                  count(Figure.WITHOUT_A_PLAN, !answered);
+                  if (answered) {
+                    Matcher first = FIRST_COUNT.matcher(response.body());
+                    count(
+                        Figure.CHANGES,
+                        first.find() && service.order(Integer.parseInt(first.group(1))));
+                    count(Figure.WITHOUT_A_FIT, response.body().contains("not fitted yet"));
+                  }
+                });
+  }
+
+  private void count(Figure figure, boolean happened) {
+    counted.merge(figure, happened ? 1L : 0L, Long::sum);
+  }
+
+  /** It accepts a compressed answer, as the HTTP client of Go does. */
+  private HttpRequest.Builder query(WrittenService service) {
+    String query =
+        "sum(rate(traefik_router_requests_total{service=\"%s@nomad\"}[1m]))"
+            .formatted(service.name());
+    return HttpRequest.newBuilder(
+            URI.create(
+                fleet.address
+                    + "/api/v1/query?query="
+                    + URLEncoder.encode(query, StandardCharsets.UTF_8)))
+        .header("Accept-Encoding", "gzip");
+  }
+
+  private static HttpRequest.Builder plan(OptimizerService optimizer, WrittenService service) {
+    String body =
+        """
+        {"check": {"name": "load", "source": "prometheus", "load": "traefik:%1$s@nomad",
+                   "namespace": "default", "job": "%1$s", "group": "web"},
+         "current_replicas": %2$d, "min_replicas": 2, "max_replicas": 100,
+         "plan_interval_seconds": 15, "overrides": {"service_level": 99.9}}
+        """
+            .formatted(service.name(), service.running());
+    return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
+        .header("Authorization", "Bearer " + Bench.TOKEN)
+        .header("Content-Type", "application/json")
+        .POST(HttpRequest.BodyPublishers.ofString(body));
+  }
+
+  /**
+   * Returns the sums since the start.
+   *
+   * @param unread an equal fleet that nobody asks about; its time is that of the writing of samples
+   */
+  Map<Figure, Long> sums(WrittenFleet unread) throws IOException {
+    Map<Figure, Long> sums = new HashMap<>(counted);
+    sums.put(Figure.STORE_MILLIS, millis(fleet.prometheus) - millis(unread.prometheus));
+    if (optimizer.isPresent()) {
+      sums.put(Figure.OPTIMIZER_MILLIS, millis(optimizer.get().process()));
+      sums.put(Figure.COMPILER_MILLIS, compilerMillis(optimizer.get().process()));
+    }
+    return sums;
+  }
+
+  Optional<Long> peakMebibytes() {
+    return optimizer.map(
+        running -> ProcessStatus.of(running.process().pid(), "VmHWM").orElseThrow() / 1024);
+  }
+
+  private static long millis(ChildProcess process) {
+    return process.handle().info().totalCpuDuration().orElseThrow().toMillis();
+  }
+
+  /** Returns the processor time of the JIT compiler's threads; proc(5) has the fields. */
+  private static long compilerMillis(ChildProcess process) throws IOException {
+    try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+      return threads
+          .map(StoreGuest::stat)
+          .filter(stat -> stat.contains("CompilerThre"))
+          .map(stat -> stat.substring(stat.indexOf(')')).split(" ", -1))
+          .mapToLong(
+              fields -> MILLIS_PER_TICK * (Long.parseLong(fields[12]) + Long.parseLong(fields[13])))
+          .sum();
+    }
+  }
+
+  private static String stat(Path thread) {
+    try {
+      return Files.readString(thread.resolve("stat"));
+    } catch (IOException ended) {
+      return "";
+    }
+  }
+}
