@@ -156,6 +156,7 @@
           <!-- Each test belongs to one of the executions, also with -Dtest=... -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
+            <productify.run-deadline>60s</productify.run-deadline>
             <productify.home>${project.basedir}/..</productify.home>
             <productify.work>${project.build.directory}/e2e/${surefire.forkNumber}</productify.work>
           </systemPropertyVariables>
@@ -164,6 +165,7 @@
             <OPTIMIZER_JAVA_OPTS>${test.jvm}</OPTIMIZER_JAVA_OPTS>
             <!-- A missed deadline changes the answer, so none is in reach here. They are tested in virtual time. -->
             <OPTIMIZER_TIMEOUT>5m</OPTIMIZER_TIMEOUT>
+            <OPTIMIZER_BACKGROUND_FITS>false</OPTIMIZER_BACKGROUND_FITS>
             <OPTIMIZER_REQUEST_TIMEOUT_MS>60000</OPTIMIZER_REQUEST_TIMEOUT_MS>
             <OPTIMIZER_PROMETHEUS_TIMEOUT_MS>30000</OPTIMIZER_PROMETHEUS_TIMEOUT_MS>
           </environmentVariables>

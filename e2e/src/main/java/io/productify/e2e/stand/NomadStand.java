@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -86,9 +87,17 @@ public final class NomadStand {
     Path written =
         scene.write(
             "jobs/%s/%s.nomad.hcl".formatted(file.namespace(), file.name()),
-            file.text(scene.parts().standService()));
+            withDeadline(file.text(scene.parts().standService())));
     nomad.command("job", "run", "-detach", written.toString());
     return new Job(nomad, file);
+  }
+
+  /** Tests put the plugin's deadline out of reach; benchmarks keep its default. */
+  private static String withDeadline(String job) {
+    String block = "strategy \"productify-scaler\" {";
+    return Optional.ofNullable(System.getProperty("productify.run-deadline"))
+        .map(deadline -> job.replace(block, block + "\nrun_deadline = \"" + deadline + "\""))
+        .orElse(job);
   }
 
   /** Stops the scrapes of some replicas of a job, which go on serving. */

@@ -3,6 +3,7 @@ package io.productify.optimizer.app;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.fit.FitListener;
+import io.productify.optimizer.forecast.fit.LoadForecaster;
 import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.metrics.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
@@ -25,7 +26,8 @@ import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.context.spi.ContextManagerProvider;
 
 /**
- * Builds the optimizer without its HTTP server, by the wiring of the service. It reads no nodes.
+ * Builds the optimizer without its HTTP server, by the wiring of the service. It reads no nodes,
+ * and its plans wait for their fits.
  *
  * @param connector reaches Prometheus, and has the scheduler that runs all stages
  * @param treeFits runs the fits of boosted trees
@@ -66,7 +68,7 @@ public record EmbeddedOptimizer(
         settings,
         wiring.collector(load, wiring.calendars(), cluster, wiring.objectives(signals), scheduler),
         forecasts.apply(
-            forecast.forecaster(forecast.fits(ignored, load, treeFits, scheduler), ignored)),
+            new LoadForecaster(forecast.fits(ignored, load, treeFits, scheduler), ignored)),
         new SafetyShell(settings.engines().named("exact")),
         committer);
   }

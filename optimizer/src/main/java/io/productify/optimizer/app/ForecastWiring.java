@@ -26,6 +26,12 @@ class ForecastWiring {
   /** Largest number of states. The duration of a fit grows with its square. */
   private static final int MOST_STATES = 100;
 
+  /** Trees take at most a fifth of a core, and of one connection to Prometheus. */
+  private static final int REST_PER_TREE_FIT = 4;
+
+  /** The other models take at most half of a core. */
+  private static final int REST_PER_FIT = 1;
+
   private final OptimizerConfig config;
 
   ForecastWiring(OptimizerConfig config) {
@@ -37,7 +43,8 @@ class ForecastWiring {
   TreeCache.Runner treeFits() {
     // A test clock does not wait for a thread, and its results must be repeatable.
     boolean testClock = config.onlyTestData() && config.testClockFile().isPresent();
-    return TreeCache.Runner.on(testClock ? Runnable::run : new TreeThread(treeCapacity()));
+    return TreeCache.Runner.on(
+        testClock ? Runnable::run : new FitThread("tree-fits", REST_PER_TREE_FIT, treeCapacity()));
   }
 
   /** The cache of the fits reports an invalid capacity. */
@@ -66,7 +73,9 @@ class ForecastWiring {
   @Produces
   @Singleton
   Forecaster forecaster(FitCache fits, FitListener listener) {
-    return new LoadForecaster(fits, listener);
+    return config.backgroundFits() && !config.onlyTestData()
+        ? new LoadForecaster(fits, listener, new FitThread("fits", REST_PER_FIT, Integer.MAX_VALUE))
+        : new LoadForecaster(fits, listener);
   }
 
   /**

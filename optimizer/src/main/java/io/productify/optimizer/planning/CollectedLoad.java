@@ -3,6 +3,7 @@ package io.productify.optimizer.planning;
 import io.productify.optimizer.demand.DemandModel.Levels;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.metrics.Allocation;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.objectives.Objectives;
 import io.productify.optimizer.outcomes.ShedLoad;
@@ -44,5 +45,11 @@ public record CollectedLoad(
             load.quality());
     return new CollectedLoad(
         offered.with(overload.quality()), levels, allocation, present, overloadSignals, objectives);
+  }
+
+  /** Returns this load with further defects. */
+  CollectedLoad with(DataQuality further) {
+    return new CollectedLoad(
+        load.with(further), levels, allocation, present, overloadSignals, objectives);
   }
 }

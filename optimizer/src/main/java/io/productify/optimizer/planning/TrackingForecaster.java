@@ -6,6 +6,8 @@ import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
+import io.productify.optimizer.forecast.fit.Fallback;
+import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.overload.Overload;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
@@ -57,7 +59,9 @@ public record TrackingForecaster(Forecaster forecaster, double refitThreshold, b
     boolean surging = surgeGuard && load.latest() > forecast.upper()[0];
     int answered = horizon.firstStep() + horizon.answerSteps();
     return new ExpectedLoad(
-        collected,
+        Fallback.PENDING.explains(forecast)
+            ? collected.with(DataQuality.ofInput(Optional.of(Fallback.PENDING.explanation())))
+            : collected,
         overload,
         surging ? forecast.atLeast(load.latest(), answered) : forecast,
         health,

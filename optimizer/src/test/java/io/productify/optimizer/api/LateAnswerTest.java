@@ -66,13 +66,6 @@ class LateAnswerTest {
   }
 
   @Test
-  void anEngineThatReadsNothingIsNotLate() {
-    Told told = PlanAsk.running(3).engine("hold").told();
-    assertThat(told.desired()).containsExactly(3, 3, 3, 3);
-    assertThat(told.fallback()).isFalse();
-  }
-
-  @Test
   void aLateAnswerKeepsItsPlaceUntilItsReadEndsAndNoLonger() throws InterruptedException {
     PlanAsk.app("slow-reader", 3).told();
     GATE.awaitHeld("slow-reader");

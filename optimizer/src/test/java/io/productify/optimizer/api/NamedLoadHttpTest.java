@@ -13,7 +13,6 @@ import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.response.ValidatableResponse;
 import java.util.List;
@@ -25,16 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests that name their load, namespace or job. The load is 400 requests a second. */
 @QuarkusTest
-@TestProfile(NamedLoadHttpTest.Patient.class)
+@TestProfile(ReactiveHttpTest.Patient.class)
 @WithTestResource(StubbedPrometheus.class)
 class NamedLoadHttpTest {
-
-  public static final class Patient implements QuarkusTestProfile {
-    @Override
-    public Map<String, String> getConfigOverrides() {
-      return Map.of();
-    }
-  }
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String CAPACITY = "requests_per_second_per_replica";
@@ -197,5 +189,15 @@ class NamedLoadHttpTest {
     ObjectNode latency = request(1, Map.of("load", "traefik:shop"));
     latency.withObject("/overrides").put("latency_ms", 200);
     post(latency).body("violations[0].message", containsString("set job and group"));
+  }
+
+  @Test
+  void anEngineThatReadsNothingDoesNotWaitForPrometheus() {
+    StubbedPrometheus.Gate.INSTANCE.shut();
+    try {
+      assertThat(PlanAsk.running(3).engine("hold").told().fallback()).isFalse();
+    } finally {
+      StubbedPrometheus.Gate.INSTANCE.open();
+    }
   }
 }

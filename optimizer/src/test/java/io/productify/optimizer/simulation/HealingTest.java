@@ -153,11 +153,11 @@ class HealingTest {
 
   static Stream<Arguments> errors() {
     return Stream.of(
-            Arguments.of(0.003, "false"),
-            Arguments.of(0.003, "true"),
-            Arguments.of(0.03, "true"),
-            Arguments.of(0.3, "false"),
-            Arguments.of(1, "true"))
+            Arguments.of(0.003, false),
+            Arguments.of(0.003, true),
+            Arguments.of(0.03, true),
+            Arguments.of(0.3, false),
+            Arguments.of(1, true))
         .limit(RandomCases.of(5));
   }
 }

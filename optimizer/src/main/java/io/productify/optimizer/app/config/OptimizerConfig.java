@@ -159,8 +159,9 @@ public interface OptimizerConfig {
 
   /**
    * Most seconds between two complete reads of the training window; other reads fetch only its end.
+   * A window with gaps is read within 600.
    */
-  @WithDefault("600")
+  @WithDefault("14400")
   int fullRefreshSeconds();
 
   /** Days of load from which the daily and weekly pattern is learned, 0 to 60; 0 turns it off. */
@@ -171,7 +172,10 @@ public interface OptimizerConfig {
   @WithDefault("300")
   int historyStepSeconds();
 
-  /** Seconds after which this history is read again, 60 to 86400. */
+  /**
+   * Seconds after which the end of this history is read again, 60 to 86400; every 24th time, all of
+   * it.
+   */
   @WithDefault("3600")
   int historyRefreshSeconds();
 
@@ -265,6 +269,13 @@ public interface OptimizerConfig {
   /** Largest number of applications whose fitted models are kept. */
   @WithDefault("10000")
   int fitCacheCapacity();
+
+  /**
+   * Whether models are fitted in the background, so that no plan waits for a fit. Recorded load is
+   * always fitted at once.
+   */
+  @WithDefault("true")
+  boolean backgroundFits();
 
   /** Whether to use recorded load instead of Prometheus. */
   @WithDefault("false")

@@ -1,5 +1,6 @@
 package io.productify.optimizer.forecast.fit;
 
+import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.ensemble.FittedEnsemble;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -72,6 +73,12 @@ public record CachedFit(
   /** Returns the UTC epoch second from which on the fit is too old. */
   public long expiresEpochSecond() {
     return window.endEpochSecond() + LIFETIME_SECONDS;
+  }
+
+  /** Tells whether it can forecast for a task, though a new fit may do so better. */
+  boolean serves(ForecastTask task) {
+    return task.load().grid().stepSeconds() == window.stepSeconds()
+        && task.wanted().horizonSteps() <= fitted.reachSteps();
   }
 
   /** Returns why the fit cannot be used for a window; empty if it can. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.forecast.fit;
 
+import io.productify.optimizer.forecast.Forecast;
 import java.util.Locale;
 
 /** The reason for a forecast that the load stays as it is. */
@@ -12,6 +13,8 @@ public enum Fallback {
   GAPS("more than half of the window is missing"),
   /** A part of the load may be missing from the window. */
   DOUBT("a part of the load may be missing"),
+  /** No fit is ready yet. No count falls meanwhile. */
+  PENDING("the models are not fitted yet"),
   /** No model could be fitted, or its numbers are not finite. */
   FAILED("the fit failed");
 
@@ -24,6 +27,11 @@ public enum Fallback {
   /** Returns the name in lower case. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Tells whether a forecast was made for this reason. */
+  public boolean explains(Forecast forecast) {
+    return explanation.equals(forecast.model().reason());
   }
 
   /** Returns the reason in words. */

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class FitCache {
 
   private final EnsembleFitter fitter;
+  private final int capacity;
   private final FitListener listener;
   private final LongSupplier nanoTime;
 
@@ -39,6 +40,7 @@ public final class FitCache {
           "optimizer.fit-cache-capacity must be at least 1, was " + capacity);
     }
     this.fitter = fitter;
+    this.capacity = capacity;
     this.listener = listener;
     this.nanoTime = nanoTime;
     this.slots = BoundedMap.leastRecentlyUsed(capacity);
@@ -46,11 +48,33 @@ public final class FitCache {
 
   /** Returns the kept fit if it is still good for the task, else a new one. */
   CachedFit fitFor(ForecastTask task) {
-    Slot slot;
+    return slot(task.target()).fitFor(task);
+  }
+
+  /** Returns the last fit, without waiting for one that is being made. */
+  Optional<CachedFit> kept(ScalingTarget target) {
+    return Optional.ofNullable(slot(target).kept);
+  }
+
+  /** Returns why {@link #fitFor} would make a new fit; empty if it would not. */
+  Optional<RefitReason> reasonToFit(ForecastTask task) {
+    return slot(task.target()).reason(kept(task.target()), task);
+  }
+
+  int capacity() {
+    return capacity;
+  }
+
+  boolean isFull() {
     synchronized (slots) {
-      slot = slots.computeIfAbsent(key(task.target()), absent -> new Slot());
+      return slots.size() == capacity;
     }
-    return slot.fitFor(task);
+  }
+
+  private Slot slot(ScalingTarget target) {
+    synchronized (slots) {
+      return slots.computeIfAbsent(key(target), absent -> new Slot());
+    }
   }
 
   /** Marks the fit of an application as drifted, so that its next forecast replaces it. */

@@ -8,6 +8,8 @@ import io.productify.optimizer.forecast.Persistence;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Forecasts the load of an application with its fitted models. If no model can be used, it
@@ -21,6 +23,7 @@ public final class LoadForecaster implements Forecaster {
   private static final double LARGEST_GAP_SHARE = 0.5;
 
   private final FitCache fits;
+  private final Function<ForecastTask, Optional<CachedFit>> fitting;
   private final FitListener listener;
   private final Persistence persistence = new Persistence();
 
@@ -30,6 +33,14 @@ public final class LoadForecaster implements Forecaster {
    */
   public LoadForecaster(FitCache fits, FitListener listener) {
     this.fits = fits;
+    this.fitting = task -> Optional.of(fits.fitFor(task));
+    this.listener = listener;
+  }
+
+  /** Creates a forecaster that leaves the fits to a thread. */
+  public LoadForecaster(FitCache fits, FitListener listener, Executor thread) {
+    this.fits = fits;
+    this.fitting = new BackgroundFits(fits, thread, listener)::fitFor;
     this.listener = listener;
   }
 
@@ -62,7 +73,11 @@ public final class LoadForecaster implements Forecaster {
   /** A failing model does not fail the request, because persistence still works. */
   private Forecast model(ForecastTask task) {
     try {
-      CachedFit fit = fits.fitFor(task);
+      Optional<CachedFit> ready = fitting.apply(task);
+      if (ready.isEmpty()) {
+        return hold(task, Fallback.PENDING);
+      }
+      CachedFit fit = ready.get();
       if (unproven(fit)) {
         return hold(task, Fallback.NOT_BETTER);
       }

@@ -7,21 +7,22 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * The one thread that fits boosted trees. It rests after each fit, so that the fits use at most a
- * fifth of a core, and of one connection to Prometheus. The thread ends when it has no work.
+ * One thread for fits. It rests after each, so that plans have the processor. The thread ends when
+ * it has no work.
  */
-final class TreeThread implements Executor {
+final class FitThread implements Executor {
 
-  private static final Logger LOG = Logger.getLogger(TreeThread.class);
-
-  private static final int REST_PER_WORK = 4;
+  private static final Logger LOG = Logger.getLogger(FitThread.class);
 
   private final Executor thread;
+  private final int restPerWork;
 
   /**
+   * @param restPerWork the pause after a fit, as a multiple of its time
    * @param capacity fits that may wait; more are rejected
    */
-  TreeThread(int capacity) {
+  FitThread(String name, int restPerWork, int capacity) {
+    this.restPerWork = restPerWork;
     this.thread =
         new ThreadPoolExecutor(
             0,
@@ -30,7 +31,7 @@ final class TreeThread implements Executor {
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(capacity),
             task -> {
-              Thread daemon = new Thread(task, "tree-fits");
+              Thread daemon = new Thread(task, name);
               daemon.setDaemon(true);
               return daemon;
             });
@@ -41,15 +42,15 @@ final class TreeThread implements Executor {
     thread.execute(() -> runAndRest(fit));
   }
 
-  private static void runAndRest(Runnable fit) {
+  private void runAndRest(Runnable fit) {
     long start = System.nanoTime();
     try {
       fit.run();
     } catch (RuntimeException e) {
-      LOG.error("a fit of boosted trees failed; the other models forecast", e);
+      LOG.error("a fit failed; the other models forecast", e);
     }
     try {
-      TimeUnit.NANOSECONDS.sleep(REST_PER_WORK * (System.nanoTime() - start));
+      TimeUnit.NANOSECONDS.sleep(restPerWork * (System.nanoTime() - start));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,0 +1,45 @@
+package io.productify.optimizer.planning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.forecast.ensemble.EnsembleFitter;
+import io.productify.optimizer.forecast.ensemble.ForecastSettings;
+import io.productify.optimizer.forecast.fit.FitCache;
+import io.productify.optimizer.forecast.fit.FitListener;
+import io.productify.optimizer.forecast.fit.LoadForecaster;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The plans before and after the first fit. The load needs three replicas. */
+class FirstPlanTest {
+  private final FitListener deaf = new FitListener() {};
+  private final List<Runnable> fits = new ArrayList<>();
+  private final PlanningPipeline pipeline =
+      Pipelines.forecasting(
+          new LoadForecaster(
+              new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), 10, deaf, () -> 0),
+              deaf,
+              fits::add));
+
+  private Decision plan(int running) {
+    return Pipelines.plan(pipeline, Pipelines.request(running, new Limits(1, 20)));
+  }
+
+  @Test
+  void itLowersNoCountAndSaysSoUntilTheFitIsMade() {
+    Decision first = plan(10);
+    assertThat(first.desired()).containsOnly(10);
+    assertThat(first.reason()).contains("not fitted yet");
+
+    fits.forEach(Runnable::run);
+
+    assertThat(plan(10).desired()[0]).isLessThan(10);
+  }
+
+  @Test
+  void itRaisesACountThatIsTooLow() {
+    assertThat(plan(1).desired()[0]).isEqualTo(3);
+  }
+}
