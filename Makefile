@@ -85,7 +85,7 @@ bench-stores: $(RELEASED) ## measure a plan's processor time with 200 applicatio
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@$(E2E) io.productify.e2e.bench.StoreLoad 200 3 10 $(RELEASED)
-	@$(E2E) io.productify.e2e.bench.StoreLoad 2000 10 10
+	@$(E2E) io.productify.e2e.bench.StoreLoad 2000 12 10
 
 bench-learning: ## deploy a slower release and fail a dependency on a real Nomad, with a policy of two lines: ten minutes
 	@e2e/parts install || test $$? = 4

@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.load.NamedLoad;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,8 @@ public record Identity(
     String job,
     Optional<NamedLoad> load,
     List<LabelMatcher> matchers) {
+
+  private static final Pattern NOT_IN_ROUTE = Pattern.compile("[^A-Za-z0-9_.:@-]");
 
   public Identity {
     matchers = List.copyOf(matchers);
@@ -83,7 +86,7 @@ public record Identity(
   }
 
   private static String inRoute(String text) {
-    return text.replaceAll("[^A-Za-z0-9_.:@-]", "_");
+    return NOT_IN_ROUTE.matcher(text).replaceAll("_");
   }
 
   /** Returns the load; for a policy that names none, the default series of its name. */

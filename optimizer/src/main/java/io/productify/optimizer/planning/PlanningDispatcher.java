@@ -114,7 +114,8 @@ public final class PlanningDispatcher {
     return clocks
         .scheduler()
         .within(Duration.ofMillis(Math.max(0, timer.remainingMillis())), planned.copy())
-        .exceptionallyAsync(failure -> lateOrFailed(context, failure), late)
+        .exceptionallyCompose(
+            failure -> CompletableFuture.supplyAsync(() -> lateOrFailed(context, failure), late))
         .thenCompose(pipeline.committer()::flush);
   }
 

@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -58,6 +59,8 @@ public final class DecisionMetrics implements DecisionListener {
   };
 
   private final MeterRegistry meters;
+  private final Map<String, Timer> timers = new ConcurrentHashMap<>();
+  private final Map<Series, Counter> missing = new ConcurrentHashMap<>();
   private final AppGauges gauges;
   private final ServingStates book;
   private final Set<String> logged =
@@ -162,6 +165,10 @@ public final class DecisionMetrics implements DecisionListener {
   }
 
   private Timer timer(String stage) {
+    return timers.computeIfAbsent(stage, this::newTimer);
+  }
+
+  private Timer newTimer(String stage) {
     return Timer.builder("pfy_optimizer_stage")
         .description("duration of each stage of a planning request, and of all together (total)")
         .tag("stage", stage)
@@ -170,6 +177,10 @@ public final class DecisionMetrics implements DecisionListener {
   }
 
   private Counter missing(Series series) {
+    return missing.computeIfAbsent(series, this::newMissing);
+  }
+
+  private Counter newMissing(Series series) {
     return Counter.builder("pfy_optimizer_missing_series")
         .description("requests for which a series was missing")
         .tag("series", label(series))

@@ -1,6 +1,7 @@
 package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.request.Stage;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -53,7 +54,12 @@ final class Cells {
   static String millis(Map<Stage, Double> stageMillis) {
     return Arrays.stream(Stage.values())
         .filter(stageMillis::containsKey)
-        .map(stage -> String.format(Locale.ROOT, "%s=%.3f", stage.label(), stageMillis.get(stage)))
+        .map(
+            stage ->
+                stage.label()
+                    + "="
+                    + BigDecimal.valueOf(
+                        Math.round(1000 * stageMillis.getOrDefault(stage, 0.0)), 3))
         .collect(Collectors.joining(","));
   }
 

@@ -36,8 +36,11 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   /** Facts that are no changes are written at this interval. */
   private static final long FACTS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** The thread looks for new rows at this interval, so that no request has to wake it. */
-  private static final long LOOK_MILLIS = 50;
+  /**
+   * The thread looks for new rows at this interval, so that no request has to wake it and many
+   * share a transaction.
+   */
+  private static final long LOOK_MILLIS = 500;
 
   private static final long DELETE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LAST_TRIES_MILLIS = 100;
@@ -144,13 +147,17 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   private void add(Row row) {
     if (!rows.offer(row)) {
       status.drop(WriterStatus.Drop.QUEUE_FULL, 1);
+    } else if (rows.size() == Math.min(BATCH, (settings.queue() + 1) / 2)) {
+      woken.release();
     }
   }
 
-  /** Wakes the thread for a change with cooldowns, because a request may wait for it. */
+  /**
+   * Wakes the thread for a changed count, because a request or another instance may wait for it.
+   */
   void remember(StateRecord fact, Instant since) {
     facts.put(new Known(fact, since.toEpochMilli()));
-    if (fact instanceof StateRecord.Acted) {
+    if (fact instanceof StateRecord.Acted || fact instanceof StateRecord.AskedCount) {
       woken.release();
     }
   }

@@ -8,10 +8,14 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 /** The accuracy of the forecasts of one application, and its kind of load. Thread-safe. */
 public final class AccuracyTracker {
 
+  /** A regime describes hours, and takes as long to find as a plan. */
+  private static final int REGIME_SECONDS = 60;
+
   private final ForecastAccuracy accuracy = new ForecastAccuracy();
   private Regime regime = Regime.UNKNOWN;
   private LoadHistory history = LoadHistory.NONE;
   private double dailyShare;
+  private long regimeEpochSecond;
 
   /**
    * Judges earlier forecasts by new samples, unless there may be more load than they show.
@@ -23,7 +27,7 @@ public final class AccuracyTracker {
     if (load.quality().measuresLoad()) {
       dailyShare = dailyShare(load);
       history = load.past().history();
-      regime = Regime.of(load.requestsPerSecond(), load.gapRatio(), dailyShare);
+      judgeRegime(load);
       accuracy.observe(new LoadWindow(load.grid(), load.samples()));
     }
     ForecastHealth health = new ForecastHealth(regime.label(), accuracy.driftScore());
@@ -32,6 +36,14 @@ public final class AccuracyTracker {
       onDrift.run();
     }
     return health;
+  }
+
+  private void judgeRegime(MeasuredLoad load) {
+    long age = load.grid().endEpochSecond() - regimeEpochSecond;
+    if (regime == Regime.UNKNOWN || age <= 0 || age >= REGIME_SECONDS) {
+      regime = Regime.of(load.requestsPerSecond(), load.gapRatio(), dailyShare);
+      regimeEpochSecond = load.grid().endEpochSecond();
+    }
   }
 
   /** Returns the kind of a load with the drift so far, and learns nothing. */

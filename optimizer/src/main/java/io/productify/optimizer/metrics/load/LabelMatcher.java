@@ -2,6 +2,8 @@ package io.productify.optimizer.metrics.load;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +38,11 @@ public record LabelMatcher(String label, String operator, String value) {
 
   /** Prometheus takes a brace that begins no repetition as text, as in /orders/{id}. */
   private static final Pattern BRACE_AS_TEXT = Pattern.compile("(?<![\\\\pP])\\{(?![0-9])");
+
+  /** Each plan tries the same few expressions on the statuses of its requests. */
+  private static final Map<String, Pattern> COMPILED = new ConcurrentHashMap<>();
+
+  private static final int MAX_COMPILED = 256;
 
   public LabelMatcher {
     requireLabel(label);
@@ -101,6 +108,13 @@ public record LabelMatcher(String label, String operator, String value) {
   }
 
   private static Pattern compiled(String regex) {
+    if (COMPILED.size() > MAX_COMPILED) {
+      COMPILED.clear();
+    }
+    return COMPILED.computeIfAbsent(regex, LabelMatcher::compile);
+  }
+
+  private static Pattern compile(String regex) {
 
     return Pattern.compile(BRACE_AS_TEXT.matcher(regex).replaceAll("\\\\{").replace("(?P<", "(?<"));
   }

@@ -38,7 +38,7 @@ final class ConventionFinder {
   /**
    * @param epochSecond time of the search; 0 if it is in doubt
    */
-  private record Found(LoadSource source, long epochSecond) {}
+  private record Found(SeriesSettings series, long epochSecond) {}
 
   private final PrometheusSettings settings;
   private final Map<String, Found> found;
@@ -59,7 +59,7 @@ final class ConventionFinder {
     if (known
         .filter(last -> Math.abs(now.getEpochSecond() - last.epochSecond()) < LIFETIME_SECONDS)
         .isPresent()) {
-      return Uni.createFrom().item(all.with(known.get().source()));
+      return Uni.createFrom().item(known.get().series());
     }
     if (!(LoadQueries.of(all, target, client.dialect()) instanceof SourceQueries load)) {
       return Uni.createFrom().item(all);
@@ -106,28 +106,27 @@ final class ConventionFinder {
   /** Returns the settings with the conventions that were found last, or else with all. */
   SeriesSettings known(String app) {
     Found known = found.get(app);
-    return known == null ? settings.series() : settings.series().with(known.source());
+    return known == null ? settings.series() : known.series();
   }
 
   /** Has the next reading search again, because an application has no rate. */
   void doubt(String app) {
-    found.computeIfPresent(app, (key, old) -> new Found(old.source(), 0));
+    found.computeIfPresent(app, (key, old) -> new Found(old.series(), 0));
   }
 
   /** Without a finding, one convention shows as well as all that the load is missing. */
   private static SeriesSettings narrowed(SourceQueries load, Optional<Found> finding) {
-    return load.settings()
-        .with(
-            finding
-                .map(Found::source)
-                .orElseGet(
-                    () ->
-                        with(load.source(), List.of(load.candidates().get(0).convention()), true)));
+    return finding
+        .map(Found::series)
+        .orElseGet(() -> with(load, List.of(load.candidates().get(0).convention()), true));
   }
 
-  private static LoadSource with(
-      LoadSource source, List<Convention> conventions, boolean nativeHistograms) {
-    return new LoadSource(source.name(), source.perReplica(), conventions, nativeHistograms);
+  private static SeriesSettings with(
+      SourceQueries load, List<Convention> conventions, boolean nativeHistograms) {
+    return load.settings()
+        .with(
+            new LoadSource(
+                load.source().name(), load.source().perReplica(), conventions, nativeHistograms));
   }
 
   /** Keeps each candidate that is the first with series at some point. */
@@ -158,7 +157,7 @@ final class ConventionFinder {
                   : Optional.of(
                       new Found(
                           with(
-                              load.source(),
+                              load,
                               used,
                               !load.dialect().nativeHistograms()
                                   || !answer.series(NATIVE).isEmpty()),

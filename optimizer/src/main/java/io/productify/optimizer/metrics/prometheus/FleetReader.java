@@ -5,7 +5,6 @@ import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource;
-import io.productify.optimizer.metrics.prometheus.WindowReader.Load;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;

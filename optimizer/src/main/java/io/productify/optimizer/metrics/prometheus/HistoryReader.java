@@ -40,20 +40,13 @@ final class HistoryReader {
         .run(
             (client, dialect) ->
                 ConventionFinder.within(client, series, target, grid)
-                    .flatMap(
-                        found ->
-                            read(
-                                client,
-                                new WindowReader.Load(target, found, spans),
-                                grid,
-                                dialect)))
+                    .flatMap(found -> read(client, new Load(target, found, spans), grid, dialect)))
         .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
         .onFailure()
         .invoke(this::warn);
   }
 
-  private static Uni<double[]> read(
-      QueryApi client, WindowReader.Load asked, TimeGrid grid, Dialect dialect) {
+  private static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {
     RateSpans spans = asked.spans();
     int span = Math.max(grid.stepSeconds(), spans.seconds());
     int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());

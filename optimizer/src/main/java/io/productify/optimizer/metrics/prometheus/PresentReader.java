@@ -4,7 +4,6 @@ import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.ScalingTarget;
-import io.productify.optimizer.metrics.prometheus.WindowReader.Load;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;

@@ -66,7 +66,13 @@ public record PrometheusAnswer(
 
   /** Returns the series that answer one of several joined queries. */
   List<SampleSeries> series(String query) {
-    return series.stream().filter(one -> one.label(PromQl.SERIES).equals(query)).toList();
+    List<SampleSeries> found = new ArrayList<>();
+    for (SampleSeries one : series) {
+      if (one.label(PromQl.SERIES).equals(query)) {
+        found.add(one);
+      }
+    }
+    return found;
   }
 
   /** Returns the finite values of some series. */

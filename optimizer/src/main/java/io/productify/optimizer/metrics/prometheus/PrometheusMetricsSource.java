@@ -14,7 +14,6 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.NamedLoad;
-import io.productify.optimizer.metrics.prometheus.WindowReader.Load;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
@@ -54,6 +53,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final PresentReader presents;
   private final HistoryReader histories;
   private final DoubleScrapes doubleScrapes;
+  private final Map<ScalingTarget, Load> loads;
 
   /** Applications whose errors the store cannot select, until their next history is read. */
   private final Map<String, Boolean> withoutErrors;
@@ -90,6 +90,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.histories = new HistoryReader(background, settings.series());
     this.withoutErrors =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+    this.loads =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
     this.doubleScrapes = new DoubleScrapes(client, settings, connector.scheduler());
   }
 
@@ -114,7 +116,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     ScalingTarget target = query.target();
     return conventions
         .current(client, target, query.now())
-        .map(series -> new Load(target, series, intervals.spans(target.app())))
+        .map(series -> load(target, series))
         .flatMap(
             load ->
                 fleet
@@ -122,6 +124,14 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
                     .flatMap(batched -> reading(query, load, batched)))
         .onFailure()
         .transform(PrometheusClient::joined);
+  }
+
+  private Load load(ScalingTarget target, SeriesSettings series) {
+    RateSpans spans = intervals.spans(target.app());
+    Load known = loads.get(target);
+    Load load = known == null ? new Load(target, series, spans) : known.with(series, spans);
+    loads.put(target, load);
+    return load;
   }
 
   /** Window and outcomes are read again if the scrape interval is not the assumed one. */
@@ -136,8 +146,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .collectFailures()
         .withUni(
             (scraped, present) -> {
-              Load load =
-                  new Load(assumed.target(), assumed.series(), intervals.spans(assumed.app()));
+              Load load = assumed.with(assumed.series(), intervals.spans(assumed.app()));
               return Uni.combine()
                   .all()
                   .unis(
@@ -156,14 +165,15 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
       MetricsQuery query, ScrapedLoad scraped, PresentReader.Present present, Load read) {
     ScalingTarget target = query.target();
     ReplicaSizes sizes = present.sizes();
-    LoadQueries load = LoadQueries.of(settings.series(), target, client.dialect());
+    LoadQueries load = read.queries(client.dialect());
     MetricsWindow window = scraped.window();
     Optional<Search> search = Optional.empty();
     if (window.median(Series.REQUEST_RATE, 1).isEmpty()) {
+      LoadQueries all = LoadQueries.of(settings.series(), target, client.dialect());
       search =
           Optional.of(
               new Search(
-                  load.counterNames(), present.countersJump() ? JUMPING_REMEDY : load.remedy()));
+                  all.counterNames(), present.countersJump() ? JUMPING_REMEDY : all.remedy()));
       intervals.doubt(target.app());
       conventions.doubt(target.app());
     }
@@ -182,7 +192,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
             ? Optional.of(signals.reading(target, present.answer(), query.now()))
             : Optional.empty(),
         outcomes.flatMap(queries -> queries.read(present.answer())),
-        read.queries(client.dialect()).blindSpots());
+        load.blindSpots());
   }
 
   @Override

@@ -102,8 +102,7 @@ public final class PrometheusSignals
                         client,
                         List.of("the signals"),
                         dialect -> {
-                          WindowReader.Load load =
-                              new WindowReader.Load(target, series, intervals.spans(target.app()));
+                          Load load = new Load(target, series, intervals.spans(target.app()));
                           Map<String, String> queries = signals.queries(load, dialect, warmUp);
                           ScrapeIntervals.query(load.queries(dialect))
                               .filter(query -> due)

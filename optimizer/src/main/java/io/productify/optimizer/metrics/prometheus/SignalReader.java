@@ -44,7 +44,7 @@ final class SignalReader {
   }
 
   /** Returns the queries by their names. */
-  Map<String, String> queries(WindowReader.Load load, Dialect dialect, Duration warmUp) {
+  Map<String, String> queries(Load load, Dialect dialect, Duration warmUp) {
     ScalingTarget target = load.target();
     SignalQueries written = new SignalQueries(prometheus, load.series(), settings, dialect);
     Map<String, String> queries = new LinkedHashMap<>();

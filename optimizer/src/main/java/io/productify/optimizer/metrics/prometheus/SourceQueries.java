@@ -22,13 +22,42 @@ import java.util.stream.Stream;
  * name labels with {@code or}. A sum has no labels, so at each moment the first one with data wins:
  * no request counts twice, and the history goes on when a program changes its names.
  */
-record SourceQueries(
-    SeriesSettings settings, LoadSource source, ScalingTarget target, Dialect dialect)
-    implements LoadQueries {
+final class SourceQueries implements LoadQueries {
+
+  private final SeriesSettings settings;
+  private final LoadSource source;
+  private final ScalingTarget target;
+  private final Dialect dialect;
+  private final List<SourceSeries> candidates;
+
+  SourceQueries(SeriesSettings settings, LoadSource source, ScalingTarget target, Dialect dialect) {
+    this.settings = settings;
+    this.source = source;
+    this.target = target;
+    this.dialect = dialect;
+    this.candidates = source.conventions().stream().flatMap(this::series).toList();
+  }
+
+  SeriesSettings settings() {
+    return settings;
+  }
+
+  LoadSource source() {
+    return source;
+  }
+
+  ScalingTarget target() {
+    return target;
+  }
+
+  @Override
+  public Dialect dialect() {
+    return dialect;
+  }
 
   /** Returns the series of each convention and name label, in the order in which they are tried. */
   List<SourceSeries> candidates() {
-    return source.conventions().stream().flatMap(this::series).toList();
+    return candidates;
   }
 
   /** Returns the series of the application under each name label of a convention. */

@@ -1,7 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
-import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.smallrye.mutiny.Uni;
@@ -35,17 +34,6 @@ final class WindowReader {
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
   private final Set<String> filling = ConcurrentHashMap.newKeySet();
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
-
-  /** The load of an application, and the ranges of its rates. */
-  record Load(ScalingTarget target, SeriesSettings series, RateSpans spans) {
-    LoadQueries queries(Dialect dialect) {
-      return LoadQueries.of(series, target, dialect);
-    }
-
-    String app() {
-      return target.app();
-    }
-  }
 
   WindowReader(
       QueryApi client,
