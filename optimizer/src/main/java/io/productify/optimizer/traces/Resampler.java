@@ -35,50 +35,12 @@ final class Resampler {
     }
     this.samples = samples;
     this.options = options;
-    this.series = series(samples);
-    series.replaceAll((name, indexes) -> withoutRepeats(samples, indexes));
+    this.series = new RepeatedTimes(samples, options).series();
     this.spacing = Spacing.of(samples, longest(series));
   }
 
-  private static int[] longest(Map<String, int[]> series) {
+  static int[] longest(Map<String, int[]> series) {
     return series.values().stream().max(Comparator.comparingInt(all -> all.length)).orElseThrow();
-  }
-
-  /** Labels name series if rows share a time or take turns. Otherwise they are remarks. */
-  private static Map<String, int[]> series(Samples samples) {
-    Map<String, int[]> columns = samples.groupedBy(Samples.Name::column);
-    if (samples.chosen().size() == columns.size()) {
-      return columns;
-    }
-    Map<String, int[]> labelled = samples.groupedBy(Samples.Name::text);
-    Spacing together = Spacing.of(samples, longest(columns));
-    Spacing apart = Spacing.of(samples, longest(labelled));
-    boolean takeTurns =
-        apart.regularShare() > THROUGHOUT && apart.median() > 1.1 * together.median();
-    return together.hasRepeats() || takeTurns ? labelled : columns;
-  }
-
-  private static int[] withoutRepeats(Samples samples, int[] indexes) {
-    int kept = 1;
-    for (int i = 1; i < indexes.length; i++) {
-      int before = indexes[kept - 1];
-      int index = indexes[i];
-      if (samples.second(index) != samples.second(before)) {
-        indexes[kept++] = index;
-        continue;
-      }
-      String repeat =
-          "%s has the time of %s".formatted(samples.place(index), samples.place(before));
-      if (Double.compare(samples.value(index), samples.value(before)) != 0) {
-        throw new Mistake(
-            "%s, and another value. If the clocks were set back, give --zone; if these are several series, add a column that names them; if a spreadsheet has rounded the times, export them again",
-            repeat);
-      }
-      if (samples.warnings().stream().noneMatch(text -> text.endsWith("count once"))) {
-        samples.warnings().add(repeat + ", and its value; such rows count once");
-      }
-    }
-    return kept == indexes.length ? indexes : Arrays.copyOf(indexes, kept);
   }
 
   TraceFile.Reading reading() {

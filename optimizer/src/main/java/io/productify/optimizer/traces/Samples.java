@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
 
 /** The values of a file in its order, each with its time, its series and its place in the file. */
@@ -107,6 +108,22 @@ final class Samples {
     this.times = ofTimes;
     this.wanted = series;
     this.fromCloudWatch = cloudWatch;
+  }
+
+  /**
+   * Changes all times.
+   *
+   * @param change gets a time, and the changed one before it in its series
+   * @param ofTimes describes the new times
+   */
+  void retime(DoubleBinaryOperator change, String ofTimes) {
+    double[] last = new double[names.size()];
+    Arrays.fill(last, Double.NaN);
+    for (int i = 0; i < size; i++) {
+      seconds[i] = change.applyAsDouble(seconds[i], last[series[i]]);
+      last[series[i]] = seconds[i];
+    }
+    times = ofTimes;
   }
 
   /** Returns the chosen series: those with a wanted name or label, else those that contain it. */

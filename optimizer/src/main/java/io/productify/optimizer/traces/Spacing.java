@@ -8,16 +8,15 @@ import java.util.stream.IntStream;
  *
  * @param median seconds; the higher one of two
  * @param regularShare share of the distances that are near it
- * @param hasRepeats whether a time is there twice
  */
-record Spacing(double median, double regularShare, boolean hasRepeats) {
+record Spacing(double median, double regularShare) {
 
   private static final double NEAR = 0.1;
 
   /** Takes the indexes of a series in the order of time. */
   static Spacing of(Samples samples, int[] indexes) {
     if (indexes.length < 2) {
-      return new Spacing(0, 0, false);
+      return new Spacing(0, 0);
     }
     double[] distances =
         IntStream.range(1, indexes.length)
@@ -27,6 +26,6 @@ record Spacing(double median, double regularShare, boolean hasRepeats) {
     double median = distances[distances.length / 2];
     long regular =
         Arrays.stream(distances).filter(each -> Math.abs(each - median) <= NEAR * median).count();
-    return new Spacing(median, (double) regular / distances.length, distances[0] == 0);
+    return new Spacing(median, (double) regular / distances.length);
   }
 }

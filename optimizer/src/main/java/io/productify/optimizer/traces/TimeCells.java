@@ -23,6 +23,9 @@ final class TimeCells {
     DATE
   }
 
+  /** Begins the description of times that were read in the zone of the options. */
+  static final String NO_ZONE = "no zone, taken as ";
+
   private static final String CLOCK =
       "(?<hour>\\d{1,2}):(?<minute>\\d\\d)(?::(?<second>\\d\\d(?:[.,]\\d++)?))? ?(?:(?<half>[ap])\\.?m\\b\\.?)?(?<zone>.*)";
 
@@ -146,9 +149,16 @@ final class TimeCells {
     return half == null ? hour : hour % 12 + (half.equalsIgnoreCase("p") ? 12 : 0);
   }
 
+  /** Returns the time at which the local clocks showed what UTC shows at a second. */
+  double asLocal(double second, double before) {
+    long whole = (long) Math.floor(second);
+    double fraction = second - (double) whole;
+    return fraction
+        + inZone(LocalDateTime.ofEpochSecond(whole, 0, ZoneOffset.UTC), before - fraction);
+  }
+
   private double inZone(LocalDateTime time, double before) {
-    zones =
-        "no zone, taken as " + (zone.normalized().equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
+    zones = NO_ZONE + (zone.normalized().equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
     ZonedDateTime zoned = time.atZone(zone);
     long earlier = zoned.toEpochSecond();
     long later = zoned.withLaterOffsetAtOverlap().toEpochSecond();

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What tools and spreadsheets export. In the texts, {@code ~} ends a line. */
@@ -198,5 +200,63 @@ class ExportsTest {
     Path file = Files.writeString(directory.resolve("large"), "no row\n".repeat(2000));
     assertThatThrownBy(() -> new TraceFile(file, "large", 120_000).read(NONE))
         .hasMessageStartingWith("large: has more than 1000 values, the limit with this heap");
+  }
+
+  @Test
+  void aCopiedRowMakesNoSeriesOfAColumnOfMarks() throws UnreadableTraceException {
+    IntFunction<String> row =
+        i -> "%d,%d,%d".formatted(START + 60L * i, 100 + i % 7, i % 13 == 3 ? 1 : 0);
+
+    Reading reading = read("time,value,incident~" + rows(40, row) + row.apply(20), NONE);
+
+    assertThat(reading.trace().missing()).isZero();
+    assertThat(reading.warnings()).singleElement().asString().contains("count once");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false"})
+  void localTimesThatAreMarkedAsUtcAreReadWithTheirZone(boolean epoch, boolean descending)
+      throws UnreadableTraceException {
+    ZoneId berlin = ZoneId.of("Europe/Berlin");
+    Instant start = Instant.parse("2026-10-24T22:00:00Z");
+    String text =
+        "time,value~"
+            + rows(
+                12,
+                row -> {
+                  int i = descending ? 11 - row : row;
+                  Instant marked =
+                      start
+                          .plusSeconds(1800L * i)
+                          .atZone(berlin)
+                          .toLocalDateTime()
+                          .toInstant(ZoneOffset.UTC);
+                  return (epoch ? "" + marked.getEpochSecond() : marked.toString())
+                      + ","
+                      + (20 - i);
+                });
+    assertThatThrownBy(() -> read(text, NONE)).hasMessageContaining("give --zone");
+    assertThatThrownBy(
+            () -> read(text, options(List.of(), ZoneId.of("Asia/Tokyo"), Optional.empty())))
+        .hasMessageContaining("Asia/Tokyo does not explain");
+
+    Reading reading = read(text, options(List.of(), berlin, Optional.empty()));
+
+    assertThat(reading.trace().grid()).isEqualTo(new TimeGrid(start.getEpochSecond(), 1800, 12));
+    assertThat(reading.trace().requestsPerSecond())
+        .containsExactly(20, 19, 18, 17, 16, 15, 14, 13, 12, 11, 10, 9);
+    assertThat(reading.warnings())
+        .anyMatch(warning -> warning.contains("local times in Europe/Berlin"));
+  }
+
+  @Test
+  void aZoneMovesNoTrueUtcAndIsNotIgnoredInSilence() throws UnreadableTraceException {
+    Reading reading =
+        read(
+            "time,value~" + rows(9, i -> Instant.ofEpochSecond(START + 60L * i) + "," + (9 - i)),
+            options(List.of(), ZoneId.of("Europe/Berlin"), Optional.empty()));
+
+    assertThat(reading.trace().grid().startEpochSecond()).isEqualTo(START);
+    assertThat(reading.warnings()).anyMatch(warning -> warning.contains("--zone is not used"));
   }
 }
