@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the applications that are read together, and keeps their results for one step.
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  * application that has gone is soon left out.
  *
  * <p>After a failure the members of a batch are read in batches of half its size, which isolates
- * the cause. Each step without one doubles the size again. Bounded and thread-safe.
+ * the cause. Each step without one doubles the size again; after a refusal only much later. Bounded
+ * and thread-safe.
  *
  * @param <Q> the question of an application
  * @param <R> its result
@@ -28,6 +30,11 @@ final class Batches<Q, R> {
 
   /** Larger batches save the store little more, and keep their first request waiting. */
   static final int MAX_SIZE = 64;
+
+  /**
+   * A store that refuses a size will do so again, so that is tried after an hour of usual steps.
+   */
+  private static final int READS_AFTER_REFUSAL = 240;
 
   private final Reader<Q, R> reader;
   private final Map<String, Member> members;
@@ -41,6 +48,9 @@ final class Batches<Q, R> {
     /** Tells whether another question of that kind is worth asking now, with the first. */
     boolean joins(Q first, Q other);
 
+    /** Tells whether a failure is about the batch, and not an outage. */
+    boolean isRefusal(Throwable failure);
+
     /** Returns a result for each question; empty for one that must be asked alone. */
     CompletionStage<List<Optional<R>>> read(List<Q> batch);
   }
@@ -51,6 +61,7 @@ final class Batches<Q, R> {
   private final class Member {
     private Q question;
     private Cohort cohort;
+    private int readsUntilGrowth;
     private long resultStep = Long.MIN_VALUE;
     private CompletableFuture<Optional<R>> result = alone();
 
@@ -110,20 +121,16 @@ final class Batches<Q, R> {
    * @param start completes outside the lock
    */
   private void begin(List<Member> batch, long step, CompletableFuture<Boolean> start) {
-    int doubled = Math.min(MAX_SIZE, 2 * batch.get(0).cohort.maxSize());
+
     if (batch.size() == 1) {
-      resize(batch, doubled);
+      resize(batch, null);
       return;
     }
     List<Q> questions = batch.stream().map(member -> member.question).toList();
     CompletableFuture<List<Optional<R>>> results =
         start
             .thenCompose(now -> reader.read(questions))
-            .whenComplete(
-                (all, failure) ->
-                    resize(
-                        batch,
-                        failure == null ? doubled : Integer.highestOneBit(batch.size() - 1)));
+            .whenComplete((all, failure) -> resize(batch, failure));
     for (int i = 0; i < batch.size(); i++) {
       int index = i;
       batch.get(i).resultStep = step;
@@ -132,8 +139,17 @@ final class Batches<Q, R> {
     }
   }
 
-  private synchronized void resize(List<Member> batch, int maxSize) {
+  private synchronized void resize(List<Member> batch, @Nullable Throwable failure) {
     for (Member member : batch) {
+      member.readsUntilGrowth =
+          failure != null && reader.isRefusal(failure)
+              ? READS_AFTER_REFUSAL
+              : Math.max(0, member.readsUntilGrowth - 1);
+      int maxSize =
+          failure != null
+              ? Integer.highestOneBit(batch.size() - 1)
+              : Math.min(
+                  MAX_SIZE, member.cohort.maxSize() * (member.readsUntilGrowth == 0 ? 2 : 1));
       if (member.cohort.maxSize() != maxSize && leave(member)) {
         move(member, new Cohort(member.cohort.kind(), member.cohort.step(), maxSize));
       }

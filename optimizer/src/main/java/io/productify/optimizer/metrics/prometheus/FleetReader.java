@@ -150,6 +150,8 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                                 tail, seconds, all.stream().map(one -> one.get(member)).toList()))
                     .toList())
         .onFailure()
+        .transform(PrometheusClient::joined)
+        .onFailure()
         .invoke(this::warn)
         .subscribeAsCompletionStage();
   }
@@ -197,8 +199,13 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                         answers.stream().skip(1).map(Optional::orElseThrow).toList())));
   }
 
+  @Override
+  public boolean isRefusal(Throwable failure) {
+    return PrometheusClient.isRefusal(failure);
+  }
+
   private void warn(Throwable failure) {
-    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
+    String why = String.valueOf(failure.getMessage());
     log.warn(
         "batch " + why,
         "A query for several applications failed, so they are read alone and then in smaller batches: "

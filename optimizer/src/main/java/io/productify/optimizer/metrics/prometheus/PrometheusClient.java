@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,9 @@ final class PrometheusClient implements QueryApi {
       "status 400, the query or a regular expression in it is invalid there";
 
   private static final String NOT_EVALUATED = "status 422, the query is invalid there or too large";
+
+  private static final Pattern REFUSAL =
+      Pattern.compile(": (status (400|405|413|414|422)|the answer is too large)");
 
   /** No count changes during a pause, so a longer one is cut short. */
   private static final int LONGEST_PAUSE_SECONDS = 60;
@@ -254,6 +258,13 @@ final class PrometheusClient implements QueryApi {
   static boolean isTooMuch(Throwable failure) {
     return String.valueOf(failure.getMessage()).endsWith(NOT_EVALUATED)
         || failure.getCause() instanceof BoundedBody.TooLargeException;
+  }
+
+  /**
+   * Tells whether the store or a proxy has turned down a query, as for its length or its method.
+   */
+  static boolean isRefusal(Throwable failure) {
+    return REFUSAL.matcher(String.valueOf(failure.getMessage())).find();
   }
 
   /** Returns the failure of an answer that cannot be used. */

@@ -19,6 +19,13 @@ class BatchesTest implements Batches.Reader<String, String> {
   private final Set<String> failing = new HashSet<>();
   private final Batches<String, String> batches = new Batches<>(200, this);
 
+  private int refusedFrom = Integer.MAX_VALUE;
+
+  @Override
+  public boolean isRefusal(Throwable failure) {
+    return failing.isEmpty();
+  }
+
   @Override
   public Object kind(String question) {
     return question.charAt(0);
@@ -32,7 +39,7 @@ class BatchesTest implements Batches.Reader<String, String> {
   @Override
   public CompletionStage<List<Optional<String>>> read(List<String> batch) {
     reads.add(batch);
-    return Collections.disjoint(batch, failing)
+    return Collections.disjoint(batch, failing) && batch.size() < refusedFrom
         ? CompletableFuture.completedStage(batch.stream().map(Optional::of).toList())
         : CompletableFuture.failedStage(new IllegalStateException("too large"));
   }
@@ -107,5 +114,14 @@ class BatchesTest implements Batches.Reader<String, String> {
     ask(2, List.of("a10"));
 
     assertThat(reads.get(0)).doesNotContainAnyElementsOf(fleet(10));
+  }
+
+  @Test
+  void aSizeThatTheStoreRefusesIsTriedAgainOnlyAfterAnHour() {
+    refusedFrom = 40;
+    ask(0, fleet(64));
+
+    assertThat(IntStream.rangeClosed(1, 300).filter(step -> !ask(step, fleet(64)).isEmpty()))
+        .containsExactly(1, 242);
   }
 }
