@@ -162,7 +162,7 @@
           </systemPropertyVariables>
           <environmentVariables>
             <!-- The tests start dozens of optimizers, none of which runs for long. -->
-            <OPTIMIZER_JAVA_OPTS>${test.jvm}</OPTIMIZER_JAVA_OPTS>
+            <OPTIMIZER_JAVA_OPTS>-Xms128m ${test.jvm}</OPTIMIZER_JAVA_OPTS>
             <!-- A missed deadline changes the answer, so none is in reach here. They are tested in virtual time. -->
             <OPTIMIZER_TIMEOUT>5m</OPTIMIZER_TIMEOUT>
             <OPTIMIZER_BACKGROUND_FITS>false</OPTIMIZER_BACKGROUND_FITS>

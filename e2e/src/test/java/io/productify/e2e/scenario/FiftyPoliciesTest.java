@@ -11,12 +11,14 @@ import io.productify.e2e.process.ProcessStatus;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fifty policies, each evaluated every second, one of them with an optimizer that hangs. The test
  * waits for 10 evaluations of each, or for {@code productify.evaluations}: 120 are two minutes.
  */
+@Tag("nightly")
 class FiftyPoliciesTest {
 
   private static final int EVALUATIONS = Integer.getInteger("productify.evaluations", 10);

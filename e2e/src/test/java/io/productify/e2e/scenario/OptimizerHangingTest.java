@@ -7,12 +7,14 @@ import io.productify.e2e.parts.AutoscalerAgent;
 import io.productify.e2e.parts.EvaluationLine;
 import io.productify.e2e.process.Await;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One policy has an optimizer that accepts connections and does not answer; another has a working
  * one.
  */
+@Tag("nightly")
 class OptimizerHangingTest {
 
   @Test
