@@ -109,7 +109,7 @@ final class ConventionFinder {
     return known == null ? settings.series() : known.series();
   }
 
-  /** Has the next reading search again, because an application has no rate. */
+  /** Has the next reading search again, because an application lacks its rate or a part of it. */
   void doubt(String app) {
     found.computeIfPresent(app, (key, old) -> new Found(old.series(), 0));
   }

@@ -116,8 +116,21 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     return windows.toRead(member.load(), first.window());
   }
 
+  /** A store that names a part of PromQL which it lacks has not refused the batch. */
   @Override
   public CompletionStage<List<Optional<Result>>> read(List<Question> batch) {
+    Dialect assumed = client.dialect();
+    return ask(batch)
+        .onFailure(any -> !client.dialect().equals(assumed))
+        .recoverWithUni(() -> ask(batch))
+        .onFailure()
+        .transform(PrometheusClient::joined)
+        .onFailure()
+        .invoke(this::warn)
+        .subscribeAsCompletionStage();
+  }
+
+  private Uni<List<Optional<Result>>> ask(List<Question> batch) {
     Question first = batch.get(0);
     LoadQueries load = first.load().queries(client.dialect());
     int points = first.window().length();
@@ -148,12 +161,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                         member ->
                             result(
                                 tail, seconds, all.stream().map(one -> one.get(member)).toList()))
-                    .toList())
-        .onFailure()
-        .transform(PrometheusClient::joined)
-        .onFailure()
-        .invoke(this::warn)
-        .subscribeAsCompletionStage();
+                    .toList());
   }
 
   /** Callers name an application by other labels, so each has a query of its own. */

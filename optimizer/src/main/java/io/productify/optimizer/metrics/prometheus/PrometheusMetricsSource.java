@@ -129,7 +129,10 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private Load load(ScalingTarget target, SeriesSettings series) {
     RateSpans spans = intervals.spans(target.app());
     Load known = loads.get(target);
-    Load load = known == null ? new Load(target, series, spans) : known.with(series, spans);
+    Load load =
+        known == null || known.target().refusalsApart() != target.refusalsApart()
+            ? new Load(target, series, spans)
+            : known.with(series, spans);
     loads.put(target, load);
     return load;
   }
@@ -175,6 +178,10 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
               new Search(
                   all.counterNames(), present.countersJump() ? JUMPING_REMEDY : all.remedy()));
       intervals.doubt(target.app());
+      conventions.doubt(target.app());
+    }
+    if (!load.isCountedByProxy() && scraped.hasLostReporters()) {
+      // Their successors may have another kind of histogram.
       conventions.doubt(target.app());
     }
     Optional<OutcomeQueries> outcomes = presents.outcomes(query, read, client.dialect());

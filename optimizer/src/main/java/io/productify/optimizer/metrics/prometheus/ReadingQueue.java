@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +26,7 @@ final class ReadingQueue {
   private final Scheduler scheduler;
   private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
   private final int restPerWork;
+  private final AtomicInteger freed = new AtomicInteger();
   private int running;
 
   /**
@@ -87,8 +89,20 @@ final class ReadingQueue {
     return permit;
   }
 
-  /** Gives the permit of a reading that has ended to the oldest one that still waits. */
+  /**
+   * A reading may end as it starts. A loop then passes its permit on, where recursion would
+   * overflow the stack.
+   */
   private void startNext() {
+    if (freed.getAndIncrement() == 0) {
+      do {
+        passPermit();
+      } while (freed.decrementAndGet() > 0);
+    }
+  }
+
+  /** Gives the permit of a reading that has ended to the oldest one that still waits. */
+  private void passPermit() {
     CompletableFuture<Void> first;
     do {
       synchronized (this) {

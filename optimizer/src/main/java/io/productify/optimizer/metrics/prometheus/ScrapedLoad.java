@@ -23,6 +23,9 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
   private static final String CEILING = "ceiling";
   private static final String REPORTERS = "reporters";
 
+  /** The usual longest time between two plans. */
+  private static final int RECENT_POINTS = 4;
+
   /** Returns the queries that go with the request rate, by their names. */
   static Map<String, String> queries(LoadQueries load, RateSpans spans) {
     Dialect dialect = load.dialect();
@@ -96,6 +99,13 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
               return new ScrapedLoad(window.with(Series.RESPONSE_TIME, seconds), reporters);
             })
         .orElse(this);
+  }
+
+  /** Tells whether the newest point has fewer reporters than one shortly before it. */
+  boolean hasLostReporters() {
+    int last = reporters.length - 1;
+    return Arrays.stream(reporters, Math.max(0, last - RECENT_POINTS), last)
+        .anyMatch(count -> count > reporters[last]);
   }
 
   TimeGrid grid() {

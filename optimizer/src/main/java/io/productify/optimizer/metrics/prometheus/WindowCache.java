@@ -22,6 +22,9 @@ final class WindowCache {
   /** A gap may be filled later, as when remote write catches up. */
   private static final int GAP_REFRESH_SECONDS = 600;
 
+  /** A smaller change of a past rate changes no plan. */
+  private static final double REVISION = 0.01;
+
   /** A prime that scatters the hash codes of similar names. */
   private static final long SCATTER = 7919;
 
@@ -32,7 +35,11 @@ final class WindowCache {
   private final Map<String, Remembered> windows;
   private long newestEpochSecond = Long.MIN_VALUE;
 
-  private record Remembered(PackedWindow window, long wholeReadEpochSecond) {}
+  /**
+   * @param revised whether a rate has changed at the oldest point that was read again, so that
+   *     older ones may have too
+   */
+  private record Remembered(PackedWindow window, long wholeReadEpochSecond, boolean revised) {}
 
   WindowCache(int fullRefreshSeconds, int capacity) {
     this.windows = BoundedMap.leastRecentlyUsed(capacity);
@@ -47,9 +54,9 @@ final class WindowCache {
     return newestEpochSecond > whole.endEpochSecond() + whole.stepSeconds() + OUT_OF_ORDER_SECONDS;
   }
 
-  private void remember(String app, ScrapedLoad load, long wholeReadEpochSecond) {
+  private void remember(String app, ScrapedLoad load, long wholeReadEpochSecond, boolean revised) {
     PackedWindow packed = new PackedWindow(load);
-    windows.put(app, new Remembered(packed, wholeReadEpochSecond));
+    windows.put(app, new Remembered(packed, wholeReadEpochSecond, revised));
     packed
         .newestRate()
         .ifPresent(newest -> newestEpochSecond = Math.max(newestEpochSecond, newest));
@@ -86,23 +93,24 @@ final class WindowCache {
     TimeGrid grid = known.window().grid();
     return grid.stepSeconds() == whole.stepSeconds()
         && grid.endEpochSecond() <= whole.endEpochSecond()
-        && whole.endEpochSecond() - known.wholeReadEpochSecond()
-            < refreshSeconds(app, known.window());
+        && whole.endEpochSecond() - known.wholeReadEpochSecond() < refreshSeconds(app, known);
   }
 
   /**
    * Returns the age at which a window is read whole again: half to all of the configured one.
    * Applications that began together would otherwise be read together, again and again.
    */
-  private int refreshSeconds(String app, PackedWindow window) {
+  private int refreshSeconds(String app, Remembered known) {
     int max =
-        window.hasGaps() ? Math.min(GAP_REFRESH_SECONDS, fullRefreshSeconds) : fullRefreshSeconds;
+        known.revised() || known.window().hasGaps()
+            ? Math.min(GAP_REFRESH_SECONDS, fullRefreshSeconds)
+            : fullRefreshSeconds;
     return max - Math.floorMod(app.hashCode() * SCATTER, max / 2 + 1);
   }
 
   /** Remembers a window that was read as a whole. */
   synchronized void keep(String app, ScrapedLoad load) {
-    remember(app, load, load.grid().endEpochSecond());
+    remember(app, load, load.grid().endEpochSecond(), false);
   }
 
   /** Remembers the newest part of a window that is read in parts, and returns all that is known. */
@@ -122,7 +130,10 @@ final class WindowCache {
         && part.grid().endEpochSecond() <= known.window().grid().endEpochSecond()) {
       PackedWindow window = known.window();
       remember(
-          app, window.with(part, window.grid(), window.quality()), known.wholeReadEpochSecond());
+          app,
+          window.with(part, window.grid(), window.quality()),
+          known.wholeReadEpochSecond(),
+          known.revised());
     }
   }
 
@@ -141,8 +152,19 @@ final class WindowCache {
       return Optional.empty();
     }
     ScrapedLoad joined = known.window().with(tail, whole, fresh.quality());
-    remember(app, joined, known.wholeReadEpochSecond());
+    remember(
+        app,
+        joined,
+        known.wholeReadEpochSecond(),
+        known.revised() || revises(known.window(), fresh));
     return Optional.of(joined);
+  }
+
+  private static boolean revises(PackedWindow known, MetricsWindow tail) {
+    double before = known.rateBefore(tail.grid().epochSecondAt(1));
+    return tail.column(Series.REQUEST_RATE)
+        .filter(rates -> Math.abs(rates[0] - before) > REVISION * before)
+        .isPresent();
   }
 
   private static boolean recovers(PackedWindow known, MetricsWindow tail) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ReadingQueueTest {
@@ -76,5 +77,19 @@ class ReadingQueueTest {
     time.advanceTo(Instant.ofEpochSecond(60));
 
     assertThat(ends).hasSize(19).startsWith(1L, 5L, 9L, 10L, 11L);
+  }
+
+  @Test
+  void thousandsOfReadingsThatEndAsTheyStartAllRunInOrder() {
+    ReadingQueue queue = new ReadingQueue(1, 1, new VirtualScheduler(Instant.EPOCH));
+    CompletableFuture<Integer> first = new CompletableFuture<>();
+    List<Integer> ended = new ArrayList<>();
+    queue.run(() -> Uni.createFrom().completionStage(first)).subscribe().with(any -> {});
+    IntStream.range(0, 5000)
+        .forEach(i -> queue.run(() -> Uni.createFrom().item(i)).subscribe().with(ended::add));
+
+    first.complete(0);
+
+    assertThat(ended).hasSize(5000).isSorted();
   }
 }

@@ -383,4 +383,22 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
           .isCloseTo(200, within(1e-3));
     }
   }
+
+  @Test
+  void aPolicyThatStopsJudgingRefusalsGetsThemAsLoad() {
+    try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {
+      assertThat(
+              Stream.of(target("traefik:all"), target("traefik:all", "", ""))
+                  .map(
+                      target ->
+                          source
+                              .read(new MetricsQuery(target, 2, NOW))
+                              .toCompletableFuture()
+                              .join())
+                  .map(
+                      reading ->
+                          Math.round(reading.window().level(Series.REQUEST_RATE).orElseThrow())))
+          .containsExactly(100L, 130L);
+    }
+  }
 }

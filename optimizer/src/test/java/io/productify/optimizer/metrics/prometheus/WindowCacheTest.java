@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WindowCacheTest {
 
@@ -229,5 +231,17 @@ class WindowCacheTest {
 
     assertThat(cache.toRead("whole", next, 0).length()).isEqualTo(2);
     assertThat(cache.toRead("gap", next, 0)).isEqualTo(next);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 2", "8, 4"})
+  void soIsOneWhoseOverlapShowsThatOlderSamplesHaveCome(double again, int points) {
+    WindowCache cache = new WindowCache(14_400, 1);
+    TimeGrid whole = new TimeGrid(0, 600, 4);
+    cache.keep("shop", new ScrapedLoad(window(whole, 1, 2, 3, 4), new int[] {1, 1, 1, 1}));
+
+    cache.join("shop", new ScrapedLoad(window(whole.part(3, 4), again), new int[] {1}), whole);
+
+    assertThat(cache.toRead("shop", new TimeGrid(600, 600, 4), 0).length()).isEqualTo(points);
   }
 }
