@@ -7,6 +7,7 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -52,6 +53,15 @@ public final class HistoryMemory {
             now,
             old -> read(target, settings.gridEndingAt(now), old.orElse(LoadHistory.NONE)))
         .thenApply(known -> known.orElse(LoadHistory.NONE));
+  }
+
+  /**
+   * Returns why no count may fall: the first read is under way, so a daily rise would not be
+   * foreseen.
+   */
+  public Optional<String> doubt(ScalingTarget target) {
+    return Optional.of("the history is not read yet")
+        .filter(why -> histories.awaitsFirstRead(target.app()));
   }
 
   private CompletionStage<LoadHistory> read(ScalingTarget target, TimeGrid whole, LoadHistory old) {

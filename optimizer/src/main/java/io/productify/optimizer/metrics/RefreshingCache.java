@@ -97,6 +97,12 @@ public final class RefreshingCache<K, V> {
     return answer;
   }
 
+  /** Tells whether the first read of a key has begun, and has neither succeeded nor failed. */
+  public synchronized boolean awaitsFirstRead(K key) {
+    Entry<V> entry = entries.get(key);
+    return entry != null && !entry.answered;
+  }
+
   private boolean refreshes(Entry<V> entry, Instant now) {
     long second = now.getEpochSecond();
     // A last read in the future means that the clock was set back: read again.

@@ -275,7 +275,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .findFirst()
             .map(series -> "the series %s is negative".formatted(series.metrics().get(0).key()))
             .or(() -> read.reading().sizeDoubt().filter(why -> sized))
-            .or(objectives::doubt);
+            .or(objectives::doubt)
+            .or(() -> sources.histories().doubt(context.target()));
     return new LoadReading(
         new CollectedLoad(
             new MeasuredLoad(

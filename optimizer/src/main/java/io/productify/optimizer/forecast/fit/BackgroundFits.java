@@ -20,6 +20,9 @@ import java.util.concurrent.Executor;
  */
 final class BackgroundFits {
 
+  /** An older fit may be that of another time of day. */
+  private static final int MAX_AGE_SECONDS = 3600;
+
   private enum Urgency {
     NO_FIT,
     CHANGED,
@@ -41,6 +44,9 @@ final class BackgroundFits {
   private final Map<ScalingTarget, Waiting> waiting = new HashMap<>();
   private final Map<ScalingTarget, Boolean> failed;
 
+  /** The end of the last window that got no fit, epoch seconds. */
+  private final Map<ScalingTarget, Long> unserved;
+
   /**
    * @param thread runs the fits, and rejects none
    */
@@ -48,6 +54,7 @@ final class BackgroundFits {
     this.cache = cache;
     this.thread = thread;
     this.listener = listener;
+    this.unserved = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(cache.capacity()));
     this.failed = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(cache.capacity()));
   }
 
@@ -57,7 +64,8 @@ final class BackgroundFits {
    * drop the fit before its use, the plan waits for it.
    */
   Optional<CachedFit> fitFor(ForecastTask task) {
-    Optional<CachedFit> usable = cache.kept(task.target()).filter(fit -> fit.serves(task));
+    Optional<CachedFit> usable =
+        cache.kept(task.target()).filter(fit -> fit.serves(task) && isCurrent(fit, task));
     if (failed.containsKey(task.target()) || (usable.isEmpty() && cache.isFull())) {
       CachedFit fit = cache.fitFor(task);
       failed.remove(task.target());
@@ -73,7 +81,22 @@ final class BackgroundFits {
             : reason.get() == RefitReason.AGE ? Urgency.OLD : Urgency.CHANGED)) {
       thread.execute(this::fitNext);
     }
+    if (usable.isEmpty()) {
+      unserved.put(task.target(), task.load().grid().endEpochSecond());
+    } else {
+      unserved.remove(task.target());
+    }
     return usable;
+  }
+
+  /**
+   * The fit that the last plan lacked serves the next one at any age; else a caller that seldom
+   * asks would never have one.
+   */
+  private boolean isCurrent(CachedFit fit, ForecastTask task) {
+    long end = fit.window().endEpochSecond();
+    return Math.abs(task.load().grid().endEpochSecond() - end) <= MAX_AGE_SECONDS
+        || Long.valueOf(end).equals(unserved.get(task.target()));
   }
 
   /** Keeps the newest task of an application, and returns false if it was waiting already. */

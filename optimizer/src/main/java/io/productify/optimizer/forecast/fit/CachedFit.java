@@ -1,7 +1,9 @@
 package io.productify.optimizer.forecast.fit;
 
 import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.ensemble.FittedEnsemble;
 import io.productify.optimizer.metrics.ScalingTarget;
 import java.util.Optional;
@@ -78,7 +80,15 @@ public record CachedFit(
   /** Tells whether it can forecast for a task, though a new fit may do so better. */
   boolean serves(ForecastTask task) {
     return task.load().grid().stepSeconds() == window.stepSeconds()
-        && task.wanted().horizonSteps() <= fitted.reachSteps();
+        && task.wanted().horizonSteps() <= fitted.reachSteps()
+        && !lacksHistoryOf(task);
+  }
+
+  /** Tells whether it was made before the days of a task's history had been read. */
+  boolean lacksHistoryOf(ForecastTask task) {
+    LoadHistory history = task.past().history();
+    return fitted.history().isEmpty()
+        && (long) history.length() * history.stepSeconds() >= LocalCalendar.DAY_SECONDS;
   }
 
   /** Returns why the fit cannot be used for a window; empty if it can. */

@@ -129,7 +129,10 @@ public final class FitCache {
       if (before.isEmpty()) {
         return Optional.of(RefitReason.FIRST);
       }
-      Optional<RefitReason> reason = before.get().reasonToRefit(task.load());
+      Optional<RefitReason> reason =
+          before.get().lacksHistoryOf(task)
+              ? Optional.of(RefitReason.GROWTH)
+              : before.get().reasonToRefit(task.load());
       boolean another = reason.isPresent() && reason.get() != RefitReason.AGE;
       if (drifted && !another) {
         return Optional.of(RefitReason.DRIFT);

@@ -8,7 +8,7 @@ public enum RefitReason {
   FIRST,
   /** The fit was too old. */
   AGE,
-  /** The window has many more samples than at the last fit. */
+  /** The window has many more samples than at the last fit, or the history has come. */
   GROWTH,
   /** The load is at another level than at the last fit. */
   LEVEL,

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Loads;
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.ensemble.EnsembleFitter;
 import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -99,5 +100,31 @@ class BackgroundFitsTest {
 
     assertThat(IntStream.range(0, 6).mapToObj(app -> forecast("app" + app, 1, 100)))
         .noneMatch(Fallback.PENDING::explains);
+  }
+
+  @Test
+  void aFitOfHoursAgoServesOnlyACallerThatHasWaitedForIt() {
+    forecast("shop", 0, 100);
+    fitAll();
+    assertThat(forecast("shop", 1000, 100).model().name()).isEqualTo("ensemble");
+    fitAll();
+
+    assertThat(forecast("shop", 2000, 100)).matches(Fallback.PENDING::explains);
+  }
+
+  @Test
+  void aFitWithoutTheHistoryIsReplacedWhenThatComes() {
+    forecast("shop", 0, 100);
+    fitAll();
+    ForecastTask task =
+        new ForecastTask(
+            ScalingTarget.of("web", "shop", ""),
+            Loads.windowEndingAt(Loads.after(1), Loads.autoregressive(3, 100, 100, 5)),
+            new ForecastTask.Past(Loads.history(3, Loads::dailyWave), LocalCalendar.UTC),
+            new ForecastTask.Wanted(20, 0.9));
+
+    assertThat(forecaster.forecast(task)).matches(Fallback.PENDING::explains);
+    fitAll();
+    assertThat(forecaster.forecast(task).model().name()).isEqualTo("ensemble");
   }
 }
