@@ -51,7 +51,7 @@ test-kubernetes: ## run the scenarios on a real control plane of Kubernetes (nee
 	@e2e/parts kubernetes
 	@$(MVN) verify -pl e2e -am -Dkubernetes.skip=false -Dtest='io.productify.e2e.kubernetes.*Test' -Dsurefire.failIfNoSpecifiedTests=false
 
-test-pods: ## install the chart on a real kubelet, and judge by a client: 25 minutes (needs root, Go and micromamba)
+test-pods: ## install the chart on a real kubelet, and judge by a client: 20 minutes (needs root, Go and micromamba)
 	@e2e/parts install || test $$? = 4
 	@e2e/parts pods
 	@$(QUICK_BUILD)
