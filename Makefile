@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -86,6 +86,11 @@ bench-stores: $(RELEASED) ## measure a plan's processor time with 200 applicatio
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@$(E2E) io.productify.e2e.bench.StoreLoad 200 3 10 $(RELEASED)
 	@$(E2E) io.productify.e2e.bench.StoreLoad 2000 12 10
+
+bench-report: ## measure time and memory of optimizer report with 10 and 100 services in a real Prometheus: six minutes
+	@$(QUICK_BUILD)
+	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
+	@$(E2E) io.productify.e2e.bench.ReportBench optimizer/target/quarkus-app/optimizer
 
 bench-learning: ## deploy a slower release and fail a dependency on a real Nomad, with a policy of two lines: ten minutes
 	@e2e/parts install || test $$? = 4
@@ -225,6 +230,10 @@ bench-simulation: ## play two days of four services request by request, and meas
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true
 	@grep -m1 'model name' /proc/cpuinfo; java -version 2>&1 | head -1
 	@$(SIMULATION) io.productify.bench.SimulatedDay
+
+bench-report-savings: ## hold the report on 50 invented services against their next week: 20 minutes (SEED=1 SEEDS=50)
+	@$(MVN) -q -Pbench -pl optimizer,bench -am package -DskipTests -Dspotless.check.skip=true
+	@$(SIMULATION) io.productify.bench.ReportHonesty $(or $(SEED),1) $(or $(SEEDS),50)
 
 bench-capacity: ## play recorded traces on replicas that queue, with a learned and the best typed capacity (TRACES=dir)
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true

@@ -6,6 +6,7 @@ import io.productify.optimizer.tools.command.Backtest;
 import io.productify.optimizer.tools.command.Calibrate;
 import io.productify.optimizer.tools.command.Decisions;
 import io.productify.optimizer.tools.command.Doctor;
+import io.productify.optimizer.tools.command.Report;
 import io.productify.optimizer.tools.command.SelectOrder;
 import io.productify.optimizer.tools.demo.Demo;
 import io.productify.optimizer.tools.exporter.DemoExporter;
@@ -36,6 +37,7 @@ public final class Main {
   public static CommandLine commandLine() {
     return new CommandLine(new Optimizer())
         .addSubcommand(new Serve())
+        .addSubcommand(new Report(Clock.systemUTC()))
         .addSubcommand(new Doctor(Clock.systemUTC()))
         .addSubcommand(new Demo())
         .addSubcommand(new DemoExporter())
@@ -50,7 +52,7 @@ public final class Main {
       name = "optimizer",
       mixinStandardHelpOptions = true,
       version = "productify-optimizer 0.1.0",
-      description = "Plans replicas for Nomad ahead of the load. Without a command it serves.",
+      description = "Plans replicas ahead of the load. Without a command it serves.",
       footer = "optimizer COMMAND --help lists the options of a command.")
   private static final class Optimizer implements Callable<Integer> {
     @Override

@@ -161,7 +161,7 @@ final class StoreGuest {
         running -> ProcessStatus.of(running.process().pid(), "VmHWM").orElseThrow() / 1024);
   }
 
-  private static long millis(ChildProcess process) {
+  static long millis(ChildProcess process) {
     return process.handle().info().totalCpuDuration().orElseThrow().toMillis();
   }
 

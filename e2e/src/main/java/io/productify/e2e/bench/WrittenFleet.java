@@ -32,8 +32,8 @@ final class WrittenFleet {
                 "prometheus",
                 "--config.file=" + scene.write("prometheus.yml", "global: {}\n"),
                 "--storage.tsdb.path=" + scene.emptyDirectory("data"),
-                "--storage.tsdb.min-block-duration=10d",
-                "--storage.tsdb.max-block-duration=10d",
+                "--storage.tsdb.min-block-duration=30d",
+                "--storage.tsdb.max-block-duration=30d",
                 "--web.enable-remote-write-receiver",
                 "--web.listen-address=" + host),
             Map.of());

@@ -2,6 +2,7 @@ package io.productify.optimizer.api;
 
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
+import io.productify.optimizer.metrics.fleet.Workload;
 import io.productify.optimizer.metrics.load.FoundLoad;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.NamedLoad;
@@ -27,9 +28,9 @@ public enum Platform {
         # It changes no count. Set serve to let it scale.
         mode: observe
         # Check the kind and the name of your workload.
-        scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: %1$s}
-        minReplicas: 2
-        maxReplicas: 20
+        scaleTargetRef: {apiVersion: apps/v1, kind: %4$s, name: %1$s}
+        minReplicas: %5$s
+        maxReplicas: %6$s
         load:
       %3$s""";
 
@@ -93,41 +94,55 @@ public enum Platform {
   }
 
   public String configuration(ScalingTarget target) {
+    return configuration(target, PolicyTerms.examples(this == KUBERNETES ? 2 : 1));
+  }
+
+  public String configuration(ScalingTarget target, PolicyTerms terms) {
     return switch (this) {
-      case NOMAD -> PolicyBlock.of(target);
-      case SWARM -> labels(target.identity());
-      case KUBERNETES -> resource(target.identity());
+      case NOMAD -> PolicyBlock.of(target, terms);
+      case SWARM -> labels(target.identity(), terms);
+      case KUBERNETES -> resource(target.identity(), terms);
     };
   }
 
-  private String labels(Identity identity) {
+  private String labels(Identity identity, PolicyTerms terms) {
     NamedLoad load = identity.loadOrDefault();
     Map<String, String> labels = new LinkedHashMap<>();
     labels.put("enable", "true");
     labels.put("load", load.text());
     labels.put("query", load.isQuery() ? load.name() : "");
     labels.put("load_matchers", LabelMatcher.text(identity.matchers()));
-    labels.put("service_level", "99.9");
-    labels.put("max_replicas", "20");
+    labels.put("service_level", Double.toString(terms.serviceLevel()));
+    labels.put("min_replicas", terms.min() == 1 ? "" : Integer.toString(terms.min()));
+    labels.put("max_replicas", Integer.toString(terms.max()));
     labels.values().removeIf(String::isEmpty);
     StringBuilder lines = new StringBuilder();
     labels.forEach((key, value) -> lines.append(setting(key, value)).append('\n'));
-    lines.append(needsCapacity(load) ? setting(CAPACITY, "100") + REPLACE : "");
+    lines.append(
+        needsCapacity(load) ? setting(CAPACITY, Long.toString(terms.capacity())) + REPLACE : "");
     return "deploy:\n  labels:\n" + lines.toString().indent(4);
   }
 
   /** A proxy may have another name for a workload. The API server refuses the placeholder. */
-  private static String resource(Identity identity) {
+  private static String resource(Identity identity, PolicyTerms terms) {
+    String name = terms.workload().map(Workload::name).orElse(identity.name());
+    boolean stateful =
+        terms.workload().filter(known -> known.kind() == Workload.Kind.STATEFULSET).isPresent();
     NamedLoad load = identity.loadOrDefault();
     String lines =
         (load.isQuery() ? field("query", load.name()) : field("name", load.text()))
             + field("matchers", LabelMatcher.text(identity.matchers()))
-            + "serviceLevel: 99.9\n"
-            + (needsCapacity(load) ? "parameters: {" + CAPACITY + ": 100}" + REPLACE : "");
+            + "serviceLevel: %s\n".formatted(terms.serviceLevel())
+            + (needsCapacity(load)
+                ? "parameters: {%s: %s}".formatted(CAPACITY, terms.capacity()) + REPLACE
+                : "");
     return RESOURCE.formatted(
-        OBJECT_NAME.matcher(identity.name()).matches() ? yaml(identity.name()) : "YOUR-WORKLOAD",
+        OBJECT_NAME.matcher(name).matches() ? yaml(name) : "YOUR-WORKLOAD",
         field("namespace", identity.namespace()).indent(2),
-        lines.indent(4));
+        lines.indent(4),
+        stateful ? "StatefulSet" : "Deployment",
+        terms.min(),
+        terms.max());
   }
 
   /** Without a counter of errors no capacity is learned. */

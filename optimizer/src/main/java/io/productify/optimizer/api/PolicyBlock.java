@@ -14,8 +14,8 @@ public final class PolicyBlock {
   private static final String SCALING =
       """
       scaling {
-        min = 1
-        max = 20
+        min = %s
+        max = %s
 
         policy {
           cooldown = "10s"
@@ -25,7 +25,7 @@ public final class PolicyBlock {
             query  = %s
 
             strategy "productify-scaler" {
-      %s        service_level                   = 99.9
+      %s        service_level                   = %s
       %s      }
           }
         }
@@ -36,14 +36,14 @@ public final class PolicyBlock {
   private static final String CAPACITY =
       """
       # Replace with what one replica serves:
-      requests_per_second_per_replica = 100
+      requests_per_second_per_replica = %s
       """
           .indent(8);
 
   private PolicyBlock() {}
 
   /** Returns the block {@code scaling} of a target. */
-  public static String of(ScalingTarget target) {
+  static String of(ScalingTarget target, PolicyTerms terms) {
     StringBuilder lines = new StringBuilder();
     keys(target)
         .forEach(
@@ -56,7 +56,13 @@ public final class PolicyBlock {
             .map(NamedLoad::name)
             .orElse("vector(0)");
     boolean typed = Platform.needsCapacity(target.identity().loadOrDefault());
-    return SCALING.formatted(quoted(query), lines, typed ? CAPACITY : "");
+    return SCALING.formatted(
+        terms.min(),
+        terms.max(),
+        quoted(query),
+        lines,
+        terms.serviceLevel(),
+        typed ? CAPACITY.formatted(terms.capacity()) : "");
   }
 
   /** Returns the keys of a strategy block that name a target, without those that it implies. */

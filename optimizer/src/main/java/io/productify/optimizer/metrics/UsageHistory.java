@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 
 /**
  * The load and the replicas of an application over hours or weeks, for calibration: a regular time
@@ -54,6 +56,43 @@ public final class UsageHistory {
             this.columns.put(usage, finiteOrNaN(values));
           }
         });
+  }
+
+  /** Joins the histories of the consecutive parts of a grid. */
+  public static UsageHistory joined(TimeGrid grid, List<UsageHistory> parts) {
+    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
+    for (Usage usage : Usage.values()) {
+      columns.put(
+          usage,
+          parts.stream().flatMapToDouble(part -> Arrays.stream(part.points(usage))).toArray());
+    }
+    return new UsageHistory(
+        grid, columns, parts.stream().flatMap(part -> part.buckets.stream()).toList());
+  }
+
+  /** Returns the points from one index up to, but without, another. */
+  public UsageHistory part(int from, int until) {
+    Map<Usage, double[]> cut = new EnumMap<>(Usage.class);
+    columns.forEach((usage, values) -> cut.put(usage, Arrays.copyOfRange(values, from, until)));
+    return new UsageHistory(grid.part(from, until), cut, buckets.subList(from, until));
+  }
+
+  /** Returns this history with a column that has a value for each index. */
+  public UsageHistory with(Usage usage, IntToDoubleFunction value) {
+    Map<Usage, double[]> changed = new EnumMap<>(columns);
+    changed.put(usage, IntStream.range(0, grid.length()).mapToDouble(value).toArray());
+    return new UsageHistory(grid, changed, buckets);
+  }
+
+  /** Returns one sample; {@code NaN} if it is missing, or outside the grid. */
+  public double at(Usage usage, int point) {
+    double[] column = columns.get(usage);
+    return column == null || point < 0 || point >= column.length ? Double.NaN : column[point];
+  }
+
+  /** Returns a copy of a column, which is all {@code NaN} if it is absent. */
+  public double[] points(Usage usage) {
+    return IntStream.range(0, grid.length()).mapToDouble(point -> at(usage, point)).toArray();
   }
 
   private static double[] finiteOrNaN(double[] values) {

@@ -1,6 +1,7 @@
 package io.productify.optimizer.objectives;
 
 import io.productify.optimizer.metrics.LatencyObjective;
+import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import io.productify.optimizer.objectives.PastAnswers.Verdict;
@@ -76,8 +77,20 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
    */
   public static Estimate of(
       UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
+    return of(history, new PastAnswers(history, serviceLevel, latency, Slowness.FACTOR));
+  }
+
+  /**
+   * Estimates the rate at which the learning of a capacity would stop: answers are slow from the
+   * knee on.
+   */
+  public static Optional<LatencyCapacity> belowKnee(UsageHistory history, double serviceLevel) {
+    return of(history, new PastAnswers(history, serviceLevel, Optional.empty(), Slowness.KNEE))
+        .capacity();
+  }
+
+  private static Estimate of(UsageHistory history, PastAnswers answers) {
     double[] rates = history.column(Usage.REPLICA_RATE).orElse(new double[0]);
-    PastAnswers answers = new PastAnswers(history, serviceLevel, latency);
     List<Verdict> verdicts = IntStream.range(0, rates.length).mapToObj(answers::at).toList();
     IntPredicate counts = point -> verdicts.get(point) != Verdict.UNKNOWN;
     IntPredicate inDoubt = point -> verdicts.get(point) == Verdict.IN_DOUBT;

@@ -2,7 +2,6 @@ package io.productify.optimizer.objectives;
 
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.SlowShare;
-import io.productify.optimizer.metrics.Slowness;
 import io.productify.optimizer.metrics.UsageHistory;
 import io.productify.optimizer.metrics.UsageHistory.Usage;
 import java.util.Arrays;
@@ -39,7 +38,15 @@ final class PastAnswers {
   private final double toleratedFailed;
   private final double toleratedUnanswered;
 
-  PastAnswers(UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
+  /**
+   * @param slowFactor without a latency, the multiple of the usual response time from which answers
+   *     are slow
+   */
+  PastAnswers(
+      UsageHistory history,
+      double serviceLevel,
+      Optional<LatencyObjective> latency,
+      double slowFactor) {
     this.history = history;
     this.latency = latency;
     double[] zeros = new double[history.grid().length()];
@@ -53,7 +60,7 @@ final class PastAnswers {
             .map(share -> share > 0 ? share : 0)
             .toArray();
     double usual = new Median().evaluate(seconds);
-    slowSeconds = latency.map(LatencyObjective::seconds).orElse(Slowness.FACTOR * usual);
+    slowSeconds = latency.map(LatencyObjective::seconds).orElse(slowFactor * usual);
     shortestSeconds =
         history.has(Usage.FAILED_SHARE) ? 0 : Math.min(usual, slowSeconds) / FAILING_FAST;
     toleratedFailed = tolerated(failed, failed, serviceLevel);

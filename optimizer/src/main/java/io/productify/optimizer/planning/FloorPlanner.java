@@ -38,6 +38,9 @@ public final class FloorPlanner {
   /** Floors follow a new capacity or history this late, and changed settings at once. */
   private static final Duration MAX_AGE = Duration.ofMinutes(5);
 
+  /** With long steps they serve so many plans. */
+  private static final int MIN_AGE_STEPS = 5;
+
   /** Nothing corrects a floor, so it leaves room for a day that is a quarter busier than usual. */
   private static final double UTILIZATION = 0.8;
 
@@ -52,8 +55,14 @@ public final class FloorPlanner {
    */
   private record Cached(Settings settings, Instant madeAt, Optional<Floors> ofLoad, Floors floors) {
 
-    boolean holds(Settings current, Instant now) {
-      return settings.equals(current) && Duration.between(madeAt, now).abs().compareTo(MAX_AGE) < 0;
+    boolean holds(Settings current, PlanningContext context) {
+      long maxAge =
+          Math.min(
+              STEP_SECONDS,
+              Math.max(
+                  MAX_AGE.toSeconds(), (long) MIN_AGE_STEPS * context.horizon().stepSeconds()));
+      return settings.equals(current)
+          && Duration.between(madeAt, context.now()).abs().toSeconds() < maxAge;
     }
   }
 
@@ -89,7 +98,7 @@ public final class FloorPlanner {
             .filter(cached -> cached.settings().engine().equals(settings.engine()));
     Cached current =
         known
-            .filter(cached -> cached.holds(settings, context.now()))
+            .filter(cached -> cached.holds(settings, context))
             .orElseGet(
                 () ->
                     combined(

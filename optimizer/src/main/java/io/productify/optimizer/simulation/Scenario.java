@@ -37,6 +37,7 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.analysis.UnivariateFunction;
 import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
 import org.apache.commons.math3.util.ArithmeticUtils;
@@ -55,15 +56,12 @@ import org.apache.commons.math3.util.ArithmeticUtils;
 public final class Scenario {
 
   /** The optimizer takes over on a Monday at midnight. */
-  static final long ORIGIN = Instant.parse("2026-01-05T00:00:00Z").getEpochSecond();
+  public static final long ORIGIN = Instant.parse("2026-01-05T00:00:00Z").getEpochSecond();
 
   private static final int STEP_SECONDS = 15;
   private static final int PLAN_SECONDS = 30;
   private static final int COARSE_STEP_SECONDS = 60;
   private static final int COARSE_STEPS = 30 * 1440;
-
-  /** The target of the HPA that scales during the history. */
-  private static final double EARLIER_UTILIZATION = 0.5;
 
   private final List<Event> events = new ArrayList<>();
   private final Map<Parameter, Object> policy =
@@ -73,6 +71,7 @@ public final class Scenario {
   private Limits limits = new Limits(2, 100);
   private int startupSeconds = 60;
   private long historySeconds = 600;
+  private double earlierUtilization = 0.5;
   private OptionalInt earlierCount = OptionalInt.empty();
   private int scrapeSeconds = 15;
   private int scrapeOffsetSeconds;
@@ -135,6 +134,12 @@ public final class Scenario {
     return this;
   }
 
+  /** Sets the target of that HPA, as a share of a replica's throughput. */
+  public Scenario earlierUtilization(double share) {
+    earlierUtilization = share;
+    return this;
+  }
+
   /** Lets a fixed count run during the history. */
   public Scenario earlierCount(int replicas) {
     earlierCount = OptionalInt.of(replicas);
@@ -177,40 +182,19 @@ public final class Scenario {
 
   /** Plays the history, and hands the service to the optimizer. */
   public Run start() {
-    int step =
-        coarse.isPresent() ? scrapeSeconds : ArithmeticUtils.gcd(STEP_SECONDS, scrapeSeconds);
-    long origin = ORIGIN + scrapeOffsetSeconds;
-    long begin = origin - historySeconds / scrapeSeconds * scrapeSeconds;
-    Events all = new Events(origin, events);
-    LongToDoubleFunction rates = now -> load.applyAsDouble(now - origin);
-    SimulatedService service =
-        coarse.isPresent()
-            ? byRates(rates, begin, all)
-            : new RequestService(profile, rates, all, seed);
+    Events all = new Events(origin(), events);
+    SimulatedService service = simulated(all);
     Installation installation =
         new Installation(
             optimizer(),
             new Scrapes(
-                new Scrapes.Setup(begin, scrapeSeconds, coarse.isPresent(), proxies, nomad, 100),
+                new Scrapes.Setup(begin(), scrapeSeconds, coarse.isPresent(), proxies, nomad, 100),
                 service.bucketBounds(),
                 all),
             all);
-    int first =
-        earlierCount.orElse(
-            Autoscaler.wholeReplicas(
-                rates.applyAsDouble(begin) / profile.throughput() / EARLIER_UTILIZATION));
-    Simulation simulation =
-        new Simulation(
-            new TimeGrid(begin, step, 1),
-            service,
-            new Cluster(limits.clamp(first), startupSeconds, all),
-            Optional.of(installation));
-    Agent earlier =
-        agent(
-            earlierCount.isPresent()
-                ? snapshot -> earlierCount
-                : new PodAutoscaler(NamedSettings.parse("hpa:target=" + EARLIER_UTILIZATION)));
-    while (simulation.epochSecond() < origin) {
+    Simulation simulation = simulation(service, all, Optional.of(installation));
+    Agent earlier = earlierAgent();
+    while (simulation.epochSecond() < origin()) {
       simulation.step(earlier);
     }
     PlanRequest.Options options = new PlanRequest.Options(PLAN_SECONDS, Optional.empty(), policy);
@@ -218,6 +202,54 @@ public final class Scenario {
         simulation,
         agent(new SimulatedPlugin(installation, options, limits, startupSeconds)),
         installation);
+  }
+
+  /** Returns the steps from the beginning of the history on, if the optimizer never takes over. */
+  public Stream<Step> withoutOptimizer() {
+    Events all = new Events(origin(), events);
+    Simulation simulation = simulation(simulated(all), all, Optional.empty());
+    Agent earlier = earlierAgent();
+    return Stream.iterate(simulation.step(earlier), last -> simulation.step(earlier));
+  }
+
+  private long origin() {
+    return ORIGIN + scrapeOffsetSeconds;
+  }
+
+  private long begin() {
+    return origin() - historySeconds / scrapeSeconds * scrapeSeconds;
+  }
+
+  private SimulatedService simulated(Events all) {
+    long origin = origin();
+    LongToDoubleFunction rates = now -> load.applyAsDouble(now - origin);
+    return coarse.isPresent()
+        ? byRates(rates, begin(), all)
+        : new RequestService(profile, rates, all, seed);
+  }
+
+  private Simulation simulation(
+      SimulatedService service, Events all, Optional<Installation> installation) {
+    int step =
+        coarse.isPresent() ? scrapeSeconds : ArithmeticUtils.gcd(STEP_SECONDS, scrapeSeconds);
+    int first =
+        earlierCount.orElse(
+            Autoscaler.wholeReplicas(
+                load.applyAsDouble(begin() - origin())
+                    / profile.throughput()
+                    / earlierUtilization));
+    return new Simulation(
+        new TimeGrid(begin(), step, 1),
+        service,
+        new Cluster(limits.clamp(first), startupSeconds, all),
+        installation);
+  }
+
+  private Agent earlierAgent() {
+    return agent(
+        earlierCount.isPresent()
+            ? snapshot -> earlierCount
+            : new PodAutoscaler(NamedSettings.parse("hpa:target=" + earlierUtilization)));
   }
 
   private SimulatedService byRates(LongToDoubleFunction rates, long begin, Events all) {

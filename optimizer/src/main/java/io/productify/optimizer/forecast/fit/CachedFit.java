@@ -92,13 +92,13 @@ public record CachedFit(
   }
 
   /** Returns why the fit cannot be used for a window; empty if it can. */
-  Optional<RefitReason> reasonToRefit(LoadWindow load) {
+  Optional<RefitReason> reasonToRefit(LoadWindow load, int lifetimeSeconds) {
     Window now = Window.of(load);
     if (now.stepSeconds() != window.stepSeconds()) {
       return Optional.of(RefitReason.STEP);
     }
     // A window much older than the fit's own means that the clock was set back.
-    if (now.endEpochSecond() >= expiresEpochSecond()
+    if (now.endEpochSecond() >= window.endEpochSecond() + lifetimeSeconds
         || now.endEpochSecond() < window.endEpochSecond() - LIFETIME_SECONDS) {
       return Optional.of(RefitReason.AGE);
     }

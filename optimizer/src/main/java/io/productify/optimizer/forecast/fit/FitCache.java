@@ -23,6 +23,7 @@ public final class FitCache {
 
   private final EnsembleFitter fitter;
   private final int capacity;
+  private final int lifetimeSeconds;
   private final FitListener listener;
   private final LongSupplier nanoTime;
 
@@ -35,6 +36,21 @@ public final class FitCache {
    */
   public FitCache(
       EnsembleFitter fitter, int capacity, FitListener listener, LongSupplier nanoTime) {
+    this(fitter, capacity, listener, nanoTime, CachedFit.LIFETIME_SECONDS);
+  }
+
+  /** Creates the cache of one application in a replay, where a step may outlast the usual fit. */
+  public FitCache(EnsembleFitter fitter, int lifetimeSeconds) {
+    this(fitter, 1, new FitListener() {}, () -> 0, lifetimeSeconds);
+  }
+
+  private FitCache(
+      EnsembleFitter fitter,
+      int capacity,
+      FitListener listener,
+      LongSupplier nanoTime,
+      int lifetimeSeconds) {
+    this.lifetimeSeconds = lifetimeSeconds;
     if (capacity < 1) {
       throw new IllegalArgumentException(
           "optimizer.fit-cache-capacity must be at least 1, was " + capacity);
@@ -132,7 +148,7 @@ public final class FitCache {
       Optional<RefitReason> reason =
           before.get().lacksHistoryOf(task)
               ? Optional.of(RefitReason.GROWTH)
-              : before.get().reasonToRefit(task.load());
+              : before.get().reasonToRefit(task.load(), lifetimeSeconds);
       boolean another = reason.isPresent() && reason.get() != RefitReason.AGE;
       if (drifted && !another) {
         return Optional.of(RefitReason.DRIFT);

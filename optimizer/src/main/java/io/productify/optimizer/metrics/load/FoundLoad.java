@@ -9,17 +9,28 @@ import java.util.concurrent.CompletionStage;
  * A load that the store of metrics has now.
  *
  * @param load as a policy names it
+ * @param namespace that of its series; empty if they have none
  * @param matchers tell it from others of the same name; none if it is the only one
  * @param scrapeIntervalSeconds time between its samples; empty if it could not be read
  */
 public record FoundLoad(
     NamedLoad load,
+    String namespace,
     List<LabelMatcher> matchers,
     double requestsPerSecond,
     OptionalInt scrapeIntervalSeconds) {
 
   public FoundLoad {
     matchers = List.copyOf(matchers);
+  }
+
+  /**
+   * Returns its name in options and reports: the load, after a namespace or what else tells it from
+   * namesakes.
+   */
+  public String id() {
+    String scope = matchers.isEmpty() ? namespace : matchers.get(0).value();
+    return scope.isEmpty() ? load.text() : scope + "/" + load.text();
   }
 
   /** Port: finds the loads of all sources. */

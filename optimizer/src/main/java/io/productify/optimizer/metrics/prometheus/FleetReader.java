@@ -141,7 +141,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     List<Uni<List<Optional<PrometheusAnswer>>>> answers = new ArrayList<>();
     answers.add(
         client
-            .range(load.counterNames(), query.of(WindowReader.queryOf(first.load(), load)), tail)
+            .range(load.counterNames(), query.of(windows.queryOf(first.load(), load)), tail)
             .map(query::split));
     if (load instanceof SourceQueries source && first.outcomes().isPresent()) {
       answers.addAll(

@@ -46,7 +46,7 @@ final class HistoryReader {
         .invoke(this::warn);
   }
 
-  private static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {
+  static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {
     RateSpans spans = asked.spans();
     int span = Math.max(grid.stepSeconds(), spans.seconds());
     int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());

@@ -64,6 +64,8 @@ final class PrometheusClient implements QueryApi {
   private static final Pattern REFUSAL =
       Pattern.compile(": (status (400|405|413|414|422)|the answer is too large)");
 
+  private static final Pattern BUSY = Pattern.compile("(status 429|\\(Retry-After\\))$");
+
   /** No count changes during a pause, so a longer one is cut short. */
   private static final int LONGEST_PAUSE_SECONDS = 60;
 
@@ -265,6 +267,11 @@ final class PrometheusClient implements QueryApi {
    */
   static boolean isRefusal(Throwable failure) {
     return REFUSAL.matcher(String.valueOf(failure.getMessage())).find();
+  }
+
+  /** Tells whether the store has asked for a pause. */
+  static boolean isBusy(Throwable failure) {
+    return BUSY.matcher(String.valueOf(failure.getMessage())).find();
   }
 
   /** Returns the failure of an answer that cannot be used. */

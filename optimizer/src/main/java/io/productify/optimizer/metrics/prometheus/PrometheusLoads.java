@@ -33,15 +33,27 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private static final int LONG_SECONDS = 600;
 
   private final SeriesSettings settings;
-  private final PrometheusClient client;
+  private final QueryApi client;
 
   /** A name, and the values of its scope labels. */
-  private record Key(String name, List<LabelMatcher> scope) {}
+  private record Key(String name, List<LabelMatcher> scope) {
+    String namespace() {
+      return scope.stream()
+          .filter(label -> label.label().endsWith(NomadSeries.NAMESPACE))
+          .map(LabelMatcher::value)
+          .findAny()
+          .orElse("");
+    }
+  }
 
   /** Opens no connection yet. */
   public PrometheusLoads(Vertx vertx, PrometheusSettings settings) {
-    this.settings = settings.series();
-    this.client = new PrometheusClient(vertx, settings.endpoint(), () -> {});
+    this(new PrometheusClient(vertx, settings.endpoint(), () -> {}), settings.series());
+  }
+
+  PrometheusLoads(QueryApi client, SeriesSettings settings) {
+    this.settings = settings;
+    this.client = client;
   }
 
   @Override
@@ -154,6 +166,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
               Double seconds = intervals.get(key);
               return new FoundLoad(
                   new NamedLoad(source, key.name()),
+                  key.namespace(),
                   namesakes.getOrDefault(key.name(), 1L) > 1 ? key.scope() : List.of(),
                   rate.getValue(),
                   seconds == null

@@ -41,7 +41,7 @@ record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
    */
   String mean(Optional<String> instances) {
     return Stream.of(
-            load.ready("max").map(this::meanOf).stream(),
+            load.ready("max").map(gauge -> meanOf(gauge, span) + " > 1").stream(),
             Stream.of(ofReplicas(instances.map(count -> count + " > 1"))),
             names().flatMap(name -> WORKLOADS.stream().map(kind -> workload(kind, name))))
         .flatMap(Function.identity())
@@ -71,8 +71,9 @@ record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
     return nomadTargets().map(this::allocations).collect(Collectors.joining(" or "));
   }
 
-  private String meanOf(String gauge) {
-    return "avg_over_time((%s)[%ds:%ds]) > 1".formatted(gauge, span, Math.max(1, span / SAMPLES));
+  /** Returns the mean of an expression within a span. */
+  static String meanOf(String gauge, int span) {
+    return "avg_over_time((%s)[%ds:%ds])".formatted(gauge, span, Math.max(1, span / SAMPLES));
   }
 
   /** Returns the names of the application and of its load, without Traefik's provider. */

@@ -151,6 +151,17 @@ final class SignalQueries {
     String replicas = meanReplicas(target, stepSeconds);
     queries.put(Usage.RUNNING, replicas);
     queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), replicas));
+    queries.putAll(badShares(load, span));
+    if (latency.isEmpty()) {
+      List.of(Usage.LATENCY_SECONDS, Usage.LATENCY_FLOOR, Usage.LATENCY_BUCKETS)
+          .forEach(queries::remove);
+    }
+    return queries;
+  }
+
+  /** Returns the queries of the failed and the unanswered share, as far as a load counts them. */
+  static Map<Usage, String> badShares(LoadQueries load, int span) {
+    Map<Usage, String> queries = new EnumMap<>(Usage.class);
     load.errorRate(span)
         .ifPresent(
             errors ->
@@ -161,10 +172,6 @@ final class SignalQueries {
             rate ->
                 queries.put(
                     Usage.UNANSWERED_SHARE, "%s / %s".formatted(rate, load.rateOfAll(span))));
-    if (latency.isEmpty()) {
-      List.of(Usage.LATENCY_SECONDS, Usage.LATENCY_FLOOR, Usage.LATENCY_BUCKETS)
-          .forEach(queries::remove);
-    }
     return queries;
   }
 

@@ -1,10 +1,12 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +28,19 @@ final class WindowReader {
   private static final int PART_POINTS = 240;
   private static final int WHOLE_READS_AT_ONCE = 3;
 
+  /**
+   * Enough for those that ask in each step: the first of each batch, and the applications without
+   * one.
+   */
+  private static final int KEPT_QUERIES = 256;
+
   private final QueryApi client;
   private final BackgroundClient background;
 
   private final WindowCache windows;
   private final Uni<Void> patience;
+  private final Map<List<Object>, String> written =
+      Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(KEPT_QUERIES));
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
   private final Set<String> filling = ConcurrentHashMap.newKeySet();
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
@@ -156,7 +166,11 @@ final class WindowReader {
   }
 
   /** Returns the query of all series of a window. */
-  static String queryOf(Load load, LoadQueries ofLoad) {
+  String queryOf(Load load, LoadQueries ofLoad) {
+    return written.computeIfAbsent(List.of(load, ofLoad.dialect()), any -> write(load, ofLoad));
+  }
+
+  private static String write(Load load, LoadQueries ofLoad) {
     Map<String, String> queries = new LinkedHashMap<>();
     ofLoad
         .window(load.spans().seconds())

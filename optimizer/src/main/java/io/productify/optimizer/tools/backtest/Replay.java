@@ -41,6 +41,8 @@ public final class Replay {
   /** Replicas that queue are so busy at the start, which harms no request. */
   private static final double FIRST_UTILIZATION = 0.5;
 
+  private static final int SERVICE_STEP_SECONDS = 15;
+
   private final PlayedTrace played;
   private final Setup setup;
 
@@ -58,10 +60,20 @@ public final class Replay {
    * @param windowPoints newest points of the load that a forecast reads, at least 1
    * @param surgeGuard whether a load above the forecast is planned for at once
    * @param zone of the calendar, and of the times in reasons
+   * @param configuration further keys of the optimizer
    */
-  public record Model(double replicaCost, int windowPoints, boolean surgeGuard, ZoneId zone) {
+  public record Model(
+      double replicaCost,
+      int windowPoints,
+      boolean surgeGuard,
+      ZoneId zone,
+      Map<String, String> configuration) {
 
     public static final Model DEFAULT = new Model(1, 960, true, ZoneOffset.UTC);
+
+    public Model(double replicaCost, int windowPoints, boolean surgeGuard, ZoneId zone) {
+      this(replicaCost, windowPoints, surgeGuard, zone, Map.of());
+    }
 
     public Model {
       if (!(replicaCost >= 0) || Double.isInfinite(replicaCost)) {
@@ -137,6 +149,18 @@ public final class Replay {
       }
     }
 
+    /** Returns the default ramp for a longer step than the service's, which allows more. */
+    public static Map<Parameter, Object> rampFor(int stepSeconds) {
+      Map<Parameter, Object> ramps = new EnumMap<>(Parameter.class);
+      int serviceSteps = stepSeconds / SERVICE_STEP_SECONDS;
+      if (serviceSteps > 1) {
+        for (Parameter ramp : List.of(Parameter.MAX_SCALE_UP, Parameter.MAX_SCALE_DOWN)) {
+          ramps.put(ramp, (Integer) ramp.standard().orElseThrow() * serviceSteps);
+        }
+      }
+      return ramps;
+    }
+
     /** Returns the replicas at the start: as many as the last known load needs. */
     int replicasAtStart(PlayedTrace played) {
       int known = played.newestKnown(played.first() - 1).orElseThrow();
@@ -171,12 +195,13 @@ public final class Replay {
         setup,
         contenders,
         nanoTime,
-        new Hooks(UnaryOperator.identity(), Installation.Setup::unobserved));
+        new Hooks(Optional.empty(), Installation.Setup::unobserved));
   }
 
   /** The parts of an engine's {@link Installation.Setup} that the caller chooses. */
   private record Hooks(
-      UnaryOperator<Forecaster> forecasts, Function<StateStore, Committer> committers) {}
+      Optional<UnaryOperator<Forecaster>> unsharedForecasts,
+      Function<StateStore, Committer> committers) {}
 
   private Replay(
       PlayedTrace played,
@@ -196,11 +221,7 @@ public final class Replay {
   public static Replay observed(
       PlayedTrace played, Setup setup, Contender engine, Committer committer) {
     return new Replay(
-        played,
-        setup,
-        List.of(engine),
-        () -> 0,
-        new Hooks(UnaryOperator.identity(), store -> committer));
+        played, setup, List.of(engine), () -> 0, new Hooks(Optional.empty(), store -> committer));
   }
 
   /** Returns the optimizer of a contender that is an engine. */
@@ -236,13 +257,19 @@ public final class Replay {
                 fresh.expire(target);
               }
             };
+    return playAlone(played, setup, engine, kept);
+  }
+
+  /** Does the same with a forecaster that wraps or replaces the engine's own. */
+  public static Ledger playAlone(
+      PlayedTrace played, Setup setup, Contender engine, UnaryOperator<Forecaster> forecasts) {
     ContenderRun agent =
         new Replay(
                 played,
                 setup,
                 List.of(engine),
                 () -> 0,
-                new Hooks(kept, Installation.Setup::unobserved))
+                new Hooks(Optional.of(forecasts), Installation.Setup::unobserved))
             .agents.get(0);
     for (int step = played.first(); step < played.end(); step++) {
       agent.play(step);
@@ -253,7 +280,7 @@ public final class Replay {
   /** The forecaster of the first engine serves all. */
   private Forecaster shared(Forecaster own) {
     forecasts = forecasts.or(() -> Optional.of(new SharedForecasts(own, score, nanoTime)));
-    return hooks.forecasts().apply(forecasts.orElseThrow());
+    return forecasts.orElseThrow();
   }
 
   /** Returns a monotonic clock that stands still during forecasts. */
@@ -280,7 +307,8 @@ public final class Replay {
     }
     cacheSeconds = OptionalInt.of(options.cacheSeconds());
     return new SimulatedPlugin(
-        new TraceInstallation(played, setup).start(this::shared, hooks.committers()),
+        new TraceInstallation(played, setup)
+            .start(hooks.unsharedForecasts().orElse(this::shared), hooks.committers()),
         options,
         setup.limits(),
         setup.startupSeconds());

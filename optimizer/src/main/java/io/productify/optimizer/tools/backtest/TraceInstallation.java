@@ -14,6 +14,7 @@ import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.RateService;
 import io.productify.optimizer.state.StateStore;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -58,7 +59,8 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
   }
 
   private OptimizerConfig config() {
-    return Configuration.of(
+    Map<String, String> keys = new HashMap<>(setup.model().configuration());
+    keys.putAll(
         Map.of(
             "optimizer.weight.request",
             Double.toString(1 / played.requestsPerSecondPerReplica()),
@@ -81,6 +83,7 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
             "optimizer.staleness-seconds",
             Integer.toString(
                 Math.min(DAY_SECONDS, Math.max(STALENESS_SECONDS, played.stepSeconds())))));
+    return Configuration.of(keys);
   }
 
   /** A trace does not tell the replicas of its history, so they have no series. */

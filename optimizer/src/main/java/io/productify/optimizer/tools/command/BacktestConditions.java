@@ -16,7 +16,6 @@ import io.productify.optimizer.tools.backtest.Service;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,8 +29,6 @@ import picocli.CommandLine.Option;
 
 /** Options of {@code backtest}: the autoscalers, and the conditions under which they run. */
 final class BacktestConditions {
-
-  private static final int SERVICE_STEP_SECONDS = 15;
 
   /** A replica may use several times the processor that is allocated to it. */
   private static final double MOST_CPU_PERCENT = 1000;
@@ -288,14 +285,7 @@ final class BacktestConditions {
   Replay.Setup setup(int stepSeconds, long playedSeconds) {
     int startup = startupSeconds == null ? startupSteps * stepSeconds : startupSeconds;
     long plannedSteps = (startup + stepSeconds - 1L) / stepSeconds;
-    Map<Parameter, Object> configured = new EnumMap<>(Parameter.class);
-    for (Parameter ramp : List.of(Parameter.MAX_SCALE_UP, Parameter.MAX_SCALE_DOWN)) {
-      // The default is for one step of the service; a longer step allows more.
-      int serviceSteps = stepSeconds / SERVICE_STEP_SECONDS;
-      if (serviceSteps > 1) {
-        configured.put(ramp, (Integer) ramp.standard().orElseThrow() * serviceSteps);
-      }
-    }
+    Map<Parameter, Object> configured = Replay.Setup.rampFor(stepSeconds);
     configured.put(Parameter.STARTUP_DELAY, (int) Math.min(plannedSteps, LONGEST_STARTUP_STEPS));
     configured.putAll(EngineSettings.parameters(file.getOrDefault("", Map.of())));
     configured.putAll(EngineSettings.parameters(parameters));

@@ -23,15 +23,12 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /**
  * Reads days or weeks from Prometheus, in several queries.
@@ -86,7 +83,7 @@ final class PrometheusReader {
               new PrometheusSignals(vertx, settings, signals, () -> {})) {
             parts = parts(grid, part -> source.usage(target, part));
           }
-          UsageHistory history = joined(grid, parts);
+          UsageHistory history = UsageHistory.joined(grid, parts);
           Tool.require(
               history.has(Usage.REQUEST_RATE),
               target.identity().load().isPresent()
@@ -109,7 +106,7 @@ final class PrometheusReader {
         vertx -> {
           try (PrometheusSignals source =
               new PrometheusSignals(vertx, settings, signals, () -> {})) {
-            return joined(grid, parts(grid, part -> source.latencies(target, part)));
+            return UsageHistory.joined(grid, parts(grid, part -> source.latencies(target, part)));
           }
         });
   }
@@ -139,23 +136,6 @@ final class PrometheusReader {
 
   private static String described(ScalingTarget target) {
     return target.identity().load().map(NamedLoad::text).orElse(target.name());
-  }
-
-  private static UsageHistory joined(TimeGrid grid, List<UsageHistory> parts) {
-    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
-    for (Usage usage : Usage.values()) {
-      columns.put(
-          usage,
-          parts.stream()
-              .flatMapToDouble(part -> points(part.column(usage), part.grid()))
-              .toArray());
-    }
-    return new UsageHistory(
-        grid,
-        columns,
-        parts.stream()
-            .flatMap(part -> IntStream.range(0, part.grid().length()).mapToObj(part::bucketsAt))
-            .toList());
   }
 
   /** Asks a question with a client of its own; a failure names the address that was asked. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /**
  * Command {@code demo}: starts the service for its console, with a clock and a decision log of its
@@ -42,8 +43,21 @@ public final class Demo extends Tool {
   @Option(names = STAY, description = "Keep the console running after the day, until Ctrl-C.")
   private boolean stay;
 
+  @Option(
+      names = "--report",
+      description = "Show the report on an invented fleet instead, and write it into this folder.")
+  private boolean report;
+
   @Override
   public Integer call() {
+    if (report) {
+      if (stay) {
+        throw new ParameterException(command(), "--report has no console, so leave out --stay");
+      }
+      return command()
+          .getParent()
+          .execute("report", "--invented=8", "--core-price=0.03", "--memory-price=0.004");
+    }
     try {
       configure(Files.createTempDirectory("productify-demo"));
     } catch (IOException e) {

@@ -1,0 +1,118 @@
+package io.productify.optimizer.tools.report;
+
+import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.UsageHistory;
+import io.productify.optimizer.metrics.UsageHistory.Usage;
+import io.productify.optimizer.metrics.fleet.FleetSource;
+import io.productify.optimizer.metrics.fleet.Workload;
+import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.tools.report.ServiceReport.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+
+/** START of a report. Finds the services of a fleet, and makes a task of each. */
+public record FleetSurvey(FleetSource source, ReportOptions options) {
+
+  /**
+   * Returns the tasks, that of the highest load first. They may run at the same time, and none
+   * fails.
+   *
+   * @throws MetricsUnavailableException if the loads or the workloads cannot be listed
+   * @throws IllegalArgumentException if there is no service, or an option names an unknown one
+   */
+  public List<Supplier<ServiceReport>> services() {
+    List<FoundLoad> loads = source.loads(end());
+    if (loads.isEmpty()) {
+      throw new IllegalArgumentException(
+          "Prometheus has no counter of requests at %s: check --to; optimizer doctor names the sources that it looks for"
+              .formatted(end()));
+    }
+    List<Match> matches =
+        new WorkloadMatcher(source.workloads(end()), options.selection().matches()).match(loads);
+    List<Supplier<ServiceReport>> tasks =
+        matches.stream()
+            .collect(
+                Collectors.groupingBy(Match::replicas, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .filter(same -> same.stream().anyMatch(options.selection()::includes))
+            .<Supplier<ServiceReport>>map(same -> () -> ofOne(same).among(same))
+            .toList();
+    if (tasks.isEmpty()) {
+      throw new IllegalArgumentException(
+          "--namespace and --name leave none of the %d loads, the highest of which is that of %s"
+              .formatted(loads.size(), matches.get(0).name()));
+    }
+    return tasks;
+  }
+
+  private Instant end() {
+    return Instant.ofEpochSecond(options.period().endEpochSecond());
+  }
+
+  /**
+   * Several loads may count the requests of the same replicas. The first that can be replayed
+   * stands for all.
+   */
+  private ServiceReport ofOne(List<Match> same) {
+    List<ServiceReport> tried = new ArrayList<>();
+    for (Match match : same.stream().sorted(Comparator.comparing(each -> !each.typed())).toList()) {
+      ServiceReport report = orCause(match);
+      if (report.planned() != null) {
+        return report;
+      }
+      tried.add(report);
+    }
+    return Collections.min(tried, Comparator.comparing(ServiceReport::verdict));
+  }
+
+  private ServiceReport orCause(Match match) {
+    try {
+      return match.workloads().size() > 1
+          ? ServiceReport.of(match, Verdict.NOT_MATCHED, match.ambiguity())
+          : assess(match);
+    } catch (MetricsUnavailableException e) {
+      return ServiceReport.of(match, Verdict.FAILED, e.getMessage() + "; try it again with --name");
+    } catch (RuntimeException e) {
+      return ServiceReport.of(
+          match,
+          Verdict.FAILED,
+          "its history could not be replayed, which is a bug of the optimizer: " + e);
+    }
+  }
+
+  private ServiceReport assess(Match match) {
+    UsageHistory read = source.history(match.load(), match.workload(), options.period());
+    if (match.count().isPresent()) {
+      read = read.with(Usage.RUNNING, step -> match.count().getAsInt());
+    } else if (match.workload().isEmpty()
+        && !(new Percentile(90).evaluate(read.points(Usage.RUNNING)) > 1)) {
+      // A single server or reporter may be a load balancer or a collector.
+      return ServiceReport.of(
+          match,
+          Verdict.NOT_MATCHED,
+          "no workload has its name, and its own series tell no count: add %s, with deployment/NAMESPACE/NAME, statefulset/NAMESPACE/NAME, nomad/NAMESPACE/JOB/GROUP, swarm/NAME or a constant count"
+              .formatted(match.option("WORKLOAD")));
+    }
+    Workload.Spec spec =
+        match
+            .workload()
+            .map(workload -> source.spec(workload, end()))
+            .orElse(Workload.Spec.UNKNOWN);
+    return ServiceHistory.of(read)
+        .map(history -> new Assessment(match, history, spec, options).report())
+        .orElseGet(
+            () ->
+                ServiceReport.of(
+                    match,
+                    Verdict.NOT_REPLAYED,
+                    "its load and its replicas are never known at the same time: try again later"));
+  }
+}
