@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
  * A load that the store of metrics has now.
  *
  * @param load as a policy names it
- * @param namespace that of its series; empty if they have none
+ * @param namespace that of its workload; empty if its series do not tell it
  * @param matchers tell it from others of the same name; none if it is the only one
  * @param scrapeIntervalSeconds time between its samples; empty if it could not be read
  */

@@ -1,4 +1,5 @@
 package io.productify.optimizer.metrics.prometheus;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
 
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -29,16 +30,23 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   /** Half a week in steps of five minutes. */
   private static final int POINTS_PER_QUERY = 1008;
 
-  /** The scrape interval that Prometheus has by default. */
+  /** A query that is too large for the store is halved down to some hours. */
+private static final int MIN_POINTS = 63;
+
+private static final String AT_CALLERS = "failed at callers";
+
+/** The scrape interval that Prometheus has by default. */
   private static final int SCRAPE_SECONDS = 60;
 
   private final SeriesSettings series;
   private final QueryApi client;
+private final List<LabelMatcher> scope;
 
   /** Opens no connection yet. */
   public PrometheusFleet(
       QueryApi.Connector connector, PrometheusSettings settings, double queriesPerSecond) {
     this.series = settings.series();
+this.scope = WorkloadQueries.scope(series.matchers());
     this.client = new ThrottledClient(connector, settings.endpoint(), queriesPerSecond);
   }
 
@@ -47,21 +55,15 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     return awaited(Uni.createFrom().completionStage(new PrometheusLoads(client, series).find(at)));
   }
 
-  /** Of the configured matchers only that on the cluster holds for an orchestrator's series too. */
   @Override
-  public List<Workload> workloads(Instant at) {
-    List<LabelMatcher> ofCluster =
-        series.matchers().stream()
-            .map(PromQl::configured)
-            .filter(matcher -> matcher.label().equals(WorkloadQueries.CLUSTER))
-            .toList();
-    return Arrays.stream(Workload.Kind.values())
+public List<Workload> workloads(Instant at) {
+return Arrays.stream(Workload.Kind.values())
         .flatMap(
             kind ->
                 whole(
                         client.instant(
                             List.of(WorkloadQueries.readyMetric(kind)),
-                            WorkloadQueries.list(kind, ofCluster),
+                            WorkloadQueries.list(kind, scope),
                             at))
                     .series()
                     .stream()
@@ -76,17 +78,15 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     return WorkloadQueries.specOf(
         whole(
             client.instant(
-                List.of("the size of a replica"), new WorkloadQueries(workload).spec(), at)));
+                List.of("the size of a replica"), new WorkloadQueries(workload, scope).spec(), at)));
   }
 
   @Override
   public UsageHistory history(FoundLoad found, Optional<Workload> workload, TimeGrid grid) {
-    // The namespace keeps out a namesake that has gone before the end.
+    String namespace = found.namespace().isEmpty() ? workload.map(Workload::namespace).orElse("") : found.namespace();
     Identity identity =
         new Identity(
-            found.load().name(),
-            found.namespace(),
-            "",
+            found.load().name(), namespace, "",
             Optional.of(found.load()),
             found.matchers());
     ScalingTarget target = ScalingTarget.of("", identity, "").withRefusalsApart();
@@ -96,33 +96,49 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
       Load load =
           new Load(target, awaited(ConventionFinder.within(client, series, target, part)), spans);
-      parts.add(read(load, workload.map(WorkloadQueries::new), part));
+      parts.add(readOrSplit(load, workload.map(known -> new WorkloadQueries(known, scope)), part));
     }
     return UsageHistory.joined(grid, parts);
   }
 
-  private UsageHistory read(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
-    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
-    columns.put(
-        Usage.REQUEST_RATE,
-        awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect))));
-    Map<Usage, String> asked =
-        queries(
-            load.queries(client.dialect()),
-            workload,
-            Math.max(grid.stepSeconds(), load.spans().seconds()));
-    if (!asked.isEmpty()) {
-      Map<String, String> named = new LinkedHashMap<>();
-      asked.forEach((usage, query) -> named.put(usage.label(), query));
-      PrometheusAnswer answer =
-          whole(client.range(List.of("outcomes and replicas"), PromQl.together(named), grid));
-      asked
-          .keySet()
-          .forEach(
-              usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
-    }
-    return new UsageHistory(grid, columns);
+private UsageHistory readOrSplit(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+  try {
+    return read(load, workload, grid);
+  } catch (MetricsUnavailableException e) {
+    int half = grid.length() / 2;
+    if (half < MIN_POINTS || !PrometheusClient.isTooMuch(e)) { throw e; }
+    return UsageHistory.joined(grid, List.of(readOrSplit(load, workload, grid.part(0, half)), readOrSplit(load, workload, grid.part(half, grid.length()))));
   }
+}
+
+private UsageHistory read(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+  double[] rates = awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect)));
+  LoadQueries ofLoad = load.queries(client.dialect());
+  int span = Math.max(grid.stepSeconds(), load.spans().seconds());
+  Map<Usage, String> asked = queries(ofLoad, workload, span);
+  Map<String, String> named = new LinkedHashMap<>();
+  asked.forEach((usage, query) -> named.put(usage.label(), query));
+  failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
+  PrometheusAnswer answer = named.isEmpty() ? PrometheusAnswer.NONE : whole(client.range(List.of("outcomes and replicas"), PromQl.together(named), grid));
+  Map<Usage, double[]> columns = new EnumMap<>(Map.of(Usage.REQUEST_RATE, rates));
+  asked.keySet().forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
+  return withFailed(new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+}
+
+private static Optional<String> failedAtCallers(LoadQueries load, int span) {
+  return load instanceof SourceQueries source
+      ? Optional.of(source.candidates().get(0).endings().callers().stream().flatMap(source::series).map(each -> each.sumOfRates(each.requests(), span)).toList())
+          .filter(rates -> !rates.isEmpty()).map(PromQl::sumOf)
+      : Optional.empty();
+}
+
+/** Adds requests that failed before they reached the counter of the load. */
+private static UsageHistory withFailed(UsageHistory counted, double[] further) {
+  double[] rates = counted.points(Usage.REQUEST_RATE);
+  double[] shares = counted.points(Usage.FAILED_SHARE);
+  return counted.with(Usage.REQUEST_RATE, i -> further[i] > 0 ? rates[i] + further[i] : rates[i])
+      .with(Usage.FAILED_SHARE, i -> further[i] > 0 ? ((shares[i] > 0 ? shares[i] * rates[i] : 0) + further[i]) / (rates[i] + further[i]) : shares[i]);
+}
 
   private static Map<Usage, String> queries(
       LoadQueries load, Optional<WorkloadQueries> workload, int span) {
@@ -132,7 +148,8 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         .map(known -> known.ready(span))
         .or(() -> ownReplicas(load).map(count -> ReplicaCounts.meanOf(count, span)))
         .ifPresent(query -> queries.put(Usage.RUNNING, query));
-    workload
+    ownReplicas(load).filter(any -> workload.isPresent() && !load.isCountedByProxy()).ifPresent(count -> queries.put(Usage.SERVING, ReplicaCounts.meanOf(count, span)));
+workload
         .flatMap(known -> known.desired(span))
         .ifPresent(query -> queries.put(Usage.ASKED, query));
     return queries;

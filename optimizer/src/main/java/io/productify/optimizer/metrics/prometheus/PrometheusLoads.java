@@ -112,7 +112,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                 rates.isEmpty()
                     ? Uni.createFrom().item(List.of())
                     : intervals(convention, counter, now)
-                        .map(intervals -> loads(source, rates, intervals)));
+                        .map(intervals -> loads(source, convention.naming(), rates, intervals)));
   }
 
   /** The interval is only a remark, so a load is also listed if this query fails. */
@@ -156,7 +156,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   }
 
   private static List<FoundLoad> loads(
-      String source, Map<Key, Double> rates, Map<Key, Double> intervals) {
+      String source, Naming naming, Map<Key, Double> rates, Map<Key, Double> intervals) {
     Map<String, Long> namesakes =
         rates.keySet().stream().collect(Collectors.groupingBy(Key::name, Collectors.counting()));
     return rates.entrySet().stream()
@@ -166,7 +166,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
               Double seconds = intervals.get(key);
               return new FoundLoad(
                   new NamedLoad(source, key.name()),
-                  key.namespace(),
+                  naming.namespaceLabel().isPresent() ? key.namespace() : "",
                   namesakes.getOrDefault(key.name(), 1L) > 1 ? key.scope() : List.of(),
                   rate.getValue(),
                   seconds == null

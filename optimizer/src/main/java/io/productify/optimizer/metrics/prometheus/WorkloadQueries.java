@@ -18,10 +18,12 @@ import java.util.stream.Stream;
 /**
  * Writes the queries about one workload, for the series of kube-state-metrics, Nomad and cAdvisor.
  * Each takes the maximum over copies of an exporter, so that no replica counts twice.
+ *
+ * @param scope conditions on all series, from {@link #scope(List)}
  */
-record WorkloadQueries(Workload workload) {
+record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
 
-  static final String CLUSTER = "cluster";
+private static final String CLUSTER = "cluster";
 
   private static final String MIN = "min";
   private static final String MAX = "max";
@@ -56,8 +58,16 @@ record WorkloadQueries(Workload workload) {
     };
   }
 
-  /** Returns the query that lists the workloads of a kind. */
-  static String list(Kind kind, List<LabelMatcher> ofCluster) {
+  /** Returns the configured matchers for those series that have their labels, such as that of a cluster. The labels of a scrape target name the exporter. */
+static List<LabelMatcher> scope(List<String> configured) {
+  return configured.stream().map(PromQl::configured).filter(matcher -> !isOfTarget(matcher.label()))
+      .map(matcher -> matcher.isNegative() ? matcher : new LabelMatcher(matcher.label(), "=~", (matcher.operator().equals("=") ? PromQl.literal(matcher.value()) : matcher.value()) + "|")).toList();
+}
+
+private static boolean isOfTarget(String label) { return Naming.withExported(List.of(label)).size() > 1; }
+
+/** Returns the query that lists the workloads of a kind. */
+  static String list(Kind kind, List<LabelMatcher> scope) {
     String name = nameLabel(kind);
     String by =
         PromQl.by(
@@ -68,7 +78,7 @@ record WorkloadQueries(Workload workload) {
             : Stream.of(readyMetric(kind)))
         .map(
             metric ->
-                new Selector(metric, ofCluster).where(List.of(new LabelMatcher(name, "!=", ""))))
+                new Selector(metric, scope).where(List.of(new LabelMatcher(name, "!=", ""))))
         .map(series -> "count %s (%s)".formatted(by, PromQl.selector(series)))
         .collect(Collectors.joining(" or "));
   }
@@ -231,7 +241,7 @@ record WorkloadQueries(Workload workload) {
 
   private Stream<Selector> seriesOfNamespace(String metric) {
     return with(
-        new Selector(metric, List.of(equal(CLUSTER, workload.cluster()))),
+        new Selector(metric, scope).where(List.of(equal(CLUSTER, workload.cluster()))),
         NomadSeries.NAMESPACE,
         workload.namespace());
   }
@@ -243,7 +253,7 @@ record WorkloadQueries(Workload workload) {
     }
     String exported = Naming.EXPORTED + label;
     Selector plain = series.where(List.of(equal(label, value)));
-    return Naming.withExported(List.of(label)).contains(exported)
+    return isOfTarget(label)
         ? Stream.of(
             series.where(List.of(equal(exported, value))),
             plain.where(List.of(equal(exported, ""))))

@@ -76,9 +76,8 @@ record ReportPage(FleetReport report) {
                 .formatted(id, tag("h2", service.name()), badge(service.verdict())));
     Past past = service.past();
     Planned planned = service.planned();
-    html.append(
-        past == null || planned == null
-            ? tag("p", service.load() + ": " + service.cause())
+    html.append(service.cause().isEmpty() ? "" : tag("p", service.load() + ": " + service.cause()));
+html.append(past == null || planned == null ? ""
             : tag("p", words.finding(service.verdict(), past, planned))
                 + new ReportChart(planned.chart(), ZoneId.of(report.timeZone()))
                     .figure(100 - planned.serviceLevel()));

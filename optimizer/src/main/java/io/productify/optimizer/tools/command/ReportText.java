@@ -23,7 +23,7 @@ record ReportText(FleetReport report) {
             overview(words),
             lines(
                 report.services().stream()
-                    .filter(each -> each.planned() == null)
+                    .filter(each -> !each.cause().isEmpty())
                     .map(
                         each ->
                             "%s: %s: %s"

@@ -118,7 +118,7 @@ record ReportWords(FleetReport report) {
     counted.accept(
         report.count(Verdict.SERVES_LESS),
         "would serve less than today. No saving is counted there.");
-    counted.accept((long) report.services().size() - totals.services(), "could not be compared.");
+    counted.accept((long) report.services().size() - totals.services(), "could not be compared, or need a --match.");
     return lines;
   }
 
@@ -234,7 +234,10 @@ record ReportWords(FleetReport report) {
                     past.capacityReached()
                         ? "higher rates did harm"
                         : "its limit was never approached"));
-    facts.put(
+    if (past.slowdown() > 1) {
+facts.put("Slowdown", "the last hour's responses took %s times as long as before, so the replay's replicas serve as much less".formatted(TextTable.decimal(past.slowdown(), 1)));
+}
+facts.put(
         "Startup time",
         "%s s (%s)".formatted(past.startupSeconds().value(), past.startupSeconds().origin()));
     facts.put(
@@ -252,7 +255,7 @@ record ReportWords(FleetReport report) {
                 ? ""
                 : "; not counted again: " + String.join(", ", service.otherLoads())));
     facts.put("Replicas", match(service));
-    facts.put("Measured", TextTable.decimal(past.days(), 1) + " days, without gaps");
+    facts.put("Measured", TextTable.decimal(past.days(), 1) + " days with data");
     return facts;
   }
 }

@@ -57,7 +57,10 @@ final class Assessment {
    */
   private static final double CLEAR_MISS = 2;
 
-  private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
+  /** The running optimizer keeps a distance to a rate that did harm, for the noise within a step. */
+private static final double BELOW_LIMIT = 0.9;
+
+private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
   private static final int CHART_POINTS = 336;
 
   private final Match match;
@@ -98,15 +101,12 @@ final class Assessment {
     this.outcomes = new PastOutcomes(judged, capacity);
   }
 
-  /** By Little's law, a release whose responses take longer serves as much less. */
+  
   private static Optional<LatencyCapacity> proven(ServiceHistory history, double serviceLevel) {
     UsageHistory usage = history.usage();
     return LatencyCapacity.belowKnee(usage, serviceLevel)
         .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS))
-        .map(
-            found ->
-                new LatencyCapacity(
-                    found.requestsPerSecond() / history.slowdown(), found.isLimit()));
+        ;
   }
 
   ServiceReport report() {
@@ -119,7 +119,7 @@ final class Assessment {
             outcomes.unansweredPercent(),
             capacity.map(LatencyCapacity::requestsPerSecond).orElse(Double.NaN),
             capacity.filter(LatencyCapacity::isLimit).isPresent(),
-            startup(),
+            judged.slowdown(), startup(),
             minimum(),
             spec.cores(),
             spec.gibibytes());
@@ -189,9 +189,9 @@ final class Assessment {
   }
 
   private ServiceReport replayed(Past past) {
-    ServiceReplay replay =
-        new ServiceReplay(
-            past.provenRate(),
+    // By Little's law, a release whose responses take longer serves as much less.
+double rate = past.provenRate() / past.slowdown();
+ServiceReplay replay = new ServiceReplay(past.capacityReached() ? BELOW_LIMIT * rate : rate,
             serviceLevel,
             limits(past.minReplicas().value()),
             past.startupSeconds().value(),
@@ -203,9 +203,9 @@ final class Assessment {
     double lostPercent =
         100
             * judged.sum(
-                step -> Math.max(0, outcomes.offered(step) - counts[step] * past.provenRate()))
+                step -> Math.max(0, outcomes.offered(step) - counts[step] * replay.provenRate()))
             / judged.sum(outcomes::offered);
-    Platform platform = platform();
+    Platform platform = options.on(match.workloads()).platform();
     Planned planned =
         new Planned(
             serviceLevel,
@@ -222,7 +222,7 @@ final class Assessment {
                     - Math.max(100 - serviceLevel, lostPercent)),
             platform.instruction() + " " + match.load().load().text(),
             configuration(platform, replay),
-            chart(counts, past.provenRate()));
+            chart(counts, rate));
     return ServiceReport.of(match, verdict(past, saved, lostPercent), "").with(past, planned);
   }
 
@@ -252,18 +252,6 @@ final class Assessment {
         : past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
   }
 
-  private Platform platform() {
-    return match
-        .workload()
-        .map(
-            workload ->
-                switch (workload.kind()) {
-                  case DEPLOYMENT, STATEFULSET -> Platform.KUBERNETES;
-                  case NOMAD -> Platform.NOMAD;
-                  case SWARM -> Platform.SWARM;
-                })
-        .orElse(options.platform());
-  }
 
   private String configuration(Platform platform, ServiceReplay replay) {
     FoundLoad found = match.load();

@@ -31,7 +31,7 @@ public record FleetReport(
     List<ServiceReport> services) {
 
   /**
-   * The sums over the services that were replayed.
+   * The sums over the services that were replayed, and whose match is in no doubt.
    *
    * @param saving of those that would run fewer replicas, and serve no less
    * @param extra of those that would run more
@@ -62,7 +62,7 @@ public record FleetReport(
   /** Ranks and sums the services that are done. They rank by money if that of all is known. */
   public static FleetReport of(
       Optional<String> source, ReportOptions options, int found, List<ServiceReport> done) {
-    List<ServiceReport> replayed = done.stream().filter(each -> each.planned() != null).toList();
+    List<ServiceReport> replayed = done.stream().filter(each -> each.cause().isEmpty()).toList();
     ToDoubleFunction<Planned> size =
         replayed.stream()
                 .allMatch(each -> Double.isFinite(each.replayed(Planned::savedMoneyPerMonth)))
@@ -84,7 +84,7 @@ public record FleetReport(
             Sum.of(replayed, each -> saved(each) < 0)),
         done.stream()
             .sorted(
-                Comparator.comparingDouble((ServiceReport each) -> -each.replayed(size))
+                Comparator.comparingDouble((ServiceReport each) -> each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
                     .thenComparing(ServiceReport::verdict)
                     .thenComparing(ServiceReport::load))
             .toList());

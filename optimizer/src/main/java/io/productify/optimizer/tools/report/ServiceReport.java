@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param otherLoads further loads of the same replicas, which are not counted again
  * @param workload empty if the replicas were not counted by an orchestrator's series
  * @param matched how its replicas were found
- * @param cause why there is no replay, and what mends that; else empty
+ * @param cause why it is left out of the sums, and what mends that; else empty
  */
 public record ServiceReport(
     String name,
@@ -32,7 +32,8 @@ public record ServiceReport(
     COSTS_MORE("would cost more"),
     MAY_COST_MORE("may cost more"),
     NO_SAVING("no saving proven"),
-    NOT_REPLAYED("not replayed"),
+    UNCONFIRMED("match unconfirmed"),
+NOT_REPLAYED("not replayed"),
     NOT_MATCHED("not matched"),
     FAILED("failed");
 
@@ -59,6 +60,7 @@ public record ServiceReport(
    *     as bad
    * @param provenRate requests per second that one replica has served well
    * @param capacityReached whether higher rates did harm; if not, a replica may serve far more
+ * @param slowdown the factor by which responses have lately taken longer; the replay's replicas serve as much less
    */
   public record Past(
       double days,
@@ -67,7 +69,7 @@ public record ServiceReport(
       double lostPercent,
       double unansweredPercent,
       double provenRate,
-      boolean capacityReached,
+      boolean capacityReached, double slowdown,
       Setting startupSeconds,
       Setting minReplicas,
       double cores,
@@ -122,7 +124,9 @@ public record ServiceReport(
         name, load, otherLoads, workload, matched, verdict, cause, measured, replayed);
   }
 
-  ServiceReport among(List<Match> all) {
+  ServiceReport unconfirmed(String why) { return new ServiceReport(name, load, otherLoads, workload, matched, Verdict.UNCONFIRMED, why, past, planned); }
+
+ServiceReport among(List<Match> all) {
     List<String> others =
         all.stream().map(match -> match.load().id()).filter(id -> !id.equals(load)).toList();
     return new ServiceReport(name, load, others, workload, matched, verdict, cause, past, planned);

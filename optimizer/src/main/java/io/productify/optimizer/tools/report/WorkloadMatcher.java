@@ -1,4 +1,5 @@
 package io.productify.optimizer.tools.report;
+import java.util.Set;
 
 import io.productify.optimizer.engine.policy.NearestName;
 import io.productify.optimizer.metrics.fleet.Workload;
@@ -23,7 +24,12 @@ final class WorkloadMatcher {
   private static final Pattern SEPARATOR = Pattern.compile("[_./]");
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
 
-  private final List<Workload> workloads;
+  private static final String WITH_NAMESPACE = "by its namespace and name";
+
+/** These sources name the workload itself. */
+private static final Set<String> MESHES = Set.of("istio", "linkerd");
+
+private final List<Workload> workloads;
   private final Map<String, String> typed;
   private final List<Rule> rules;
 
@@ -38,7 +44,7 @@ final class WorkloadMatcher {
     this.rules =
         List.of(
             rule("by its name", Workload::name),
-            rule("by its namespace and name", each -> each.namespace() + "-" + each.name()),
+            rule(WITH_NAMESPACE, each -> each.namespace() + "-" + each.name()),
             rule("by its job and group", each -> each.name() + "-" + each.group()),
             rule("by the name of its group", Workload::group),
             rule(
@@ -86,7 +92,8 @@ final class WorkloadMatcher {
   }
 
   private Match byOption(FoundLoad load, String target) {
-    if (COUNT.matcher(target).matches()) {
+    if (target.equals(Match.OWN_SERIES)) { return new Match(load, List.of(), "by the load's own series", true, OptionalInt.empty()); }
+if (COUNT.matcher(target).matches()) {
       return new Match(
           load,
           List.of(),
@@ -112,7 +119,7 @@ final class WorkloadMatcher {
           rule.byName().getOrDefault(name, List.of()).stream()
               .filter(each -> mayServe(each, load))
               .toList();
-      if (!found.isEmpty()) {
+      if (!found.isEmpty() && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {
         return new Match(
             load,
             found,
@@ -122,7 +129,7 @@ final class WorkloadMatcher {
       }
     }
     Matcher suffix = SUFFIX.matcher(name);
-    return suffix.find() && suffix.start() > 0
+    return suffix.find() && suffix.start() > 0 && !MESHES.contains(load.load().source())
         ? byName(load, name.substring(0, suffix.start()), suffix.group() + dropped)
         : new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty());
   }

@@ -56,7 +56,8 @@ class RealReportTest {
         "istio_requests_total{reporter=destination,destination_workload=%s,destination_workload_namespace=%s,response_code=200}";
     load(istio.formatted("cart", "prod"), 60, ago -> ago < 5 * HOUR || ago > 8 * HOUR);
     deployment("prod", "cart", 6);
-    load(istio.formatted("cart", "staging"), 8, ALWAYS);
+    load(istio.formatted("cart", "staging"), 7.6, ALWAYS);
+load("istio_requests_total{reporter=source,destination_workload=cart,destination_workload_namespace=staging,response_flags=UF}", 0.4, ALWAYS);
     deployment("staging", "cart", 4);
     load(istio.formatted("young", "prod"), 10, ago -> ago < 48 * HOUR);
     gauge("kube_statefulset_status_replicas_ready{namespace=prod,statefulset=young}", ago -> 5);
@@ -88,7 +89,8 @@ class RealReportTest {
    * labels.
    */
   private static void writeShop() {
-    load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=200}", 199, ALWAYS);
+    load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=200}", 149, ALWAYS);
+load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}", 50, ALWAYS);
     load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=500}", 1, ALWAYS);
     load(
         "http_server_requests_seconds_count{application=shop,namespace=prod,status=200}",
@@ -279,11 +281,11 @@ class RealReportTest {
   @Test
   void theOptionsThatItNamesMendTheLoadsWithoutAMatch() throws IOException {
     assertThat(all.out())
-        .contains("--match 'traefik:cart@file=deployment/prod/cart'", "@file=WORKLOAD'");
+        .contains("--match 'traefik:cart@file=deployment/prod/cart'", "@file=WORKLOAD'", "--match 'micrometer:billing=own'", "would be saved by 5 services");
 
     report(
         "mended",
-        "--name=@file",
+        "--name=@file,billing", "--match=micrometer:billing=own",
         "--match",
         "traefik:cart@file=deployment/prod/cart",
         "--match",
@@ -294,7 +296,8 @@ class RealReportTest {
             each -> each.get("load").asText(),
             each -> each.at("/past/replica_hours_per_week").asInt())
         .containsExactlyInAnyOrder(
-            tuple("traefik:cart@file", 6 * WEEK_HOURS), tuple(MARKUP, 7 * WEEK_HOURS));
+            tuple("traefik:cart@file", 6 * WEEK_HOURS), tuple(MARKUP, 7 * WEEK_HOURS), tuple("micrometer:billing", 3 * WEEK_HOURS));
+assertThat(services("mended")).allMatch(each -> each.get("cause").asText().isEmpty());
     assertThat(directory.resolve("mended/fleet-report.html"))
         .content()
         .contains("&lt;script&gt;")
@@ -316,6 +319,11 @@ class RealReportTest {
     assertThat(services("staging"))
         .extracting(each -> each.get("name").asText())
         .containsExactly("staging/cart");
-    assertThat(report("none", "--namespace=test").err()).contains("leave none of the 10 loads");
+    assertThat(report("none", "--namespace=test").err()).contains("leave none of the 11 loads");
   }
+
+@Test
+void requestsThatOnlyTheirCallersCountHaveFailed() throws IOException {
+  assertThat(service("staging/cart").at("/past/good_percent").asDouble()).isCloseTo(95, within(0.001));
+}
 }

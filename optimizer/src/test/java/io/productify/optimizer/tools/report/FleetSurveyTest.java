@@ -1,4 +1,5 @@
 package io.productify.optimizer.tools.report;
+import java.util.function.IntPredicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -97,10 +98,9 @@ class FleetSurveyTest {
 
   @Test
   void theNextDayOfAnOversizedServiceReachesWhatWasStated() {
-    ServiceReport report = report(shop().earlierCount(30));
-    Timeline next =
-        shop()
-            .earlierCount(30)
+    Scenario oversized = shop().coarse(ReplicaKind.POOL).earlierCount(30);
+ServiceReport report = report(oversized);
+    Timeline next = oversized
             .policy(Parameter.SERVICE_LEVEL, report.replayed(Planned::serviceLevel))
             .start()
             .play("1d");
@@ -116,7 +116,7 @@ class FleetSurveyTest {
   @ValueSource(booleans = {true, false})
   void theRequestsThatLackedReplicasAreThoseThatClientsLost(boolean fixed) {
     Scenario scenario =
-        fixed ? shop().earlierCount(9) : shop().earlierUtilization(0.55).startup(180);
+        fixed ? shop().earlierCount(9) : shop().earlierUtilization(0.7).startup(180);
     Timeline clients = new Timeline();
     scenario.withoutOptimizer().skip(2 * 1440).limit(2 * 1440).forEach(clients::add);
 
@@ -172,7 +172,7 @@ class FleetSurveyTest {
   void aSlowerReleaseEndsTheProofOfTheOneBefore() {
     Event slower = new Event(Fault.RELEASE, 0.5, -3 * 3600, Event.LASTING);
 
-    assertThat(report(shop().earlierCount(16).with(slower)).ran(Past::provenRate))
+    assertThat(report(shop().earlierCount(16).with(slower)).ran(past -> past.provenRate() / past.slowdown()))
         .isLessThan(0.5 * 16);
   }
 
@@ -205,4 +205,22 @@ class FleetSurveyTest {
             "NOT_MATCHED",
             "FAILED status 500");
   }
+
+@Test
+void replicasThatWereOrderedAndNotReadyWereNotLacking() {
+  UsageHistory good = history(shop().earlierCount(30));
+  IntPredicate down = step -> step / 24 == 43;
+
+  ServiceReport report = report(good.with(Usage.RUNNING, step -> down.test(step) ? 0 : 30).with(Usage.FAILED_SHARE, step -> down.test(step) ? 1 : 0));
+
+  assertThat(report.ran(Past::goodPercent)).isLessThan(95);
+  assertThat(report.ran(Past::lostPercent)).isLessThan(0.1);
+}
+
+@Test
+void aLoadOfWhichHalfWasNotScrapedIsAGap() {
+  UsageHistory partial = history(shop().earlierCount(30)).with(Usage.SERVING, step -> step / 144 == 6 ? 15 : 30);
+
+  assertThat(report(partial).ran(Past::days)).isEqualTo(1.5);
+}
 }

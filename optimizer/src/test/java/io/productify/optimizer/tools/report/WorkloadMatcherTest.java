@@ -36,7 +36,7 @@ class WorkloadMatcherTest {
   @ParameterizedTest
   @CsvSource({
     "istio:shop, test, deployment/test/shop",
-    "istio:shop, other, ''",
+    "istio:shop, other, ''", "istio:shop-2, prod, ''", "traefik:shop-web-80@kubernetes, '', ''",
     "otel:shop, '', ''",
     "otel:prod/shop, '', deployment/prod/shop",
     "nginx:shop-svc, prod, deployment/prod/shop",
