@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-queues bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -41,7 +41,7 @@ bench-swarm: ## measure start, cycle and memory of swarmctl with 100 real servic
 	@$(QUICK_BUILD)
 	@$(E2E) io.productify.e2e.swarm.SwarmBench
 
-test-nomad: ## run the scenarios on a real Nomad and with real proxies (needs Go and micromamba)
+test-nomad: ## run the scenarios on a real Nomad and with real proxies and RabbitMQ (needs Go and micromamba)
 	@e2e/parts install || test $$? = 4
 	@e2e/parts stand
 	@$(MVN) verify -pl e2e -am -Dnomad.skip=false -Dtest='io.productify.e2e.stand.*Test,RealProgramsTest' -Dsurefire.failIfNoSpecifiedTests=false
@@ -84,8 +84,8 @@ $(RELEASED):
 bench-stores: $(RELEASED) ## measure a plan's processor time with 200 applications, beside the last release, and with 2,000: 40 minutes
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@$(E2E) io.productify.e2e.bench.StoreLoad 200 3 10 $(RELEASED)
-	@$(E2E) io.productify.e2e.bench.StoreLoad 2000 12 10
+	@$(E2E) io.productify.e2e.bench.StoreLoad 200 5 10 $(RELEASED)
+	@$(E2E) io.productify.e2e.bench.StoreLoad 2000 10 5
 
 bench-report: ## measure time and memory of optimizer report with 10 and 100 services in a real Prometheus: six minutes
 	@$(QUICK_BUILD)
@@ -234,6 +234,10 @@ bench-simulation: ## play two days of four services request by request, and meas
 bench-report-savings: ## hold the report on 50 invented services against their next week: 20 minutes (SEED=1 SEEDS=50)
 	@$(MVN) -q -Pbench -pl optimizer,bench -am package -DskipTests -Dspotless.check.skip=true
 	@$(SIMULATION) io.productify.bench.ReportHonesty $(or $(SEED),1) $(or $(SEEDS),50)
+
+bench-queues: ## play three days of four traces as queues, beside KEDA's best thresholds: seven minutes (TRACES=dir)
+	@$(MVN) -q -Pbench -pl optimizer,bench -am package -DskipTests -Dspotless.check.skip=true
+	@$(SIMULATION) io.productify.bench.QueueTable 3 0 $(addprefix $(TRACES)/,ms_mongo_app1_req_60s.csv wc98_web_60s.csv nasa95_jul_web_60s.csv twitter_stream_60s.csv)
 
 bench-capacity: ## play recorded traces on replicas that queue, with a learned and the best typed capacity (TRACES=dir)
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true

@@ -47,6 +47,18 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>com.rabbitmq</groupId>
+      <artifactId>amqp-client</artifactId>
+      <version>5.38.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.nats</groupId>
+      <artifactId>jnats</artifactId>
+      <version>2.21.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- To read a swarm. swarmctl itself runs as the process it ships. -->
       <groupId>io.productify</groupId>
       <artifactId>swarm</artifactId>

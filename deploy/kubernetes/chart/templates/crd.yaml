@@ -113,12 +113,16 @@ spec:
                       minLength: 1
                       maxLength: 2048
                     serviceLevel:
-                      description: Percent of the requests that must be good.
+                      description: Percent of the requests that must be good, or of the items that must be done within maxWait.
                       type: number
                       minimum: 1
                       # The message of maximum would round this limit.
                       x-kubernetes-validations:
                         - {rule: self <= 99.999, message: should be less than or equal to 99.999}
+                    maxWait:
+                      description: For a queue, the time within which an item must be done, such as 2m.
+                      type: string
+                      maxLength: 32
                     parameters:
                       description: Planning parameters, such as latency_ms, startup_delay or schedule.
                       type: object
@@ -164,7 +168,9 @@ spec:
                 currentReplicas: {type: integer, description: Ready pods.}
                 desiredReplicas: {type: integer, description: The count that the controller would restore.}
                 reason: {type: string, description: The optimizer's reason for its count.}
-                requestsPerSecond: {type: number, description: 'The load, within a tenth.'}
+                requestsPerSecond: {type: number, description: 'The load in requests or items, within a tenth.'}
+                backlog: {type: integer, description: The items of a queue that are not done.}
+                waitSeconds: {type: integer, description: The age of the oldest of them.}
                 servedPercent: {type: number, description: Good requests in the window of the service level.}
                 measured: {type: boolean, description: False if servedPercent is an estimate.}
                 errorBudgetLeftPercent: {type: number, description: Below 0 if it is overspent.}

@@ -329,3 +329,70 @@ grpc:
       refused: '{statusCode="RESOURCE_EXHAUSTED"}'
       abandoned: '{statusCode="CANCELLED"}'
       histogram: grpc_server_processing_duration_seconds{methodType="UNARY"}
+
+# Queues. Their load is the items that arrive: those that are done, and the growth of the backlog.
+
+rabbitmq:
+  conventions:
+    # From /metrics/per-object. This backlog includes prefetched items, and this counter outlives a connection.
+    - &rabbitmq
+      name_labels: [queue]
+      scope_labels: [vhost]
+      done: rabbitmq_queue_messages_acked_total
+      backlog: rabbitmq_queue_messages
+      outlives_workers: true
+      blind_spots: items that are rejected, expire, or are acknowledged automatically are not counted
+    # From /metrics/detailed.
+    - <<: *rabbitmq
+      done: rabbitmq_detailed_queue_messages_acked_total
+      backlog: rabbitmq_detailed_queue_messages
+
+nats:
+  conventions:
+    # prometheus-nats-exporter with -jsz=all.
+    - &nats
+      name_labels: [consumer_name]
+      matchers: is_consumer_leader!=false
+      scope_labels: [stream_name, account]
+      offset: jetstream_consumer_delivered_consumer_seq
+      unacknowledged: jetstream_consumer_num_ack_pending
+      backlog: jetstream_consumer_num_pending
+      outlives_workers: true
+      blind_spots: an item that is delivered again counts as another one
+    # With -prefix=nats.
+    - <<: *nats
+      offset: nats_consumer_delivered_consumer_seq
+      unacknowledged: nats_consumer_num_ack_pending
+      backlog: nats_consumer_num_pending
+
+kafka:
+  conventions:
+    # kafka_exporter.
+    - name_labels: [consumergroup]
+      offset: kafka_consumergroup_current_offset
+      backlog: kafka_consumergroup_lag
+      partition_labels: [topic, partition]
+      rebalance_seconds: 10
+      outlives_workers: true
+      blind_spots:
+        - an item is done only when its offset is committed
+        - the waiting time is that of all partitions together, so a hot one may be later
+
+sidekiq:
+  conventions:
+    # yabeda-sidekiq. Each process repeats the gauge of the whole queue.
+    - name_labels: [queue]
+      scope_labels: [namespace]
+      namespace_label: namespace
+      done: sidekiq_jobs_executed_total
+      backlog: sidekiq_jobs_waiting_count
+      blind_spots: &taken the waiting time ends when a worker takes an item
+
+celery:
+  conventions:
+    # celery-exporter. It learns the queues from running workers.
+    - name_labels: [queue_name]
+      scope_labels: [namespace]
+      done: [celery_task_succeeded_total, celery_task_failed_total, celery_task_retried_total]
+      backlog: celery_queue_length
+      blind_spots: *taken

@@ -39,6 +39,8 @@ public final class ReportHonesty {
   private ReportHonesty() {}
 
   /**
+   * Prints each service, and the sums.
+   *
    * @param arguments the first seed, and the number of services
    */
   public static void main(String[] arguments) {

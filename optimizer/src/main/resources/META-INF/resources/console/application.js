@@ -4,8 +4,9 @@ import * as api from './api.js';
 import * as capacity from './capacity.js';
 import * as chart from './chart.js';
 import * as decisions from './decisions.js';
-import { bar, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds } from './format.js';
+import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds } from './format.js';
 import * as observation from './observation.js';
+import * as queue from './queue.js';
 import * as whatIf from './what-if.js';
 import * as words from './words.js';
 
@@ -22,6 +23,7 @@ export const read = (application) => api.get(`/applications${api.pathOf(applicat
 export function show(newest) {
   const another = !page || api.pathOf(page.summary) !== api.pathOf(newest.summary);
   page = newest;
+  chooseUnit(Boolean(page.queue));
   const { summary } = page;
   render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
     ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);
@@ -30,9 +32,9 @@ export function show(newest) {
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);
-  render('capacity', capacity.card(page.capacity, summary.service_level?.promised));
+  render('capacity', page.queue ? queue.card(page) : capacity.card(page.capacity, summary.service_level?.promised));
   render('budget', html`<h2>Error budget</h2>${budget(page)}`);
-  render('compared', html`<h2>Is it worth it?</h2>${compared(page)}`);
+  render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
   element('picture').hidden = !summary.past;
   whatIf.follow(page, another);
@@ -72,7 +74,7 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
-    <p>You promise that ${level(promise.promised)} of the load is served over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
+    <p>You promise that ${level(promise.promised)} of the ${page.queue ? 'items are done in time' : 'load is served'} over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
     <p class="quiet">Not served, by day (UTC). The line is the promise.</p>
     ${limited > 0 ? html`<p>A rate limiter refuses ${number(limited)} requests/s. They are no load, and spend no budget.</p>` : ''}

@@ -51,7 +51,15 @@ export const number = (value) => value.toLocaleString('en', { maximumSignificant
 
 export const whole = (count) => count.toLocaleString('en');
 
-export const rate = (value) => `${number(value)} requests/s`;
+/** What the load of the shown application consists of. */
+export let unit = 'requests';
+
+/** @param {boolean} isQueue */
+export function chooseUnit(isQueue) {
+  unit = isQueue ? 'items' : 'requests';
+}
+
+export const rate = (value) => `${number(value)} ${unit}/s`;
 
 export const counted = (count, noun) => `${whole(count)} ${noun}${count === 1 ? '' : 's'}`;
 

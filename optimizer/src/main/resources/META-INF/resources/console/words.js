@@ -1,6 +1,6 @@
 // The sentences that explain an application. A page is the answer of GET /applications/{group}/{app}.
 
-import { clock, counted, duration, html, level, number, percent, rate, seconds } from './format.js';
+import { clock, counted, duration, html, level, number, percent, rate, seconds, unit } from './format.js';
 
 /** Word, tone and sign of each status. */
 export const STATUS = {
@@ -65,7 +65,7 @@ function outlook(summary) {
   return `up to ${rate(Math.max(...summary.ahead.load))} are expected`;
 }
 
-export function headline({ summary, observing, measured_at: measured }) {
+export function headline({ summary, observing, queue, measured_at: measured }) {
   const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
   const running = counted(now, 'replica');
   if (trouble === 'at_max' && mostNeeded(summary) > max) {
@@ -78,6 +78,9 @@ export function headline({ summary, observing, measured_at: measured }) {
     return 'No replica is running, and none is planned.';
   }
   const change = `${running} now, ${observing ? 'it would run ' : ''}${next} at ${clock(seconds(at))}`;
+  if (queue && (!trouble || trouble === 'overloaded')) {
+    return `${next === now ? `${running} now` : change}: the backlog is ${counted(queue.backlog, 'item')}, and the oldest has waited ${duration(queue.wait_seconds)}.`;
+  }
   if (trouble) {
     const held = status === 'holding' ? `Holding ${running}` : `${running} running`;
     return `${next === now ? held : change}: ${TROUBLE[trouble][1]}.`;
@@ -133,6 +136,9 @@ export function served({ served: share, measured, lost, latency }) {
   if (!measured) {
     return `${level(share)} served (estimated)`;
   }
+  if (unit === 'items') {
+    return `${level(share)} in time, ${percent(lost / 100)} late for lack of workers`;
+  }
   const timely = latency ? `, ${level(latency.kept)} within ${number(latency.ms)} ms` : '';
   return `${level(share)} good${timely}, ${percent(lost / 100)} lost for lack of replicas`;
 }
@@ -161,7 +167,7 @@ function action({ summary, observing }) {
   const promise = summary.service_level;
   if (promise?.error_budget_left < 0) {
     return promise.measured && promise.served + promise.lost < promise.promised
-      ? ['Look at the bad requests', 'They broke the promise, and more replicas would not have helped.', 'warn']
+      ? [`Look at the ${unit === 'items' ? 'late items' : 'bad requests'}`, 'They broke the promise, and more replicas would not have helped.', 'warn']
       : ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
   }
   return ['Nothing', max ? `It may go up to ${counted(max, 'replica')} by itself.` : 'It adds replicas without a maximum.', 'good'];
@@ -186,8 +192,8 @@ export function why({ summary, accuracy, startup_seconds: startup, startup_learn
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
   const timing = next > now ? `ordered ${duration(startup)} before${learned ? ', as learned' : ''}` : 'as long as the load stays so';
   return [
-    ['Load now', number(loadNow(summary) ?? load), 'requests/s, in the last minute'],
-    [`Expected at ${clock(at)}`, number(load), `requests/s; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
+    ['Load now', number(loadNow(summary) ?? load), `${unit}/s, in the last minute`],
+    [`Expected at ${clock(at)}`, number(load), `${unit}/s; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
     ['Needed', needed, `replicas of ${rate(summary.requests_per_second_per_replica)}${headroom}`],
     ['Your limits', max ? `${min} to ${max}` : `${min} or more`, limited === needed ? 'allow that' : `change that to ${limited}`],
     [`Replicas at ${clock(seconds(nextAt))}`, next, next === limited ? timing : 'after the ramp, the prices and the safety rules'],

@@ -167,6 +167,7 @@ class ArchitectureTest {
           "forecast",
           "headroom",
           "capacity",
+          "queue",
           "outcomes",
           "demand",
           "engine",

@@ -94,10 +94,16 @@ record PlanRequest(
     Map<String, Object> overrides = new TreeMap<>();
     spec.at("load/parameters").fields().forEach((key, value) -> overrides.put(key, value.tree()));
     Map.of(
-            "service_level", "load/serviceLevel",
-            "node_static_servers", "static/numServers",
-            "node_percentage", "nodeShare/percentageOfNodesToUse",
-            "node_min_servers", "nodeShare/minServers")
+            "service_level",
+            "load/serviceLevel",
+            "max_wait",
+            "load/maxWait",
+            "node_static_servers",
+            "static/numServers",
+            "node_percentage",
+            "nodeShare/percentageOfNodesToUse",
+            "node_min_servers",
+            "nodeShare/minServers")
         .forEach(
             (key, path) -> {
               if (spec.has(path)) {

@@ -29,10 +29,16 @@ public final class Planner {
 
   private static final Map<String, String> FIELDS =
       Map.of(
-          "check.load", "load.name",
-          "check.load_matchers", "load.matchers",
-          "check.query", "load.query",
-          "overrides.service_level", "load.serviceLevel");
+          "check.load",
+          "load.name",
+          "check.load_matchers",
+          "load.matchers",
+          "check.query",
+          "load.query",
+          "overrides.service_level",
+          "load.serviceLevel",
+          "overrides.max_wait",
+          "load.maxWait");
 
   private final OptimizerClient client;
   private final Duration interval;
@@ -69,6 +75,9 @@ public final class Planner {
     if (resource.spec().has("load/parameters/service_level")) {
       throw new NotReady(
           Reason.INVALID_SPEC, "set load.serviceLevel, not load.parameters.service_level");
+    }
+    if (resource.spec().has("load/parameters/max_wait")) {
+      throw new NotReady(Reason.INVALID_SPEC, "set load.maxWait, not load.parameters.max_wait");
     }
     Decision decision = ask(request.body(interval, nodes), false);
     Plan plan = decision.plan();

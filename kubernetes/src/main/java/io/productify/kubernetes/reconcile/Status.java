@@ -55,7 +55,12 @@ record Status(
    * @param measured whether requests are counted; else the served share is an estimate
    */
   record Figures(
-      OptionalDouble load, OptionalDouble served, OptionalDouble budget, boolean measured) {
+      OptionalDouble load,
+      OptionalDouble served,
+      OptionalDouble budget,
+      boolean measured,
+      OptionalDouble backlog,
+      OptionalDouble waitSeconds) {
 
     static final Figures UNKNOWN = of(Json.parse(""));
 
@@ -71,13 +76,18 @@ record Status(
           answer.decimal("service_level/error_budget_left").stream()
               .map(left -> Math.floor(100 * left + 1e-6))
               .findAny(),
-          answer.is("service_level/measured"));
+          answer.is("service_level/measured"),
+          answer.decimal("queue/backlog"),
+          answer.decimal("queue/wait_seconds"));
     }
 
     private boolean isNear(Figures other) {
       return served.equals(other.served)
           && budget.equals(other.budget)
           && measured == other.measured
+          && backlog.isPresent() == other.backlog.isPresent()
+          && Math.abs(waitSeconds.orElse(0) - other.waitSeconds.orElse(0))
+              <= 1 + LOAD_TOLERANCE * other.waitSeconds.orElse(0)
           && load.isPresent() == other.load.isPresent()
           && Math.abs(load.orElse(0) - other.load.orElse(0))
               <= LOAD_TOLERANCE * other.load.orElse(0);
@@ -153,6 +163,8 @@ record Status(
         .ifPresent(
             share -> body.putAll(Map.of("servedPercent", share, "measured", figures.measured())));
     figures.budget().ifPresent(left -> body.put("errorBudgetLeftPercent", left));
+    figures.backlog().ifPresent(items -> body.put("backlog", Math.round(items)));
+    figures.waitSeconds().ifPresent(seconds -> body.put("waitSeconds", Math.round(seconds)));
     scaling.ifPresent(state -> body.put("scaling", state.body()));
     observation.ifPresent(
         account -> {
@@ -208,7 +220,9 @@ record Status(
             written.decimal("requestsPerSecond"),
             written.decimal("servedPercent"),
             written.decimal("errorBudgetLeftPercent"),
-            written.is("measured"));
+            written.is("measured"),
+            written.decimal("backlog"),
+            written.decimal("waitSeconds"));
     return followsLoad
         ? figures.isNear(old) && withoutLoad(own).equals(withoutLoad(written))
         : withoutTime(own).equals(withoutTime(written));

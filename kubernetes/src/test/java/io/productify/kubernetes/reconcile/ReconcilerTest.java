@@ -449,4 +449,15 @@ class ReconcilerTest {
     at(316, plan(3));
     assertThat(condition(0)).isEqualTo("Planned");
   }
+
+  @Test
+  void aQueueSendsItsPromiseAndShowsItsBacklog() {
+    change("load:{name:'rabbitmq:orders',serviceLevel:99,maxWait:'2m'},maxReplicas:12");
+
+    assertThat(at(0, "{desired:[5],step_seconds:15,queue:{backlog:1200,wait_seconds:45}}"))
+        .isEqualTo(5);
+    assertThat(calls.get(0)).contains("\"max_wait\":\"2m\"");
+    assertThat(cluster.status.number("backlog")).isEqualTo(1200);
+    assertThat(cluster.status.number("waitSeconds")).isEqualTo(45);
+  }
 }

@@ -37,13 +37,15 @@ import org.jspecify.annotations.Nullable;
  * @param startupSeconds time from starting a replica until it serves; null if every request failed
  * @param startupLearned whether that time was learned
  * @param capacity missing unless it is learned
+ * @param queue missing unless the load is a queue
  * @param rateLimited requests per second that a rate limiter refuses; they are no load, and spend
  *     no error budget
  * @param blindSpots which requests the source of the load counts otherwise than their clients saw
  *     them
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
  *     to the day of the newest answer
- * @param compared the last 24 hours with other ways to scale; null in the first hour
+ * @param compared the last 24 hours with other ways to scale; null in the first hour, and for a
+ *     queue
  * @param request the newest answered request, to repeat it with {@code dry_run=true}
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -59,6 +61,7 @@ public record ApplicationBody(
     @Nullable Integer startupSeconds,
     boolean startupLearned,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BacklogBody queue,
     double rateLimited,
     List<String> blindSpots,
     List<EventBody> events,
@@ -94,7 +97,7 @@ public record ApplicationBody(
 
     static @Nullable ComparedBody of(ApplicationView view, Instant now, double promised) {
       double hours = view.totals(now).hours();
-      if (hours < 1) {
+      if (hours < 1 || view.counting().queue().isPresent()) {
         return null;
       }
       Timeline.Past past = view.past(now, DAY);
@@ -141,6 +144,7 @@ public record ApplicationBody(
         view.map(ApplicationView::startupSeconds).orElse(null),
         view.filter(ApplicationView::startupLearned).isPresent(),
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
+        view.flatMap(told -> told.counting().queue()).map(BacklogBody::of).orElse(null),
         view.map(told -> told.counting().rateLimited()).orElse(0.0),
         view.map(told -> told.counting().blindSpots()).orElse(List.of()),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),

@@ -51,6 +51,9 @@ public record OptimizeResponse(
     @Schema(description = "The promise, and how much of it was kept. Missing without one.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ServiceLevelBody serviceLevel,
+    @Schema(description = "The backlog. Missing unless the load is a queue.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable BacklogBody queue,
     @Schema(description = "The nodes that the application needs. Missing if it needs none.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable HostsBody hosts,
@@ -134,6 +137,7 @@ public record OptimizeResponse(
         dryRun ? null : decision.stamp().decisionId(),
         decision.load().map(expected -> expected.collected().load().latest()).orElse(null),
         decision.slo().map(ServiceLevelBody::of).orElse(null),
+        decision.queue().map(BacklogBody::of).orElse(null),
         decision
             .ruleInput()
             .map(ruleInput -> ruleInput.policy().pool())

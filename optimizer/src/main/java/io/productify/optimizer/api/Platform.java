@@ -90,11 +90,12 @@ public enum Platform {
     String name = Identity.nameFor(found.load(), "");
     return configuration(
         ScalingTarget.of(
-            "", new Identity(name, "", "", Optional.of(found.load()), found.matchers()), ""));
+            "", new Identity(name, "", "", Optional.of(found.load()), found.matchers()), ""),
+        found.isQueue());
   }
 
-  public String configuration(ScalingTarget target) {
-    return configuration(target, PolicyTerms.examples(this == KUBERNETES ? 2 : 1));
+  public String configuration(ScalingTarget target, boolean queue) {
+    return configuration(target, PolicyTerms.examples(this == KUBERNETES ? 2 : 1, queue));
   }
 
   public String configuration(ScalingTarget target, PolicyTerms terms) {
@@ -113,6 +114,7 @@ public enum Platform {
     labels.put("query", load.isQuery() ? load.name() : "");
     labels.put("load_matchers", LabelMatcher.text(identity.matchers()));
     labels.put("service_level", Double.toString(terms.serviceLevel()));
+    labels.put("max_wait", terms.maxWait());
     labels.put("min_replicas", terms.min() == 1 ? "" : Integer.toString(terms.min()));
     labels.put("max_replicas", Integer.toString(terms.max()));
     labels.values().removeIf(String::isEmpty);
@@ -133,6 +135,7 @@ public enum Platform {
         (load.isQuery() ? field("query", load.name()) : field("name", load.text()))
             + field("matchers", LabelMatcher.text(identity.matchers()))
             + "serviceLevel: %s\n".formatted(terms.serviceLevel())
+            + field("maxWait", terms.maxWait())
             + (needsCapacity(load)
                 ? "parameters: {%s: %s}".formatted(CAPACITY, terms.capacity()) + REPLACE
                 : "");

@@ -45,9 +45,12 @@ public final class PolicyBlock {
   /** Returns the block {@code scaling} of a target. */
   static String of(ScalingTarget target, PolicyTerms terms) {
     StringBuilder lines = new StringBuilder();
-    keys(target)
-        .forEach(
-            (key, value) -> lines.append("        %-31s = %s\n".formatted(key, quoted(value))));
+    Map<String, String> keys = keys(target);
+    if (!terms.maxWait().isEmpty()) {
+      keys.put("max_wait", terms.maxWait());
+    }
+    keys.forEach(
+        (key, value) -> lines.append("        %-31s = %s\n".formatted(key, quoted(value))));
     String query =
         target
             .identity()

@@ -8,12 +8,18 @@ import java.util.Optional;
  *
  * @param capacity requests per second of a replica, for a load from which none is learned
  * @param workload the one to scale, if it is known
+ * @param maxWait empty unless the load is a queue
  */
 public record PolicyTerms(
-    int min, int max, double serviceLevel, long capacity, Optional<Workload> workload) {
+    int min,
+    int max,
+    double serviceLevel,
+    long capacity,
+    Optional<Workload> workload,
+    String maxWait) {
 
   /** Returns the values for a service of which only the load is known. */
-  static PolicyTerms examples(int min) {
-    return new PolicyTerms(min, 20, 99.9, 100, Optional.empty());
+  static PolicyTerms examples(int min, boolean queue) {
+    return new PolicyTerms(min, 20, queue ? 99 : 99.9, 100, Optional.empty(), queue ? "2m" : "");
   }
 }

@@ -20,6 +20,7 @@ import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.metrics.load.LoadSources;
 import io.productify.optimizer.planning.ErrorCode;
 import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.request.PlanningSettings;
 import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
@@ -77,10 +78,16 @@ final class RequestReader {
   private final Validator validator;
   private final Outcomes outcomes;
   private final LoadSources sources;
+  private final QueueSettings queues;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
   RequestReader(
-      RequestGuard.Tokens tokens, Validator validator, Outcomes outcomes, LoadSources sources) {
+      RequestGuard.Tokens tokens,
+      Validator validator,
+      Outcomes outcomes,
+      LoadSources sources,
+      PlanningSettings settings) {
+    this.queues = new QueueSettings(sources, settings.configured());
     this.sources = sources;
     this.tokens = tokens;
     this.validator = validator;
@@ -140,6 +147,10 @@ final class RequestReader {
     }
     OptimizeRequest request = parse(body, OptimizeRequest.class);
     PlanRequest valid = request.toPlanRequest(violations(request), sources);
+    List<Violation> unfit = queues.violations(valid);
+    if (!unfit.isEmpty()) {
+      throw ApiException.validationFailed(unfit);
+    }
     int sent = request.metrics() == null ? 0 : request.metrics().size();
     outcomes.countDroppedSamples(sent - valid.check().samples().samples().size());
     return valid;

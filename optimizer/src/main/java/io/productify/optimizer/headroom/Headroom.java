@@ -2,6 +2,7 @@ package io.productify.optimizer.headroom;
 
 import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,6 +37,12 @@ public record Headroom(
         budgetRemark,
         unservedByDay,
         booked);
+  }
+
+  /** Returns this headroom with other loads, which all have the same grounds. */
+  public Headroom with(double[] loads, String why) {
+    return new Headroom(
+        loads, slo, Collections.nCopies(loads.length, why), budgetRemark, unservedByDay, booked);
   }
 
   /** Returns this load as a forecast without any doubt. */

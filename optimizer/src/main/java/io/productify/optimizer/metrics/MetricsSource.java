@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Port: reads load windows and allocations. */
@@ -20,6 +21,20 @@ public interface MetricsSource {
   /** Tells whether the load of a target has a counter of errors, so that it has outcomes. */
   default boolean countsErrors(ScalingTarget target) {
     return false;
+  }
+
+  default boolean isQueue(ScalingTarget target) {
+    return false;
+  }
+
+  /**
+   * Reads the last seconds of a load that is a queue, after its window. The stage fails like that
+   * of {@link #read}.
+   */
+  default CompletionStage<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
+    return CompletableFuture.failedStage(
+        new MetricsUnavailableException(
+            "this source of metrics has no queues", List.of("the backlog")));
   }
 
   /**

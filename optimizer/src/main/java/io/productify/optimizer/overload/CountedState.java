@@ -3,6 +3,7 @@ package io.productify.optimizer.overload;
 import io.productify.optimizer.capacity.CapacityLearner;
 import io.productify.optimizer.capacity.ReplicaKnowledge;
 import io.productify.optimizer.capacity.StartupTime;
+import io.productify.optimizer.capacity.WorkerCapacity;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.outcomes.UnansweredRequests;
 import io.productify.optimizer.safety.Rollback;
@@ -10,15 +11,27 @@ import java.util.List;
 
 /** The state that follows from counted requests, beside the error budget. Immutable. */
 public record CountedState(
-    ReplicaKnowledge replicas, Rollback rollback, OutcomeGaps gaps, UnansweredRequests unanswered) {
+    ReplicaKnowledge replicas,
+    Rollback rollback,
+    OutcomeGaps gaps,
+    UnansweredRequests unanswered,
+    WorkerCapacity workers) {
 
   /** Before the first request. */
   public static final CountedState NONE =
       new CountedState(
-          ReplicaKnowledge.NONE, Rollback.NONE, OutcomeGaps.NONE, UnansweredRequests.NONE);
+          ReplicaKnowledge.NONE,
+          Rollback.NONE,
+          OutcomeGaps.NONE,
+          UnansweredRequests.NONE,
+          new WorkerCapacity());
 
   public CountedState with(ReplicaKnowledge next) {
-    return new CountedState(next, rollback, gaps, unanswered);
+    return new CountedState(next, rollback, gaps, unanswered, workers);
+  }
+
+  CountedState with(WorkerCapacity next) {
+    return new CountedState(replicas, rollback, gaps, unanswered, next);
   }
 
   /**
@@ -37,7 +50,8 @@ public record CountedState(
         stored.replicas,
         stored.rollback.keeping(rollback),
         follows ? stored.gaps.readAs(gaps) : stored.gaps,
-        stored.unanswered);
+        stored.unanswered,
+        stored.workers);
   }
 
   /** Saves the state, or returns the saved one. */
@@ -46,6 +60,7 @@ public record CountedState(
         replicas.exchange(state.part("replica")),
         rollback.exchange(state.part("safety")),
         gaps.exchange(state.part("outcomes")),
-        unanswered.exchange(state.part("outcomes")));
+        unanswered.exchange(state.part("outcomes")),
+        workers.exchange(state.part("worker")));
   }
 }

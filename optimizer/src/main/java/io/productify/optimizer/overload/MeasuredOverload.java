@@ -115,7 +115,12 @@ final class MeasuredOverload {
     }
     double lost = learn(next.serving());
     CountedState after =
-        new CountedState(next, rollback(outcomes, serving), gaps(outcomes), requests.next());
+        new CountedState(
+            next,
+            rollback(outcomes, serving),
+            gaps(outcomes),
+            requests.next(),
+            counted.state().workers());
     double load = signals.requestsPerSecond() + after.unanswered().shed().at(end);
     Optional<Capacity> capacity = capacity(load);
     Overload.Findings measured =
@@ -125,7 +130,8 @@ final class MeasuredOverload {
             after.rollback().floor(load, end),
             learns ? probe(fleet, load) : 0,
             after,
-            remarks(next));
+            remarks(next),
+            Optional.empty());
     Overload found = learns ? conclude(fleet, load, state) : byResponseTime.get();
     int tried = requests.refusals().trialReplicas();
     return new Overload(

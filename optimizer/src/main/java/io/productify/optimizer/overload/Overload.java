@@ -4,6 +4,7 @@ import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.headroom.Measurement;
 import io.productify.optimizer.metrics.DataQuality;
+import io.productify.optimizer.queue.QueueState;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,7 @@ public record Overload(
    * @param probe the count that a probe wants; 0 without one
    * @param next the state for the next request
    * @param remarks what the counts cannot tell, or leave out, for the reason
+   * @param queue empty unless the load is a queue
    */
   public record Findings(
       Optional<Capacity> capacity,
@@ -45,7 +47,12 @@ public record Overload(
       int knownGood,
       int probe,
       CountedState next,
-      List<String> remarks) {}
+      List<String> remarks,
+      Optional<QueueState> queue) {}
+
+  public Optional<QueueState> queue() {
+    return measured.flatMap(Findings::queue);
+  }
 
   /** Returns the learned capacity of a replica. */
   public Optional<Capacity> capacity() {

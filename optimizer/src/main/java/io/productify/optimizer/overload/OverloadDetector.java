@@ -88,6 +88,11 @@ public final class OverloadDetector {
             counted ->
                 new MeasuredOverload(context, signals, counted)
                     .detect(fleet, byResponseTime, state))
+        .or(
+            () ->
+                signals
+                    .items()
+                    .map(items -> new QueueOverload(context, signals, items).detect(fleet, state)))
         .orElseGet(byResponseTime);
   }
 

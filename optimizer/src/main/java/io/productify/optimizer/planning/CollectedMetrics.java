@@ -29,7 +29,7 @@ record CollectedMetrics(
   /** Returns a context with the startup time that was learned, if requests are counted. */
   PlanningContext learned(PlanningContext context) {
     OptionalInt seconds = state.replicas().startup().learnedSeconds();
-    return seconds.isPresent() && overloadSignals().flatMap(OverloadSignals::counted).isPresent()
+    return seconds.isPresent() && overloadSignals().filter(OverloadSignals::hasOutcomes).isPresent()
         ? context.withLearnedStartup(seconds.getAsInt())
         : context;
   }

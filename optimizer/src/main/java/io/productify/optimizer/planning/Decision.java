@@ -10,6 +10,7 @@ import io.productify.optimizer.engine.binding.BindingLimits;
 import io.productify.optimizer.engine.reactive.RuleInput;
 import io.productify.optimizer.headroom.SloStatus;
 import io.productify.optimizer.limits.EffectiveLimits;
+import io.productify.optimizer.queue.QueueState;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanRequest;
@@ -78,7 +79,9 @@ public record Decision(
     String reason =
         load.map(
                 expected ->
-                    Reason.forPlan(expected, problem, served.first(), plan)
+                    (expected.overload().queue().isPresent()
+                            ? QueueReason.forPlan(expected, problem, served.first(), plan)
+                            : Reason.forPlan(expected, problem, served.first(), plan))
                         + Reason.spare(context.parameters().spareReplicas(), problem, plan))
             .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
     return new Decision(
@@ -187,6 +190,11 @@ public record Decision(
   /** Returns the capacity of a replica, if it is learned. */
   public Optional<Capacity> capacity() {
     return load.flatMap(expected -> expected.overload().capacity());
+  }
+
+  /** Returns the backlog, if the load is a queue. */
+  public Optional<QueueState.Figures> queue() {
+    return load.flatMap(expected -> expected.overload().queue()).map(QueueState::figures);
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */

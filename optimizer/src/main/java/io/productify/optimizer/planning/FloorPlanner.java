@@ -5,7 +5,6 @@ import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.PlanProblem;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.DailyPattern;
-import io.productify.optimizer.forecast.ForecastTask.Past;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.limits.CalendarLimits;
 import io.productify.optimizer.limits.EffectiveLimits;
@@ -104,9 +103,7 @@ public final class FloorPlanner {
                     combined(
                         context,
                         settings,
-                        load.map(
-                                expected ->
-                                    ofLoad(context, expected.collected().load().past(), problem))
+                        load.map(expected -> ofLoad(context, expected, problem))
                             .or(() -> known.flatMap(Cached::ofLoad))));
     if (!context.request().options().dryRun()) {
       cache.put(context.target(), current);
@@ -127,9 +124,11 @@ public final class FloorPlanner {
             .isPresent();
   }
 
-  private static Floors ofLoad(PlanningContext context, Past past, PlanProblem problem) {
+  private static Floors ofLoad(PlanningContext context, ExpectedLoad load, PlanProblem problem) {
     PlanningParameters parameters = context.parameters();
-    DailyPattern pattern = new DailyPattern(past);
+    DailyPattern pattern = new DailyPattern(load.collected().load().past());
+    int useful =
+        load.overload().queue().map(queue -> queue.broker().maxWorkers()).orElse(Integer.MAX_VALUE);
     double perReplica = UTILIZATION * problem.replica().requestsPerSecond();
     long affordable =
         parameters.budgetReplicaSteps(problem.replica(), context.horizon()).orElse(Long.MAX_VALUE)
@@ -140,7 +139,9 @@ public final class FloorPlanner {
           double peak = pattern.peak(from.getEpochSecond(), coveredSeconds(context));
           double needed = perReplica > 0 ? Math.ceil(peak / perReplica) : 0;
           return (int)
-              Math.min((double) affordable, needed + parameters.spareReplicas().onTopOf(needed));
+              Math.min(
+                  (double) Math.min(useful, affordable),
+                  needed + parameters.spareReplicas().onTopOf(needed));
         });
   }
 

@@ -153,7 +153,9 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     boolean counted =
         parameters.serviceLevel() > 0 && sources.windows().countsErrors(request.target());
     Size size =
-        parameters.capacityPerReplica(1).isPresent() || (counted && parameters.learnsCapacity())
+        parameters.capacityPerReplica(1).isPresent()
+                || (counted && parameters.learnsCapacity())
+                || isQueue(context)
             ? Size.OPTIONAL
             : Size.REQUIRED;
     return new MetricsQuery(
@@ -178,7 +180,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .history(target, context.now())
             .thenApply(history -> new ForecastTask.Past(history, calendar));
     boolean learns = query.outcomes().isPresent() && context.parameters().learnsCapacity();
-    Optional<LatencyObjective> latency = context.parameters().latency().filter(any -> !learns);
+    Optional<LatencyObjective> latency =
+        context.parameters().latency().filter(any -> !learns && !isQueue(context));
     Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, learned, context.now());
@@ -187,13 +190,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         .thenCompose(
             read ->
                 overloadSignals(context, state, read)
-                    .thenCompose(
-                        signals ->
-                            query.outcomes().isPresent()
-                                ? new OutcomeCollector(sources.objectives(), context, state)
-                                    .counted(read.reading())
-                                    .thenApply(signals::with)
-                                : CompletableFuture.completedStage(signals))
+                    .thenCompose(signals -> withOutcomes(context, state, read, signals))
                     .thenCompose(
                         slow ->
                             past.thenCombine(
@@ -209,6 +206,22 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
    */
   private record Admitted(
       MetricsQuery query, MetricsReading reading, Set<Series> present, Measurements next) {}
+
+  private boolean isQueue(PlanningContext context) {
+    return context.parameters().maxWaitSeconds().isPresent()
+        && sources.windows().isQueue(context.target());
+  }
+
+  private CompletionStage<OverloadSignals> withOutcomes(
+      PlanningContext context, ApplicationState state, Admitted read, OverloadSignals signals) {
+    OutcomeCollector outcomes = new OutcomeCollector(sources.objectives(), context, state);
+    if (isQueue(context)) {
+      return outcomes.items(sources.windows(), read.reading()).thenApply(signals::with);
+    }
+    return read.query().outcomes().isPresent()
+        ? outcomes.counted(read.reading()).thenApply(signals::with)
+        : CompletableFuture.completedStage(signals);
+  }
 
   private Admitted admit(
       PlanningContext context, MetricsQuery query, Measurements known, MetricsReading reading) {

@@ -1,13 +1,18 @@
 package io.productify.optimizer.planning;
 
 import io.productify.optimizer.capacity.ReplicaKnowledge;
+import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.objectives.Objectives;
 import io.productify.optimizer.objectives.PastCapacity;
+import io.productify.optimizer.overload.CountedItems;
 import io.productify.optimizer.overload.CountedRequests;
+import io.productify.optimizer.queue.Backlog;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
 import io.productify.optimizer.state.ApplicationState;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,10 +50,38 @@ record OutcomeCollector(
                 reading.outcomes().filter(read -> !untimed),
                 reading.window(),
                 capacity.flatMap(past -> past.forRunning(context.request().counts().current())),
-                state
-                    .learners()
-                    .headroom()
-                    .hasBudgetLeft(parameters.serviceLevel(), parameters.serviceLevelWindowDays()),
+                hasBudgetLeft(),
                 reading.blindSpots()));
+  }
+
+  /**
+   * Reads the backlog of a queue, and fails with {@code MetricsUnavailableException} without one.
+   */
+  CompletionStage<CountedItems> items(MetricsSource source, MetricsReading arrivals) {
+    return source
+        .readQueue(
+            context.target(), CountedItems.secondsToRead(context, state.counted()), context.now())
+        .thenApply(
+            read ->
+                new CountedItems(
+                    state.counted(),
+                    read,
+                    Backlog.of(read)
+                        .orElseThrow(
+                            () ->
+                                new MetricsUnavailableException(
+                                    "the backlog of the queue has no sample: check the scrapes of its broker",
+                                    List.of("the backlog"))),
+                    hasBudgetLeft(),
+                    arrivals.window().quality(),
+                    arrivals.blindSpots()));
+  }
+
+  private boolean hasBudgetLeft() {
+    return state
+        .learners()
+        .headroom()
+        .hasBudgetLeft(
+            context.parameters().serviceLevel(), context.parameters().serviceLevelWindowDays());
   }
 }

@@ -72,16 +72,24 @@ final class Reason {
         + problem
             .terms()
             .headroom()
-            .map(headroom -> needed(headroom, problem, safe.raw()[0]) + kept(headroom))
+            .map(
+                headroom ->
+                    needed(headroom, problem, safe.raw()[0])
+                        + kept(headroom, "good", "lost for lack of replicas"))
             .orElse("")
-        + BoundCount.remarks(problem, firstStep, safe)
+        + bounds(expected, problem, firstStep, safe);
+  }
+
+  /** Names all that bounds or changes the count, or is in doubt. */
+  static String bounds(ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
+    return BoundCount.remarks(problem, firstStep, safe)
         + expected.overload().measured().stream()
             .flatMap(measured -> measured.remarks().stream())
             .map(remark -> SEPARATOR + remark)
             .collect(Collectors.joining())
         + expected.collected().objectives().missingBound().map(SEPARATOR::concat).orElse("")
         + starting(problem.fleet().pending())
-        + doubt(load, safe)
+        + doubt(expected.collected().load(), safe)
         + remarks(safe);
   }
 
@@ -222,8 +230,8 @@ final class Reason {
             headroom.grounds().get(step));
   }
 
-  /** Says how much of the promise was kept so far. */
-  private static String kept(Headroom headroom) {
+  /** Says how much of the promise was kept so far, with the words for its two shares. */
+  static String kept(Headroom headroom, String good, String lost) {
     SloStatus slo = headroom.slo();
     String learning =
         slo.learning() ? "; still learning: less than two days of load are known" : "";
@@ -240,10 +248,12 @@ final class Reason {
         slo.measured()
             .map(
                 measured ->
-                    "good in %d days, %s %% lost for lack of replicas%s"
+                    "%s in %d days, %s %% %s%s"
                         .formatted(
+                            good,
                             slo.windowDays(),
                             percent(measured.lost(), RoundingMode.HALF_UP),
+                            lost,
                             measured.latency().isEmpty()
                                 ? ""
                                 : ", %s %% within latency_ms"

@@ -18,6 +18,7 @@ import io.productify.optimizer.headroom.Headroom;
 import io.productify.optimizer.headroom.HeadroomTask;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.overload.Overload;
+import io.productify.optimizer.queue.QueueState;
 import io.productify.optimizer.request.Horizon;
 import io.productify.optimizer.request.PlanningContext;
 import io.productify.optimizer.request.PlanningParameters;
@@ -48,7 +49,13 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
       PlanningContext context, CollectedMetrics metrics, Fleet fleet, Optional<ExpectedLoad> load) {
     context.begin(Stage.SIZE);
     ApplicationState state = metrics.state();
-    return load.map(expected -> ofLoad(context, fleet, expected, state.learners()))
+    return load.map(
+            expected ->
+                ofLoad(
+                    context,
+                    new QueueSizer(context, expected).limited(fleet),
+                    expected,
+                    state.learners()))
         .orElseGet(() -> withoutLoad(context, fleet))
         .withSignals(metrics.cluster().with(state.reactive()));
   }
@@ -58,11 +65,12 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     PlanningParameters parameters = context.parameters();
     CollectedLoad collected = load.collected();
     Demand demand = demand(parameters, collected, load.forecast());
-    ReplicaProfile replica = replica(parameters, collected, load.overload().capacity());
+    ReplicaProfile replica = replica(parameters, collected, load.overload());
     Optional<Headroom> headroom =
         headroomTask(context, fleet, load, replica)
             .map(task -> learners.headroom(task, collected.objectives().budgetLeft()))
-            .map(needed -> probing(needed, load, replica, parameters));
+            .map(needed -> probing(needed, load, replica, parameters))
+            .map(needed -> new QueueSizer(context, load).needed(needed, fleet));
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))
@@ -132,13 +140,15 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
    * Returns a replica with its capacity: learned, by its latency, by the policy, or by its size.
    */
   private ReplicaProfile replica(
-      PlanningParameters parameters, CollectedLoad collected, Optional<Capacity> learned) {
+      PlanningParameters parameters, CollectedLoad collected, Overload learned) {
     double workPerRequest = demandModel.workPerRequest(collected.levels());
     ReplicaProfile sized =
         costModel.profile(collected.allocation(), parameters.capacityPerReplica(workPerRequest));
     double assumed = demandModel.requestsPerSecondPerReplica(sized.capacity(), collected.levels());
     return learned
+        .capacity()
         .map(Capacity::requestsPerSecond)
+        .or(() -> learned.queue().map(QueueState::capacity))
         .or(() -> collected.objectives().capacity().map(measured -> measured.insteadOf(assumed)))
         .map(rate -> new ReplicaProfile(rate * workPerRequest, sized.costPerHour(), rate))
         .orElse(sized.serving(assumed));

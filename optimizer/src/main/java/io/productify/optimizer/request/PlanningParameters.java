@@ -45,6 +45,9 @@ public final class PlanningParameters {
 
   private static final int LONGEST_STARTUP_STEPS = 120;
 
+  /** The largest ramp that can be typed. */
+  private static final int NO_RAMP = 10_000;
+
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -294,6 +297,18 @@ public final class PlanningParameters {
         optionalDecimal(Parameter.LATENCY_PERCENT).orElse(LatencyObjective.DEFAULT_PERCENT);
     return value(Parameter.LATENCY_MS)
         .map(millis -> new LatencyObjective((Double) millis / 1000, percent));
+  }
+
+  /** Returns the time within which the items of a queue must be done. */
+  public Optional<Integer> maxWaitSeconds() {
+    return value(Parameter.MAX_WAIT).map(Integer.class::cast);
+  }
+
+  /** Returns the ramp as far as it is typed, and else without a limit. */
+  public Ramp typedRamp() {
+    return new Ramp(
+        isScaleUpTyped() ? ramp().maxUp() : NO_RAMP,
+        isDefault(Parameter.MAX_SCALE_DOWN) ? NO_RAMP : ramp().maxDown());
   }
 
   /** Returns whether the capacity of a replica is learned where requests are counted. */

@@ -3,8 +3,8 @@ package io.productify.optimizer.serving;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.headroom.Headroom;
-import io.productify.optimizer.overload.CountedRequests;
 import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.queue.QueueState;
 import io.productify.optimizer.request.PlanRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,8 +47,10 @@ public record ApplicationView(
    *
    * @param rateLimited requests per second that a rate limiter refuses
    * @param blindSpots which requests the source counts otherwise than their clients saw them
+   * @param queue the items that wait, if the load is a queue
    */
-  public record Counting(double rateLimited, List<String> blindSpots) {
+  public record Counting(
+      double rateLimited, List<String> blindSpots, Optional<QueueState.Figures> queue) {
 
     static Counting of(Decision decision) {
       return new Counting(
@@ -59,9 +61,9 @@ public record ApplicationView(
               .orElse(0.0),
           decision
               .load()
-              .flatMap(load -> load.collected().overloadSignals().counted())
-              .map(CountedRequests::blindSpots)
-              .orElse(List.of()));
+              .flatMap(load -> load.collected().overloadSignals().blindSpots())
+              .orElse(List.of()),
+          decision.queue());
     }
   }
 

@@ -16,7 +16,7 @@ public enum Condition {
   AT_MAX(Status.SHORT),
   /** The cluster has no room for the replicas. */
   NO_ROOM(Status.SHORT),
-  /** The load exceeds the capacity of the running replicas. */
+  /** The load exceeds the capacity of the running replicas, or items of a queue are late. */
   OVERLOADED(Status.SHORT),
   /** Replicas fail as soon as they start. */
   CRASH_LOOP(Status.SHORT),
@@ -56,8 +56,11 @@ public enum Condition {
     } else if (block == Block.CLUSTER_FULL
         || decision.ruleInput().flatMap(ReactiveRules::stuck).isPresent()) {
       return Optional.of(NO_ROOM);
-    } else if (rate > TOLERATED * each * decision.request().counts().current()
-        && !probes(decision)) {
+    } else if (decision
+        .queue()
+        .map(queue -> queue.waitSeconds() > queue.maxWaitSeconds())
+        .orElse(
+            rate > TOLERATED * each * decision.request().counts().current() && !probes(decision))) {
       return Optional.of(OVERLOADED);
     }
     boolean doubt = decision.served().doubt().isPresent() || block == Block.MISSING_SIGNAL;

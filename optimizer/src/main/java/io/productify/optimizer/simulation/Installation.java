@@ -28,6 +28,7 @@ import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.prometheus.SimulatedPrometheus;
+import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
@@ -126,7 +127,11 @@ public final class Installation {
   /** Returns the application as its policy names it. */
   public ScalingTarget target() {
     Optional<NamedLoad> load =
-        Optional.of(new NamedLoad("traefik", "shop")).filter(any -> scrapes.setup().proxies() > 0);
+        Optional.of(
+                new NamedLoad(
+                    scrapes.setup().queue().map(QueueService.Setup::source).orElse("traefik"),
+                    "shop"))
+            .filter(any -> scrapes.setup().proxies() > 0);
     return ScalingTarget.of("web", new Identity("shop", "", "", load, List.of()), "");
   }
 

@@ -69,7 +69,8 @@ public record InventedFleet(int firstSeed, int size) implements FleetSource {
                     NAMESPACE,
                     List.of(),
                     Double.NaN,
-                    OptionalInt.empty()))
+                    OptionalInt.empty(),
+                    false))
         .toList();
   }
 

@@ -18,6 +18,7 @@ import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.RateService;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.simulation.service.RequestService;
@@ -78,6 +79,7 @@ public final class Scenario {
   private int proxies = 1;
   private boolean nomad = true;
   private long seed = 1;
+  private int partitions;
   private Optional<ReplicaKind> coarse = Optional.empty();
 
   /**
@@ -115,6 +117,20 @@ public final class Scenario {
   public Scenario coarse(ReplicaKind kind) {
     coarse = Optional.of(kind);
     return scrapes(COARSE_STEP_SECONDS, 0);
+  }
+
+  /**
+   * Makes the replicas workers of a queue, with a promise of 99 % within a time. A plan comes in
+   * each step.
+   */
+  public Scenario queue(String maxWait) {
+    return proxies(1).policy(Parameter.SERVICE_LEVEL, 99).policy(Parameter.MAX_WAIT, maxWait);
+  }
+
+  /** Puts that queue on Kafka. */
+  public Scenario partitions(int count) {
+    partitions = count;
+    return this;
   }
 
   public Scenario limits(int min, int max) {
@@ -188,7 +204,8 @@ public final class Scenario {
         new Installation(
             optimizer(),
             new Scrapes(
-                new Scrapes.Setup(begin(), scrapeSeconds, coarse.isPresent(), proxies, nomad, 100),
+                new Scrapes.Setup(
+                    begin(), scrapeSeconds, coarse.isPresent(), proxies, nomad, 100, broker()),
                 service.bucketBounds(),
                 all),
             all);
@@ -197,7 +214,9 @@ public final class Scenario {
     while (simulation.epochSecond() < origin()) {
       simulation.step(earlier);
     }
-    PlanRequest.Options options = new PlanRequest.Options(PLAN_SECONDS, Optional.empty(), policy);
+    PlanRequest.Options options =
+        new PlanRequest.Options(
+            broker().isPresent() ? STEP_SECONDS : PLAN_SECONDS, Optional.empty(), policy);
     return new Run(
         simulation,
         agent(new SimulatedPlugin(installation, options, limits, startupSeconds)),
@@ -206,10 +225,23 @@ public final class Scenario {
 
   /** Returns the steps from the beginning of the history on, if the optimizer never takes over. */
   public Stream<Step> withoutOptimizer() {
+    return under(earlierAgent());
+  }
+
+  /** Returns these steps under another autoscaler. */
+  public Stream<Step> under(Autoscaler rule) {
+    return under(agent(rule));
+  }
+
+  private Stream<Step> under(Agent agent) {
     Events all = new Events(origin(), events);
     Simulation simulation = simulation(simulated(all), all, Optional.empty());
-    Agent earlier = earlierAgent();
-    return Stream.iterate(simulation.step(earlier), last -> simulation.step(earlier));
+    return Stream.iterate(simulation.step(agent), last -> simulation.step(agent));
+  }
+
+  private Optional<QueueService.Setup> broker() {
+    return Optional.ofNullable((Integer) policy.get(Parameter.MAX_WAIT))
+        .map(seconds -> new QueueService.Setup(seconds, partitions, seed));
   }
 
   private long origin() {
@@ -223,6 +255,9 @@ public final class Scenario {
   private SimulatedService simulated(Events all) {
     long origin = origin();
     LongToDoubleFunction rates = now -> load.applyAsDouble(now - origin);
+    if (broker().isPresent()) {
+      return new QueueService(broker().get(), profile, rates, all);
+    }
     return coarse.isPresent()
         ? byRates(rates, begin(), all)
         : new RequestService(profile, rates, all, seed);

@@ -71,6 +71,7 @@ final class LearnedState {
         headroom.revision(),
         memory.before(),
         counted().replicas().revision(),
+        counted().workers().revision(),
         counted().rollback().revision(),
         counted().unanswered().refusals().revision());
   }

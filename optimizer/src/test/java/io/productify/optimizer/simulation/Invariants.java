@@ -95,7 +95,9 @@ final class Invariants {
         .filter(decision -> decision.load().isPresent())
         .ifPresent(
             decision -> {
-              trying = decision.reason().contains("trying whether");
+              trying =
+                  decision.reason().contains("trying whether")
+                      || decision.reason().contains("more workers did not help");
               long patience =
                   60L + (long) decision.parameters().startupDelaySteps() * decision.stepSeconds();
               assertThat(trying ? trialSeconds : 0)

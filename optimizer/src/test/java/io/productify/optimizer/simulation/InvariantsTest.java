@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.headroom.Checkpoint;
 import io.productify.optimizer.simulation.fault.Fault;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -142,5 +143,19 @@ class InvariantsTest {
     assertThat(scenario.start().play("2h").lines())
         .hasSizeGreaterThan(10)
         .isEqualTo(scenario.start().play("2h").lines());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void holdForAQueue(long seed) {
+    RandomScenario drawn = new RandomScenario(seed, false).withFaults(HOURS);
+    Run run =
+        drawn
+            .scenario
+            .queue(List.of("1m", "2m", "10m").get((int) (seed % 3)))
+            .partitions(seed % 2 == 0 ? 48 : 0)
+            .start();
+
+    play(seed, drawn, run, new Invariants(run.installation(), drawn.limits)::check);
   }
 }

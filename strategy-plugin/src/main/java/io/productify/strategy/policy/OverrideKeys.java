@@ -36,6 +36,7 @@ final class OverrideKeys {
           "capacity_per_replica",
           "milp_time_limit_ms",
           "latency_percent",
+          "max_wait",
           "learn_capacity",
           "refusals_are_overload",
           "enabled",

@@ -67,7 +67,7 @@ public final class ServiceFollower {
   private Follower follower(Service service, Limits limits) {
     Labels labels = new Labels(service);
     return new Follower(
-        Platform.swarm(labels.followsNodes()),
+        Platform.swarm(labels.mayBeZero()),
         limits,
         new Stabilizer.Stabilization(side(service, "scale_up"), side(service, "scale_down")),
         labels.overrides());

@@ -128,12 +128,21 @@ public final class Labels {
         .orElse(ofTraefik.isEmpty() ? List.of(service.name()) : ofTraefik);
   }
 
-  /** Returns the name of the engine. */
+  /**
+   * Returns the name of the engine. Workers with a backlog are meant to be busy, so they get no
+   * reactive rules by default.
+   */
   public String engine() {
-    return get("engine").orElse("hybrid");
+    return get("engine").orElse(get("max_wait").isPresent() ? "milp" : "hybrid");
   }
 
-  /** Tells whether the count follows the nodes, which may also make it 0. */
+  /** Tells whether the optimizer may plan no replica: by the nodes, or for an idle queue. */
+  public boolean mayBeZero() {
+    return followsNodes()
+        || (get("max_wait").isPresent() && get("min_replicas").equals(Optional.of("0")));
+  }
+
+  /** Tells whether the count follows the nodes. */
   public boolean followsNodes() {
     return engine().equals("node-share");
   }

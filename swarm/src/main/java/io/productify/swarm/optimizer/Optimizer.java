@@ -61,7 +61,7 @@ public final class Optimizer {
       body.put("current_replicas", current);
       body.put("pending_replicas", service.replicas() - current);
       // Labels and the policy file narrow these limits.
-      body.put("min_replicas", labels.followsNodes() ? 0 : 1);
+      body.put("min_replicas", labels.mayBeZero() ? 0 : 1);
       body.put("max_replicas", 0);
       body.put("cache_size", interval.toSeconds());
       body.put("engine", labels.engine());

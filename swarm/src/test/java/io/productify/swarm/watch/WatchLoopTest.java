@@ -219,4 +219,14 @@ class WatchLoopTest {
 
     assertThat(List.of(cycle(5), cycle(20))).containsExactly(14, 20);
   }
+
+  @Test
+  void theWorkersOfAQueueGetNoReactiveRulesAndGoToZeroAndBack() {
+    label("max_wait", "2m");
+    label("min_replicas", "0");
+
+    assertThat(List.of(cycle(0), cycle(2))).containsExactly(0, 2);
+    assertThat(lastRequest().text("overrides/max_wait")).isEqualTo("2m");
+    assertThat(lastRequest().text("engine")).isEqualTo("milp");
+  }
 }

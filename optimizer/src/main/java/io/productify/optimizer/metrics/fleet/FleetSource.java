@@ -22,7 +22,8 @@ public interface FleetSource {
 
   /**
    * Returns the means of the steps that end at the points of a grid: the load without refused
-   * requests, its response time, the failed and the unanswered share, and the replicas: running, desired, and with counters of their own.
+   * requests, its response time, the failed and the unanswered share, and the replicas: running,
+   * desired, and with counters of their own.
    *
    * @param workload empty to count the replicas by the load's own series
    */

@@ -12,13 +12,15 @@ import java.util.concurrent.CompletionStage;
  * @param namespace that of its workload; empty if its series do not tell it
  * @param matchers tell it from others of the same name; none if it is the only one
  * @param scrapeIntervalSeconds time between its samples; empty if it could not be read
+ * @param isQueue whether its rate is that of the items which workers finish
  */
 public record FoundLoad(
     NamedLoad load,
     String namespace,
     List<LabelMatcher> matchers,
     double requestsPerSecond,
-    OptionalInt scrapeIntervalSeconds) {
+    OptionalInt scrapeIntervalSeconds,
+    boolean isQueue) {
 
   public FoundLoad {
     matchers = List.copyOf(matchers);

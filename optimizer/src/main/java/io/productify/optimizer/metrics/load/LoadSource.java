@@ -28,13 +28,20 @@ public record LoadSource(
     if (conventions.isEmpty()) {
       throw new IllegalArgumentException("it must have at least 1 convention, had none");
     }
+    if (conventions.stream().map(each -> each.queue().isPresent()).distinct().count() > 1) {
+      throw new IllegalArgumentException("all of its conventions must have a backlog, or none");
+    }
     conventions = List.copyOf(conventions);
+  }
+
+  public boolean isQueue() {
+    return conventions.get(0).queue().isPresent();
   }
 
   /**
    * One set of series.
    *
-   * @param requests counter of requests
+   * @param requests counter of requests, or the first one of finished items
    * @param responseTime empty if the source measures none
    * @param ready gauge whose sum is the replicas that a proxy sends requests to; empty if it has
    *     none
@@ -44,7 +51,16 @@ public record LoadSource(
       Selector requests,
       Endings endings,
       Optional<ResponseTime> responseTime,
-      Optional<Selector> ready) {
+      Optional<Selector> ready,
+      Optional<QueueSeries> queue) {
+
+    /**
+     * Returns the series that exist whenever the load does. A queue has no counter before its first
+     * item.
+     */
+    public Selector presence() {
+      return queue.map(QueueSeries::backlog).orElse(requests);
+    }
 
     /** Returns this convention without the conditions of its counter on a label. */
     public Convention withoutMatchersOn(String label) {
@@ -60,11 +76,12 @@ public record LoadSource(
               time ->
                   new ResponseTime(
                       wider.apply(time.series()), time.histogram(), time.unitsPerSecond())),
-          ready);
+          ready,
+          queue);
     }
 
     public Convention with(Naming other) {
-      return new Convention(other, requests, endings, responseTime, ready);
+      return new Convention(other, requests, endings, responseTime, ready, queue);
     }
   }
 

@@ -39,6 +39,10 @@ public record LoadSources(List<LoadSource> all, boolean queryAllowed) {
     }
   }
 
+  public boolean isQueue(NamedLoad load) {
+    return named(load.source()).filter(LoadSource::isQueue).isPresent();
+  }
+
   /** Returns the names of all sources, for a message. */
   public String names() {
     return String.join(

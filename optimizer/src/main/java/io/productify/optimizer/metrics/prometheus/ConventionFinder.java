@@ -56,12 +56,12 @@ final class ConventionFinder {
   Uni<SeriesSettings> current(QueryApi client, ScalingTarget target, Instant now) {
     SeriesSettings all = settings.series();
     Optional<Found> known = Optional.ofNullable(found.get(target.app()));
-    if (known
-        .filter(last -> Math.abs(now.getEpochSecond() - last.epochSecond()) < LIFETIME_SECONDS)
-        .isPresent()) {
-      return Uni.createFrom().item(known.get().series());
+    Optional<SeriesSettings> lately = fresh(target.app(), now);
+    if (lately.isPresent()) {
+      return Uni.createFrom().item(lately.get());
     }
-    if (!(LoadQueries.of(all, target, client.dialect()) instanceof SourceQueries load)) {
+    SourceQueries load = LoadQueries.of(all, target, client.dialect()).ofSource().orElse(null);
+    if (load == null) {
       return Uni.createFrom().item(all);
     }
     long end = now.getEpochSecond() - settings.limits().offsetSeconds();
@@ -71,12 +71,20 @@ final class ConventionFinder {
         .map(fresh -> narrowed(load, fresh.or(() -> known)));
   }
 
+  /** Returns them without a query; empty if a search is due. */
+  Optional<SeriesSettings> fresh(String app, Instant now) {
+    return Optional.ofNullable(found.get(app))
+        .filter(last -> Math.abs(now.getEpochSecond() - last.epochSecond()) < LIFETIME_SECONDS)
+        .map(Found::series);
+  }
+
   /** Returns the settings with the conventions of a history. */
   static Uni<SeriesSettings> within(
       QueryApi client, SeriesSettings all, ScalingTarget target, TimeGrid grid) {
-    return LoadQueries.of(all, target, client.dialect()) instanceof SourceQueries load
-        ? searchHistory(client, load, grid).map(fresh -> narrowed(load, fresh))
-        : Uni.createFrom().item(all);
+    return LoadQueries.of(all, target, client.dialect())
+        .ofSource()
+        .map(load -> searchHistory(client, load, grid).map(fresh -> narrowed(load, fresh)))
+        .orElseGet(() -> Uni.createFrom().item(all));
   }
 
   /** Only a load that never lasts for a quarter of an hour needs all points of a day or more. */
@@ -139,7 +147,7 @@ final class ConventionFinder {
                     PromQl.labelled(
                         PromQl.count(
                             SeriesSettings.withoutNegative(
-                                load.target().identity(), candidates.get(i).requests())),
+                                load.target().identity(), candidates.get(i).presence())),
                         PromQl.SERIES,
                         QUERY + i))
             .collect(Collectors.joining(" or on () "));

@@ -34,7 +34,12 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   private final QueryApi client;
   private final WindowReader windows;
   private final Scheduler scheduler;
+
+  /**
+   * To ask alone costs a slow store ten times as much, so it begins as late as the request allows.
+   */
   private final Duration patience;
+
   private final Batches<Question, Result> batches;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
@@ -69,7 +74,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     this.client = client;
     this.windows = windows;
     this.scheduler = scheduler;
-    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).multipliedBy(3).dividedBy(4);
     this.batches = new Batches<>(settings.limits().applications(), this);
   }
 

@@ -16,7 +16,7 @@ import java.util.function.Function;
  * The queries for the load of one application. Every span is that of a rate, in seconds, and holds
  * at least two scrapes.
  */
-sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQuery {
+sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQueries, CheckQuery {
 
   Series.Metric REQUESTS = Series.REQUEST_RATE.metrics().get(0);
   Series.Metric RESPONSE_SECONDS = Series.RESPONSE_TIME.metrics().get(0);
@@ -37,13 +37,15 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
     return settings
         .sources()
         .named(load.source())
-        .<LoadQueries>map(
+        .map(
             source ->
                 new SourceQueries(
                     settings,
                     source,
                     target,
                     source.nativeHistograms() ? dialect : dialect.classic()))
+        .<LoadQueries>map(
+            queries -> queries.source().isQueue() ? new QueueQueries(queries) : queries)
         .orElseGet(() -> new DefaultSeriesQueries(settings, identity, dialect));
   }
 
@@ -51,6 +53,11 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, CheckQ
    * Returns the requests per second that are surely load, as one series or as several that add up.
    */
   String requestRate(int span);
+
+  /** Returns the queries that know the conventions of its source; empty without one. */
+  default Optional<SourceQueries> ofSource() {
+    return Optional.empty();
+  }
 
   /** Returns the parts of PromQL that the store understands and this load needs. */
   Dialect dialect();

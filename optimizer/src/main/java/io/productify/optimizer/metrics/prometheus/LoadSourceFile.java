@@ -1,11 +1,21 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import static io.productify.optimizer.metrics.prometheus.YamlFields.each;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.fields;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.flag;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.labels;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.list;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.map;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.text;
+import static io.productify.optimizer.metrics.prometheus.YamlFields.within;
+
 import io.productify.optimizer.metrics.load.Endings;
 import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import io.productify.optimizer.metrics.load.LoadSource.ResponseTime;
 import io.productify.optimizer.metrics.load.Naming;
+import io.productify.optimizer.metrics.load.QueueSeries;
 import io.productify.optimizer.metrics.load.Selector;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,8 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -53,6 +63,21 @@ public final class LoadSourceFile {
           "gauge",
           "unit",
           "ready");
+  private static final List<String> QUEUE_KEYS =
+      List.of(
+          "name_labels",
+          "backlog",
+          "done",
+          "offset",
+          "unacknowledged",
+          "partition_labels",
+          "rebalance_seconds",
+          "outlives_workers",
+          "matchers",
+          "name_pattern",
+          "scope_labels",
+          "namespace_label",
+          "blind_spots");
   private static final Map<String, Integer> UNITS = Map.of("seconds", 1, "milliseconds", 1000);
 
   /** The sources that every optimizer knows. */
@@ -106,16 +131,48 @@ public final class LoadSourceFile {
 
   private static LoadSource source(String name, @Nullable Object given) {
     Map<?, ?> fields = fields(given, SOURCE_KEYS);
-    Object perReplica = fields.get("per_replica");
-    if (perReplica != null && !(perReplica instanceof Boolean)) {
-      throw new IllegalArgumentException("per_replica must be true or false, was " + perReplica);
-    }
+    boolean perReplica = flag(fields, "per_replica");
     return new LoadSource(
         name,
-        Boolean.TRUE.equals(perReplica),
+        perReplica,
         list(fields.get("conventions")).stream()
-            .map(each -> convention(fields(each, CONVENTION_KEYS), Boolean.TRUE.equals(perReplica)))
+            .map(
+                each ->
+                    Stream.of("backlog", "done", "offset").anyMatch(map(each)::containsKey)
+                        ? queue(fields(each, QUEUE_KEYS), perReplica)
+                        : convention(fields(each, CONVENTION_KEYS), perReplica))
             .toList());
+  }
+
+  private static Convention queue(Map<?, ?> fields, boolean perReplica) {
+    List<LabelMatcher> always =
+        within("matchers", () -> LabelMatcher.parseAll(text(fields.get("matchers"))));
+    Function<String, Selector> selector = text -> Selector.parse(text).where(always);
+    Function<String, Selector> one =
+        key -> within(key, () -> selector.apply(text(fields.get(key))));
+    Object rebalance = Objects.requireNonNullElse(fields.get("rebalance_seconds"), 0);
+    if (!(rebalance instanceof Integer seconds)) {
+      throw new IllegalArgumentException(
+          "rebalance_seconds must be a whole number, was " + rebalance);
+    }
+    QueueSeries series =
+        new QueueSeries(
+            Stream.of("done", "offset")
+                .flatMap(key -> each(fields, key, selector).stream())
+                .toList(),
+            fields.containsKey("offset"),
+            one.apply("backlog"),
+            Optional.of("unacknowledged").filter(fields::containsKey).map(one),
+            labels(fields, "partition_labels"),
+            seconds,
+            flag(fields, "outlives_workers"));
+    return new Convention(
+        naming(fields, perReplica),
+        series.done().get(0),
+        endings(fields, selector),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(series));
   }
 
   private static Convention convention(Map<?, ?> fields, boolean perReplica) {
@@ -129,7 +186,8 @@ public final class LoadSourceFile {
         endings(fields, text -> selector(text, requests, always)),
         responseTime(fields, always),
         Optional.ofNullable(fields.get("ready"))
-            .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))));
+            .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))),
+        Optional.empty());
   }
 
   private static Naming naming(Map<?, ?> fields, boolean perReplica) {
@@ -179,11 +237,6 @@ public final class LoadSourceFile {
         each(fields, "blind_spots", Function.identity()));
   }
 
-  private static <T> List<T> each(Map<?, ?> fields, String key, Function<String, T> reading) {
-    return within(
-        key, () -> list(fields.get(key)).stream().map(LoadSourceFile::text).map(reading).toList());
-  }
-
   /** A selector can leave out the series of one matcher, but not those of two together. */
   private static LabelMatcher status(String text) {
     List<LabelMatcher> matchers = text.startsWith("{") ? LabelMatcher.parseAll(text) : List.of();
@@ -225,56 +278,5 @@ public final class LoadSourceFile {
           "histogram must be named without _bucket, _sum or _count, was " + series.metric());
     }
     return Optional.of(new ResponseTime(all, histogram, perSecond));
-  }
-
-  private static List<String> labels(Map<?, ?> fields, String key) {
-    return within(
-        key,
-        () -> {
-          List<String> labels = list(fields.get(key)).stream().map(LoadSourceFile::text).toList();
-          labels.forEach(LabelMatcher::requireLabel);
-          return labels;
-        });
-  }
-
-  private static Map<?, ?> fields(@Nullable Object given, List<String> known) {
-    Map<?, ?> fields = map(given);
-    for (Object key : fields.keySet()) {
-      if (!known.contains(String.valueOf(key))) {
-        throw new IllegalArgumentException(
-            "there is no key %s; there are %s".formatted(key, String.join(", ", known)));
-      }
-    }
-    return fields;
-  }
-
-  private static Map<?, ?> map(@Nullable Object given) {
-    if (given instanceof Map<?, ?> map) {
-      return map;
-    }
-    throw new IllegalArgumentException("expected keys with values, found " + given);
-  }
-
-  /** A single value is a list of one. */
-  private static List<?> list(@Nullable Object given) {
-    if (given instanceof List<?> list) {
-      return list;
-    }
-    return given == null ? List.of() : List.of(given);
-  }
-
-  private static String text(@Nullable Object given) {
-    if (given instanceof Map || given instanceof List) {
-      throw new IllegalArgumentException("must be a text: put it in single quotes");
-    }
-    return given == null ? "" : given.toString().strip();
-  }
-
-  private static <T> T within(String place, Supplier<T> reading) {
-    try {
-      return reading.get();
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(place + ": " + e.getMessage(), e);
-    }
   }
 }

@@ -1,7 +1,7 @@
 package io.productify.optimizer.metrics.prometheus;
-import io.productify.optimizer.metrics.MetricsUnavailableException;
 
 import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.UsageHistory;
@@ -31,22 +31,22 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   private static final int POINTS_PER_QUERY = 1008;
 
   /** A query that is too large for the store is halved down to some hours. */
-private static final int MIN_POINTS = 63;
+  private static final int MIN_POINTS = 63;
 
-private static final String AT_CALLERS = "failed at callers";
+  private static final String AT_CALLERS = "failed at callers";
 
-/** The scrape interval that Prometheus has by default. */
+  /** The scrape interval that Prometheus has by default. */
   private static final int SCRAPE_SECONDS = 60;
 
   private final SeriesSettings series;
   private final QueryApi client;
-private final List<LabelMatcher> scope;
+  private final List<LabelMatcher> scope;
 
   /** Opens no connection yet. */
   public PrometheusFleet(
       QueryApi.Connector connector, PrometheusSettings settings, double queriesPerSecond) {
     this.series = settings.series();
-this.scope = WorkloadQueries.scope(series.matchers());
+    this.scope = WorkloadQueries.scope(series.matchers());
     this.client = new ThrottledClient(connector, settings.endpoint(), queriesPerSecond);
   }
 
@@ -56,8 +56,8 @@ this.scope = WorkloadQueries.scope(series.matchers());
   }
 
   @Override
-public List<Workload> workloads(Instant at) {
-return Arrays.stream(Workload.Kind.values())
+  public List<Workload> workloads(Instant at) {
+    return Arrays.stream(Workload.Kind.values())
         .flatMap(
             kind ->
                 whole(
@@ -78,17 +78,20 @@ return Arrays.stream(Workload.Kind.values())
     return WorkloadQueries.specOf(
         whole(
             client.instant(
-                List.of("the size of a replica"), new WorkloadQueries(workload, scope).spec(), at)));
+                List.of("the size of a replica"),
+                new WorkloadQueries(workload, scope).spec(),
+                at)));
   }
 
   @Override
   public UsageHistory history(FoundLoad found, Optional<Workload> workload, TimeGrid grid) {
-    String namespace = found.namespace().isEmpty() ? workload.map(Workload::namespace).orElse("") : found.namespace();
+    String namespace =
+        found.namespace().isEmpty()
+            ? workload.map(Workload::namespace).orElse("")
+            : found.namespace();
     Identity identity =
         new Identity(
-            found.load().name(), namespace, "",
-            Optional.of(found.load()),
-            found.matchers());
+            found.load().name(), namespace, "", Optional.of(found.load()), found.matchers());
     ScalingTarget target = ScalingTarget.of("", identity, "").withRefusalsApart();
     RateSpans spans = new RateSpans(found.scrapeIntervalSeconds().orElse(SCRAPE_SECONDS), 1);
     List<UsageHistory> parts = new ArrayList<>();
@@ -101,44 +104,69 @@ return Arrays.stream(Workload.Kind.values())
     return UsageHistory.joined(grid, parts);
   }
 
-private UsageHistory readOrSplit(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
-  try {
-    return read(load, workload, grid);
-  } catch (MetricsUnavailableException e) {
-    int half = grid.length() / 2;
-    if (half < MIN_POINTS || !PrometheusClient.isTooMuch(e)) { throw e; }
-    return UsageHistory.joined(grid, List.of(readOrSplit(load, workload, grid.part(0, half)), readOrSplit(load, workload, grid.part(half, grid.length()))));
+  private UsageHistory readOrSplit(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+    try {
+      return read(load, workload, grid);
+    } catch (MetricsUnavailableException e) {
+      int half = grid.length() / 2;
+      if (half < MIN_POINTS || !PrometheusClient.isTooMuch(e)) {
+        throw e;
+      }
+      return UsageHistory.joined(
+          grid,
+          List.of(
+              readOrSplit(load, workload, grid.part(0, half)),
+              readOrSplit(load, workload, grid.part(half, grid.length()))));
+    }
   }
-}
 
-private UsageHistory read(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
-  double[] rates = awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect)));
-  LoadQueries ofLoad = load.queries(client.dialect());
-  int span = Math.max(grid.stepSeconds(), load.spans().seconds());
-  Map<Usage, String> asked = queries(ofLoad, workload, span);
-  Map<String, String> named = new LinkedHashMap<>();
-  asked.forEach((usage, query) -> named.put(usage.label(), query));
-  failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
-  PrometheusAnswer answer = named.isEmpty() ? PrometheusAnswer.NONE : whole(client.range(List.of("outcomes and replicas"), PromQl.together(named), grid));
-  Map<Usage, double[]> columns = new EnumMap<>(Map.of(Usage.REQUEST_RATE, rates));
-  asked.keySet().forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
-  return withFailed(new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
-}
+  private UsageHistory read(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+    double[] rates =
+        awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect)));
+    LoadQueries ofLoad = load.queries(client.dialect());
+    int span = Math.max(grid.stepSeconds(), load.spans().seconds());
+    Map<Usage, String> asked = queries(ofLoad, workload, span);
+    Map<String, String> named = new LinkedHashMap<>();
+    asked.forEach((usage, query) -> named.put(usage.label(), query));
+    failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
+    PrometheusAnswer answer =
+        named.isEmpty()
+            ? PrometheusAnswer.NONE
+            : whole(client.range(List.of("outcomes and replicas"), PromQl.together(named), grid));
+    Map<Usage, double[]> columns = new EnumMap<>(Map.of(Usage.REQUEST_RATE, rates));
+    asked
+        .keySet()
+        .forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
+    return withFailed(
+        new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+  }
 
-private static Optional<String> failedAtCallers(LoadQueries load, int span) {
-  return load instanceof SourceQueries source
-      ? Optional.of(source.candidates().get(0).endings().callers().stream().flatMap(source::series).map(each -> each.sumOfRates(each.requests(), span)).toList())
-          .filter(rates -> !rates.isEmpty()).map(PromQl::sumOf)
-      : Optional.empty();
-}
+  private static Optional<String> failedAtCallers(LoadQueries load, int span) {
+    return load instanceof SourceQueries source
+        ? Optional.of(
+                source.candidates().get(0).endings().callers().stream()
+                    .flatMap(source::series)
+                    .map(each -> each.sumOfRates(each.requests(), span))
+                    .toList())
+            .filter(rates -> !rates.isEmpty())
+            .map(PromQl::sumOf)
+        : Optional.empty();
+  }
 
-/** Adds requests that failed before they reached the counter of the load. */
-private static UsageHistory withFailed(UsageHistory counted, double[] further) {
-  double[] rates = counted.points(Usage.REQUEST_RATE);
-  double[] shares = counted.points(Usage.FAILED_SHARE);
-  return counted.with(Usage.REQUEST_RATE, i -> further[i] > 0 ? rates[i] + further[i] : rates[i])
-      .with(Usage.FAILED_SHARE, i -> further[i] > 0 ? ((shares[i] > 0 ? shares[i] * rates[i] : 0) + further[i]) / (rates[i] + further[i]) : shares[i]);
-}
+  /** Adds requests that failed before they reached the counter of the load. */
+  private static UsageHistory withFailed(UsageHistory counted, double[] further) {
+    double[] rates = counted.points(Usage.REQUEST_RATE);
+    double[] shares = counted.points(Usage.FAILED_SHARE);
+    return counted
+        .with(Usage.REQUEST_RATE, i -> further[i] > 0 ? rates[i] + further[i] : rates[i])
+        .with(
+            Usage.FAILED_SHARE,
+            i ->
+                further[i] > 0
+                    ? ((shares[i] > 0 ? shares[i] * rates[i] : 0) + further[i])
+                        / (rates[i] + further[i])
+                    : shares[i]);
+  }
 
   private static Map<Usage, String> queries(
       LoadQueries load, Optional<WorkloadQueries> workload, int span) {
@@ -148,8 +176,10 @@ private static UsageHistory withFailed(UsageHistory counted, double[] further) {
         .map(known -> known.ready(span))
         .or(() -> ownReplicas(load).map(count -> ReplicaCounts.meanOf(count, span)))
         .ifPresent(query -> queries.put(Usage.RUNNING, query));
-    ownReplicas(load).filter(any -> workload.isPresent() && !load.isCountedByProxy()).ifPresent(count -> queries.put(Usage.SERVING, ReplicaCounts.meanOf(count, span)));
-workload
+    ownReplicas(load)
+        .filter(any -> workload.isPresent() && !load.isCountedByProxy())
+        .ifPresent(count -> queries.put(Usage.SERVING, ReplicaCounts.meanOf(count, span)));
+    workload
         .flatMap(known -> known.desired(span))
         .ifPresent(query -> queries.put(Usage.ASKED, query));
     return queries;

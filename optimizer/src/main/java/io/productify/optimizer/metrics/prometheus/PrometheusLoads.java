@@ -6,6 +6,7 @@ import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.metrics.load.Naming;
+import io.productify.optimizer.metrics.load.QueueSeries;
 import io.productify.optimizer.metrics.load.Selector;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -85,34 +86,44 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             new Selector(settings.requestCounter(), List.of()),
             Endings.UNKNOWN,
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     all.add(Map.entry(NamedLoad.DEFAULT, configured));
     return all;
   }
 
   private Uni<List<FoundLoad>> find(String source, Convention convention, Instant now) {
-    Selector counter =
-        convention.requests().where(settings.matchers().stream().map(PromQl::configured).toList());
+    List<LabelMatcher> configured = settings.matchers().stream().map(PromQl::configured).toList();
+    Selector counter = convention.requests().where(configured);
+    Selector presence = convention.presence().where(configured);
+    boolean repeated = convention.queue().filter(QueueSeries::isOffset).isPresent();
     return client
         .inDialect(
             dialect -> {
               String rate =
                   Stream.of(SHORT_SECONDS, LONG_SECONDS)
+                      .map(span -> PromQl.rate(counter, span, dialect))
                       .map(
-                          span ->
+                          rates ->
                               ScrapeTargets.ANY.sumBy(
                                   grouping(convention, dialect),
-                                  PromQl.rate(counter, span, dialect)))
+                                  repeated ? QueueQueries.onceOf(convention, rates) : rates))
                       .collect(Collectors.joining(" or "));
-              return client.instant(List.of(counter.metric()), rate, now);
+              String idle =
+                  convention.queue().isEmpty()
+                      ? ""
+                      : " or 0 * count %s (%s)"
+                          .formatted(
+                              PromQl.by(grouping(convention, dialect)), PromQl.selector(presence));
+              return client.instant(List.of(counter.metric()), rate + idle, now);
             })
         .map(answer -> byKey(convention, answer, Double::sum))
         .flatMap(
             rates ->
                 rates.isEmpty()
                     ? Uni.createFrom().item(List.of())
-                    : intervals(convention, counter, now)
-                        .map(intervals -> loads(source, convention.naming(), rates, intervals)));
+                    : intervals(convention, presence, now)
+                        .map(intervals -> loads(source, convention, rates, intervals)));
   }
 
   /** The interval is only a remark, so a load is also listed if this query fails. */
@@ -156,7 +167,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   }
 
   private static List<FoundLoad> loads(
-      String source, Naming naming, Map<Key, Double> rates, Map<Key, Double> intervals) {
+      String source, Convention convention, Map<Key, Double> rates, Map<Key, Double> intervals) {
     Map<String, Long> namesakes =
         rates.keySet().stream().collect(Collectors.groupingBy(Key::name, Collectors.counting()));
     return rates.entrySet().stream()
@@ -166,12 +177,11 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
               Double seconds = intervals.get(key);
               return new FoundLoad(
                   new NamedLoad(source, key.name()),
-                  naming.namespaceLabel().isPresent() ? key.namespace() : "",
+                  convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
                   namesakes.getOrDefault(key.name(), 1L) > 1 ? key.scope() : List.of(),
                   rate.getValue(),
-                  seconds == null
-                      ? OptionalInt.empty()
-                      : OptionalInt.of((int) Math.round(seconds)));
+                  seconds == null ? OptionalInt.empty() : OptionalInt.of((int) Math.round(seconds)),
+                  convention.queue().isPresent());
             })
         .toList();
   }

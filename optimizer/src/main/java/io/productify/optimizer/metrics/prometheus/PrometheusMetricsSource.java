@@ -9,6 +9,7 @@ import io.productify.optimizer.metrics.MetricsSource.Search;
 import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.QueueReading;
 import io.productify.optimizer.metrics.Reporters;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
@@ -97,7 +99,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   @Override
   public CompletionStage<MetricsReading> read(MetricsQuery query) {
-    return queue.run(() -> reading(query)).subscribeAsCompletionStage();
+    return Uni.createFrom()
+        .deferred(() -> reading(query))
+        .onFailure()
+        .transform(PrometheusClient::joined)
+        .subscribeAsCompletionStage();
   }
 
   @Override
@@ -112,18 +118,58 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
             .isPresent();
   }
 
+  @Override
+  public boolean isQueue(ScalingTarget target) {
+    return settings.series().sources().isQueue(target.identity().loadOrDefault());
+  }
+
+  @Override
+  public CompletionStage<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
+    Load load = load(target, conventions.known(target.app()));
+    QueueQueries queries = (QueueQueries) load.queries(client.dialect());
+    int step = Math.max(settings.window().stepSeconds(), load.spans().scrapeSeconds());
+    TimeGrid grid =
+        TimeGrid.endingAt(
+            now.minusSeconds(settings.limits().offsetSeconds()), step, seconds / step + 2);
+    return queue
+        .run(() -> client.range(queries.counterNames(), queries.steps(step), grid))
+        .map(answer -> queries.read(answer, grid))
+        .subscribeAsCompletionStage();
+  }
+
+  /**
+   * A reading that its batch serves does not wait in the queue, so those that ask alone cannot hold
+   * it up.
+   */
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
+    boolean asksAlone = query.signals() || query.size() == Size.REQUIRED;
+    Function<Load, Uni<Optional<FleetReader.Result>>> batch =
+        load -> fleet.resultOf(load, settings.windowAt(query.now()), query.outcomes());
     return conventions
-        .current(client, target, query.now())
+        .fresh(target.app(), query.now())
         .map(series -> load(target, series))
-        .flatMap(
+        .map(
             load ->
-                fleet
-                    .resultOf(load, settings.windowAt(query.now()), query.outcomes())
-                    .flatMap(batched -> reading(query, load, batched)))
-        .onFailure()
-        .transform(PrometheusClient::joined);
+                batch
+                    .apply(load)
+                    .flatMap(
+                        batched ->
+                            batched.isPresent() && !asksAlone
+                                ? reading(query, load, batched)
+                                : queue.run(() -> reading(query, load, batched))))
+        .orElseGet(
+            () ->
+                queue.run(
+                    () ->
+                        conventions
+                            .current(client, target, query.now())
+                            .map(series -> load(target, series))
+                            .flatMap(
+                                load ->
+                                    batch
+                                        .apply(load)
+                                        .flatMap(batched -> reading(query, load, batched)))));
   }
 
   private Load load(ScalingTarget target, SeriesSettings series) {

@@ -44,7 +44,9 @@ final class ScrapeIntervals {
   }
 
   static Optional<String> query(LoadQueries load) {
-    return load.ofReporters(ScrapeIntervalQueries::longest);
+    return load instanceof QueueQueries queue
+        ? Optional.of(queue.scrapeInterval())
+        : load.ofReporters(ScrapeIntervalQueries::longest);
   }
 
   /** Takes the interval from an answer to the joined query; without one the known one stays. */

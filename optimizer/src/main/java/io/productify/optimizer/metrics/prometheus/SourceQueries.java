@@ -38,6 +38,11 @@ final class SourceQueries implements LoadQueries {
     this.candidates = source.conventions().stream().flatMap(this::series).toList();
   }
 
+  @Override
+  public Optional<SourceQueries> ofSource() {
+    return Optional.of(this);
+  }
+
   SeriesSettings settings() {
     return settings;
   }

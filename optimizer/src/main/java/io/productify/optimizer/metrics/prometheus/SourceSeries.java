@@ -41,6 +41,10 @@ record SourceSeries(
     return convention.requests().where(matchers);
   }
 
+  Selector presence() {
+    return convention.presence().where(matchers);
+  }
+
   List<String> statusLabels() {
     return endings().statusLabels(convention.requests());
   }

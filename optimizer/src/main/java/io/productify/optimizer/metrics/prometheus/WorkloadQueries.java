@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
 
-private static final String CLUSTER = "cluster";
+  private static final String CLUSTER = "cluster";
 
   private static final String MIN = "min";
   private static final String MAX = "max";
@@ -58,15 +58,33 @@ private static final String CLUSTER = "cluster";
     };
   }
 
-  /** Returns the configured matchers for those series that have their labels, such as that of a cluster. The labels of a scrape target name the exporter. */
-static List<LabelMatcher> scope(List<String> configured) {
-  return configured.stream().map(PromQl::configured).filter(matcher -> !isOfTarget(matcher.label()))
-      .map(matcher -> matcher.isNegative() ? matcher : new LabelMatcher(matcher.label(), "=~", (matcher.operator().equals("=") ? PromQl.literal(matcher.value()) : matcher.value()) + "|")).toList();
-}
+  /**
+   * Returns the configured matchers for those series that have their labels, such as that of a
+   * cluster. The labels of a scrape target name the exporter.
+   */
+  static List<LabelMatcher> scope(List<String> configured) {
+    return configured.stream()
+        .map(PromQl::configured)
+        .filter(matcher -> !isOfTarget(matcher.label()))
+        .map(
+            matcher ->
+                matcher.isNegative()
+                    ? matcher
+                    : new LabelMatcher(
+                        matcher.label(),
+                        "=~",
+                        (matcher.operator().equals("=")
+                                ? PromQl.literal(matcher.value())
+                                : matcher.value())
+                            + "|"))
+        .toList();
+  }
 
-private static boolean isOfTarget(String label) { return Naming.withExported(List.of(label)).size() > 1; }
+  private static boolean isOfTarget(String label) {
+    return Naming.withExported(List.of(label)).size() > 1;
+  }
 
-/** Returns the query that lists the workloads of a kind. */
+  /** Returns the query that lists the workloads of a kind. */
   static String list(Kind kind, List<LabelMatcher> scope) {
     String name = nameLabel(kind);
     String by =
@@ -76,9 +94,7 @@ private static boolean isOfTarget(String label) { return Naming.withExported(Lis
     return (kind == Kind.NOMAD
             ? Stream.of(readyMetric(kind), MetricNames.ALLOCS_CPU_ALLOCATED)
             : Stream.of(readyMetric(kind)))
-        .map(
-            metric ->
-                new Selector(metric, scope).where(List.of(new LabelMatcher(name, "!=", ""))))
+        .map(metric -> new Selector(metric, scope).where(List.of(new LabelMatcher(name, "!=", ""))))
         .map(series -> "count %s (%s)".formatted(by, PromQl.selector(series)))
         .collect(Collectors.joining(" or "));
   }

@@ -48,6 +48,21 @@ record QueryResults(Scrapes scrapes) {
   record Result(Map<String, String> labels, LongToDoubleFunction value) {}
 
   List<Result> of(NamedQuery query) {
+    IntFunction<TimeSeries> counter =
+        number -> scrapes.ofEachProxy(number).findFirst().orElseThrow();
+    return scrapes
+        .setup()
+        .queue()
+        .flatMap(
+            queue ->
+                new QueueResults(
+                        counter.apply(REQUESTS), counter.apply(FIRST_BUCKET), queue.partitions())
+                    .of(query))
+        .map(QueryResults::one)
+        .orElseGet(() -> ofService(query));
+  }
+
+  private List<Result> ofService(NamedQuery query) {
     int span = query.span();
     return switch (query.name()) {
       // Traefik's router, by the label service.

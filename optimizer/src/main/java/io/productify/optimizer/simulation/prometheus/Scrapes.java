@@ -3,11 +3,13 @@ package io.productify.optimizer.simulation.prometheus;
 import io.productify.optimizer.baseline.Snapshot;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.Traffic;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -45,6 +47,7 @@ public final class Scrapes {
    * @param proxies 0 if the replicas count their own requests
    * @param nomad whether the allocations of Nomad have series
    * @param cpuPercentAtCapacity processor use of a saturated replica
+   * @param queue that of a broker, which takes the place of the one proxy
    */
   public record Setup(
       long firstEpochSecond,
@@ -52,7 +55,27 @@ public final class Scrapes {
       boolean coarse,
       int proxies,
       boolean nomad,
-      double cpuPercentAtCapacity) {}
+      double cpuPercentAtCapacity,
+      Optional<QueueService.Setup> queue) {
+
+    /** Creates the setup of a service without a queue. */
+    public Setup(
+        long firstEpochSecond,
+        int intervalSeconds,
+        boolean coarse,
+        int proxies,
+        boolean nomad,
+        double cpuPercentAtCapacity) {
+      this(
+          firstEpochSecond,
+          intervalSeconds,
+          coarse,
+          proxies,
+          nomad,
+          cpuPercentAtCapacity,
+          Optional.empty());
+    }
+  }
 
   private record Scrape(Snapshot snapshot, double[] counters) {}
 

@@ -128,7 +128,13 @@ public final class ReplicaModel {
 
   /** Draws a binomial share: as a normal one if many are expected, else as a Poisson count. */
   private static double drawn(double share, double requests, SplittableRandom random) {
-    double mean = share * requests;
+    return Math.min(1, count(share * requests, share, random) / requests);
+  }
+
+  /**
+   * Draws the number of events with a mean, each of which has a chance; with 0 they are Poisson.
+   */
+  static double count(double mean, double share, SplittableRandom random) {
     double count = 0;
     if (mean > 30) {
       count = Math.rint(mean + Math.sqrt(mean * Math.max(0, 1 - share)) * random.nextGaussian());
@@ -137,6 +143,6 @@ public final class ReplicaModel {
         count++;
       }
     }
-    return Math.max(0, Math.min(1, count / requests));
+    return Math.max(0, count);
   }
 }

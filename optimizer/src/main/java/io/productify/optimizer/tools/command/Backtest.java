@@ -8,6 +8,7 @@ import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.backtest.Contender;
+import io.productify.optimizer.tools.backtest.QueueReplay;
 import io.productify.optimizer.tools.backtest.Replay;
 import io.productify.optimizer.tools.backtest.ReplayReport;
 import io.productify.optimizer.traces.Trace;
@@ -76,6 +77,14 @@ public final class Backtest extends Tool {
       description = "Highest number of steps to play.")
   private int mostSteps = 100_000;
 
+  @Option(
+      names = "--max-wait",
+      converter = TypedDuration.Seconds.class,
+      paramLabel = "S",
+      description =
+          "The load is the arrivals of a queue, whose items must be done within this time.")
+  private @Nullable Integer maxWaitSeconds;
+
   @Mixin private final BacktestConditions conditions;
 
   @Option(
@@ -109,6 +118,9 @@ public final class Backtest extends Tool {
     checked(conditions::doubts).forEach(doubt -> tell("warning: " + doubt));
     BacktestReport report;
     try {
+      if (maxWaitSeconds != null) {
+        return ofQueues(read, maxWaitSeconds);
+      }
       report = new BacktestReport(replays(read, contenders));
     } catch (UnreadableTraceException | IllegalArgumentException e) {
       return failed(e.getMessage());
@@ -126,6 +138,25 @@ public final class Backtest extends Tool {
     }
   }
 
+  private int ofQueues(List<String> read, int seconds) throws UnreadableTraceException {
+    List<QueueReplay> replays = new ArrayList<>();
+    for (String source : read) {
+      replays.addAll(conditions.ofQueue(trace(source), seconds));
+    }
+    List<QueueReplay.Result> results = new ArrayList<>();
+    try (Progress bar =
+        new Progress(
+            command().getErr(), !json && (progress || Progress.isSeen()), replays.size())) {
+      for (QueueReplay replay : replays) {
+        bar.show(results.size());
+        results.add(replay.run());
+      }
+    }
+    QueueBacktest report = new QueueBacktest(results);
+    print(json ? Json.text(report) : report.text());
+    return 0;
+  }
+
   /** Checks all options, and returns the autoscalers. */
   private List<Contender> contenders(List<String> read) {
     List<Contender> contenders = conditions.contenders();
@@ -136,6 +167,16 @@ public final class Backtest extends Tool {
     }
     require(
         replayed > 0 && replayed < 1, "--replayed must be above 0 and below 1, was " + replayed);
+    if (maxWaitSeconds != null) {
+      require(
+          maxWaitSeconds >= 1 && maxWaitSeconds <= 7200,
+          "--max-wait must be 1 s to 2 h, was %s s".formatted(maxWaitSeconds));
+      QueueBacktest.UNUSED.forEach(
+          option ->
+              require(
+                  !command().getParseResult().hasMatchedOption(option),
+                  option + " has no effect with --max-wait, so leave it out"));
+    }
     require(mostSteps >= 1, "--most-steps must be at least 1, was " + mostSteps);
     require(
         capacity == null || (capacity > 0 && capacity < Double.POSITIVE_INFINITY),

@@ -10,12 +10,15 @@ import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.tools.backtest.Contender;
+import io.productify.optimizer.tools.backtest.QueueReplay;
 import io.productify.optimizer.tools.backtest.Replay;
 import io.productify.optimizer.tools.backtest.Service;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -195,6 +198,10 @@ final class BacktestConditions {
         cpuPercentAtCapacity > 0 && cpuPercentAtCapacity <= MOST_CPU_PERCENT,
         "--cpu-at-capacity must be above 0 and at most %.0f %%, was %s"
             .formatted(MOST_CPU_PERCENT, cpuPercentAtCapacity));
+    require(
+        Stream.of(engines, parameters, file)
+            .noneMatch(set -> set.toString().contains(Parameter.MAX_WAIT.key())),
+        "a queue is played with --max-wait, not with the setting max_wait");
     // The records of the setup check the other options.
     Service checked = setup(60, Long.MAX_VALUE).service();
     require(
@@ -275,6 +282,33 @@ final class BacktestConditions {
     return Contender.engine(
         new NamedSettings(settings.text(), settings.name(), values),
         EngineSettings.options(settings, cacheSeconds));
+  }
+
+  /**
+   * Returns the replay of a queue for each service level, or for 99 %. Its workers start in a
+   * minute unless an option says otherwise.
+   */
+  List<QueueReplay> ofQueue(PlayedTrace played, int maxWaitSeconds) {
+    Map<Parameter, Object> typed = EngineSettings.parameters(parameters);
+    List<?> levels =
+        serviceLevels.isEmpty()
+            ? List.of(typed.getOrDefault(Parameter.SERVICE_LEVEL, 99))
+            : serviceLevels;
+    return levels.stream()
+        .map(Parameter.SERVICE_LEVEL::accept)
+        .map(
+            level -> {
+              require(!level.equals(0.0), "--max-wait needs a service level above 0");
+              Map<Parameter, Object> policy = new HashMap<>(typed);
+              policy.putAll(
+                  Map.of(Parameter.SERVICE_LEVEL, level, Parameter.MAX_WAIT, maxWaitSeconds));
+              return new QueueReplay(
+                  played,
+                  policy,
+                  new Limits(min, max),
+                  startupSeconds == null ? 60 : startupSeconds);
+            })
+        .toList();
   }
 
   private EngineRegistry registry() {

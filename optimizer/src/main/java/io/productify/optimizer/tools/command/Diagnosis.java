@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsSource.Search;
 import io.productify.optimizer.metrics.MetricsWindow;
+import io.productify.optimizer.metrics.QueueReading;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -15,6 +16,7 @@ import io.productify.optimizer.metrics.load.LabelMatcher;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.metrics.prometheus.SignalSettings;
 import io.productify.optimizer.objectives.LatencyCapacity;
+import io.productify.optimizer.queue.Backlog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,13 +73,19 @@ record Diagnosis(
     List<Finding> findings = new ArrayList<>();
     Optional<Finding> interval = scrapeInterval(own);
     if (rate.isPresent()) {
-      findings.add(new Finding(State.OK, "load", TextTable.decimal(rate.get(), 1) + " requests/s"));
+      findings.add(
+          new Finding(
+              State.OK,
+              "load",
+              TextTable.decimal(rate.get(), 1) + (isQueue() ? " items/s" : " requests/s")));
     } else {
       findings.add(noLoad(reading, own.isEmpty() ? loads : List.of()));
     }
     interval.ifPresent(findings::add);
     namesakes(own).ifPresent(findings::add);
-    if (rate.isPresent()) {
+    if (rate.isPresent() && isQueue()) {
+      findings.addAll(ofQueue(PrometheusReader.queue(settings, target, now)));
+    } else if (rate.isPresent()) {
       findings.add(responseTime(reading.window()));
       int step = LatencyCapacity.STEP_SECONDS;
       UsageHistory newest =
@@ -85,12 +93,55 @@ record Diagnosis(
               settings, signals, target, new TimeGrid(now.getEpochSecond() - step, step, 2));
       findings.add(histogram(newest));
       findings.add(pastCounts(newest));
+    }
+    if (rate.isPresent()) {
       reading
           .blindSpots()
           .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
     }
-    if (platform == Platform.NOMAD) {
+    if (platform == Platform.NOMAD && !isQueue()) {
       findings.add(allocations(reading));
+    }
+    return findings;
+  }
+
+  boolean isQueue() {
+    return settings.series().sources().isQueue(target.identity().loadOrDefault());
+  }
+
+  private static List<Finding> ofQueue(QueueReading queue) {
+    List<Finding> findings = new ArrayList<>();
+    Backlog.of(queue)
+        .ifPresent(
+            backlog ->
+                findings.add(
+                    new Finding(
+                        State.OK,
+                        "backlog",
+                        "%s items, and the oldest has waited about %s s"
+                            .formatted(
+                                Math.round(backlog.items()), Math.round(backlog.waitSeconds())))));
+    queue
+        .doubt()
+        .ifPresent(
+            why ->
+                findings.add(
+                    new Finding(
+                        State.NOTE,
+                        "finished items",
+                        why
+                            + ", so no worker is removed: let workers acknowledge their items, and export that series")));
+    if (queue.broker().partitions() > 0) {
+      findings.add(
+          new Finding(
+              queue.stuckNow() > 0 ? State.NOTE : State.OK,
+              "partitions",
+              queue.broker().partitions()
+                  + ", so at most as many workers"
+                  + (queue.stuckNow() > 0
+                      ? "; %s items are in stuck ones: look at their consumers"
+                          .formatted(queue.stuckNow())
+                      : "")));
     }
     return findings;
   }

@@ -125,7 +125,11 @@ public final class Doctor extends Tool {
   private static String table(List<FoundLoad> loads, Platform platform) {
     boolean narrowed = loads.stream().anyMatch(each -> !each.matchers().isEmpty());
     TextTable table = new TextTable(2);
-    table.row("load", narrowed ? platform.key("load_matchers") : "", "requests/s", "scraped every");
+    table.row(
+        "load",
+        narrowed ? platform.key("load_matchers") : "",
+        loads.stream().anyMatch(FoundLoad::isQueue) ? "requests or items/s" : "requests/s",
+        "scraped every");
     for (FoundLoad each : loads) {
       table.row(
           Excerpt.line(each.load().text()),
@@ -146,7 +150,7 @@ public final class Doctor extends Tool {
     if (findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
       return failed("there would be no plan");
     }
-    print("\n" + diagnosis.platform().configuration(diagnosis.target()));
+    print("\n" + diagnosis.platform().configuration(diagnosis.target(), diagnosis.isQueue()));
     return 0;
   }
 }

@@ -5,6 +5,7 @@ import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsSource.MetricsReading;
 import io.productify.optimizer.metrics.MetricsSource.Size;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
+import io.productify.optimizer.metrics.QueueReading;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -130,6 +131,23 @@ final class PrometheusReader {
           try (PrometheusMetricsSource source =
               new PrometheusMetricsSource(vertx, settings, () -> {})) {
             return awaited(source.read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false)));
+          }
+        });
+  }
+
+  /**
+   * Returns the last hour of a queue. The window comes first, because it finds the scrape interval.
+   */
+  static QueueReading queue(PrometheusSettings settings, ScalingTarget target, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return awaited(
+                source
+                    .read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false))
+                    .thenCompose(window -> source.readQueue(target, 3600, now)));
           }
         });
   }

@@ -25,7 +25,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -148,11 +147,11 @@ public final class Report extends Tool {
       return failed(e.getMessage());
     }
     Progress progress = new Progress(command().getErr(), Progress.isSeen(), services.size());
-    IntSupplier finish =
+    Runnable finish =
         () ->
             finish(
                 progress, () -> FleetReport.of(address, survey.options(), services.size(), done));
-    Runtime.getRuntime().addShutdownHook(new Thread(finish::getAsInt));
+    Runtime.getRuntime().addShutdownHook(new Thread(finish));
     tell(
         "found %s; Ctrl-C writes those that are done"
             .formatted(ReportWords.services(services.size())));
@@ -169,7 +168,8 @@ public final class Report extends Tool {
     } finally {
       threads.shutdownNow();
     }
-    return finish.getAsInt();
+    finish.run();
+    return exitCode.getAsInt();
   }
 
   private synchronized void keep(ServiceReport service, Progress progress, int total) {
@@ -184,7 +184,7 @@ public final class Report extends Tool {
   }
 
   /** Runs once: at the end, or at an interruption. Without any service, an earlier report stays. */
-  private synchronized int finish(Progress progress, Supplier<FleetReport> report) {
+  private synchronized void finish(Progress progress, Supplier<FleetReport> report) {
     if (exitCode.isEmpty()) {
       progress.close();
       exitCode =
@@ -193,7 +193,6 @@ public final class Report extends Tool {
                   ? failed("no service was done, so no file is written")
                   : write(report.get()));
     }
-    return exitCode.getAsInt();
   }
 
   private int write(FleetReport report) {

@@ -77,7 +77,9 @@ record ReportPage(FleetReport report) {
     Past past = service.past();
     Planned planned = service.planned();
     html.append(service.cause().isEmpty() ? "" : tag("p", service.load() + ": " + service.cause()));
-html.append(past == null || planned == null ? ""
+    html.append(
+        past == null || planned == null
+            ? ""
             : tag("p", words.finding(service.verdict(), past, planned))
                 + new ReportChart(planned.chart(), ZoneId.of(report.timeZone()))
                     .figure(100 - planned.serviceLevel()));

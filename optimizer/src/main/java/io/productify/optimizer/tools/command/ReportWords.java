@@ -118,7 +118,9 @@ record ReportWords(FleetReport report) {
     counted.accept(
         report.count(Verdict.SERVES_LESS),
         "would serve less than today. No saving is counted there.");
-    counted.accept((long) report.services().size() - totals.services(), "could not be compared, or need a --match.");
+    counted.accept(
+        (long) report.services().size() - totals.services(),
+        "could not be compared, or need a --match.");
     return lines;
   }
 
@@ -235,9 +237,12 @@ record ReportWords(FleetReport report) {
                         ? "higher rates did harm"
                         : "its limit was never approached"));
     if (past.slowdown() > 1) {
-facts.put("Slowdown", "the last hour's responses took %s times as long as before, so the replay's replicas serve as much less".formatted(TextTable.decimal(past.slowdown(), 1)));
-}
-facts.put(
+      facts.put(
+          "Slowdown",
+          "the last hour's responses took %s times as long as before, so the replay's replicas serve as much less"
+              .formatted(TextTable.decimal(past.slowdown(), 1)));
+    }
+    facts.put(
         "Startup time",
         "%s s (%s)".formatted(past.startupSeconds().value(), past.startupSeconds().origin()));
     facts.put(

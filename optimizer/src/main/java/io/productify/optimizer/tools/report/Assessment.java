@@ -57,10 +57,18 @@ final class Assessment {
    */
   private static final double CLEAR_MISS = 2;
 
-  /** The running optimizer keeps a distance to a rate that did harm, for the noise within a step. */
-private static final double BELOW_LIMIT = 0.9;
+  /**
+   * The running optimizer keeps a distance to a rate that did harm, for the noise within a step.
+   */
+  private static final double BELOW_LIMIT = 0.9;
 
-private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
+  /**
+   * A replay shows neither the probes of a first week nor the losses within a step, and these can
+   * exceed a smaller error budget.
+   */
+  private static final double MAX_STATED_PERCENT = 99.95;
+
+  private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
   private static final int CHART_POINTS = 336;
 
   private final Match match;
@@ -101,12 +109,10 @@ private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
     this.outcomes = new PastOutcomes(judged, capacity);
   }
 
-  
   private static Optional<LatencyCapacity> proven(ServiceHistory history, double serviceLevel) {
     UsageHistory usage = history.usage();
     return LatencyCapacity.belowKnee(usage, serviceLevel)
-        .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS))
-        ;
+        .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS));
   }
 
   ServiceReport report() {
@@ -119,7 +125,8 @@ private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
             outcomes.unansweredPercent(),
             capacity.map(LatencyCapacity::requestsPerSecond).orElse(Double.NaN),
             capacity.filter(LatencyCapacity::isLimit).isPresent(),
-            judged.slowdown(), startup(),
+            judged.slowdown(),
+            startup(),
             minimum(),
             spec.cores(),
             spec.gibibytes());
@@ -190,8 +197,10 @@ private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
 
   private ServiceReport replayed(Past past) {
     // By Little's law, a release whose responses take longer serves as much less.
-double rate = past.provenRate() / past.slowdown();
-ServiceReplay replay = new ServiceReplay(past.capacityReached() ? BELOW_LIMIT * rate : rate,
+    double rate = past.provenRate() / past.slowdown();
+    ServiceReplay replay =
+        new ServiceReplay(
+            past.capacityReached() ? BELOW_LIMIT * rate : rate,
             serviceLevel,
             limits(past.minReplicas().value()),
             past.startupSeconds().value(),
@@ -219,7 +228,7 @@ ServiceReplay replay = new ServiceReplay(past.capacityReached() ? BELOW_LIMIT * 
                 0,
                 past.goodPercent()
                     + past.lostPercent()
-                    - Math.max(100 - serviceLevel, lostPercent)),
+                    - Math.max(100 - Math.min(MAX_STATED_PERCENT, serviceLevel), lostPercent)),
             platform.instruction() + " " + match.load().load().text(),
             configuration(platform, replay),
             chart(counts, rate));
@@ -252,7 +261,6 @@ ServiceReplay replay = new ServiceReplay(past.capacityReached() ? BELOW_LIMIT * 
         : past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
   }
 
-
   private String configuration(Platform platform, ServiceReplay replay) {
     FoundLoad found = match.load();
     Optional<Workload> job =
@@ -271,7 +279,8 @@ ServiceReplay replay = new ServiceReplay(past.capacityReached() ? BELOW_LIMIT * 
             replay.limits().max(),
             serviceLevel,
             Math.max(1, (long) replay.provenRate()),
-            match.workload()));
+            match.workload(),
+            ""));
   }
 
   private Chart chart(int[] counts, double provenRate) {

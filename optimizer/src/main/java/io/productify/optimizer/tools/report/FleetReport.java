@@ -39,6 +39,8 @@ public record FleetReport(
   public record Totals(int services, double replicaHoursPerWeek, Sum saving, Sum extra) {}
 
   /**
+   * The change in the replicas of some services.
+   *
    * @param moneyPerMonth of the services whose size is known; {@code NaN} if there is none, or no
    *     price
    */
@@ -84,7 +86,9 @@ public record FleetReport(
             Sum.of(replayed, each -> saved(each) < 0)),
         done.stream()
             .sorted(
-                Comparator.comparingDouble((ServiceReport each) -> each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
+                Comparator.comparingDouble(
+                        (ServiceReport each) ->
+                            each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
                     .thenComparing(ServiceReport::verdict)
                     .thenComparing(ServiceReport::load))
             .toList());

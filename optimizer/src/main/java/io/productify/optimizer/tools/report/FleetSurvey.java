@@ -35,8 +35,9 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
               .formatted(end()));
     }
     List<Workload> workloads = source.workloads(end());
-FleetSurvey survey = new FleetSurvey(source, options.on(workloads));
-List<Match> matches = new WorkloadMatcher(workloads, options.selection().matches()).match(loads);
+    FleetSurvey survey = new FleetSurvey(source, options.on(workloads));
+    List<Match> matches =
+        new WorkloadMatcher(workloads, options.selection().matches()).match(loads);
     List<Supplier<ServiceReport>> tasks =
         matches.stream()
             .collect(
@@ -44,7 +45,9 @@ List<Match> matches = new WorkloadMatcher(workloads, options.selection().matches
             .values()
             .stream()
             .filter(same -> same.stream().anyMatch(options.selection()::includes))
-            .map(FleetSurvey::summedBySource).<Supplier<ServiceReport>>map(same -> () -> survey.ofOne(same, !workloads.isEmpty()).among(same))
+            .map(FleetSurvey::summedBySource)
+            .<Supplier<ServiceReport>>map(
+                same -> () -> survey.ofOne(same, !workloads.isEmpty()).among(same))
             .toList();
     if (tasks.isEmpty()) {
       throw new IllegalArgumentException(
@@ -58,37 +61,71 @@ List<Match> matches = new WorkloadMatcher(workloads, options.selection().matches
     return Instant.ofEpochSecond(options.period().endEpochSecond());
   }
 
-  /** The loads that one source has for a workload are different requests. Those of options come first, then the highest. */
-private static List<Match> summedBySource(List<Match> same) {
-  return same.stream().collect(Collectors.toMap(
-      match -> List.of(match.workload().isPresent() ? match.load().load().source() : match.load().id(), match.load().matchers()), match -> match, Match::plus, LinkedHashMap::new))
-      .values().stream().sorted(Comparator.comparing((Match each) -> !each.typed()).thenComparingDouble(each -> -each.load().requestsPerSecond())).toList();
-}
+  /**
+   * The loads that one source has for a workload are different requests. Those of options come
+   * first, then the highest.
+   */
+  private static List<Match> summedBySource(List<Match> same) {
+    return same.stream()
+        .collect(
+            Collectors.toMap(
+                match ->
+                    List.of(
+                        match.workload().isPresent()
+                            ? match.load().load().source()
+                            : match.load().id(),
+                        match.load().matchers()),
+                match -> match,
+                Match::plus,
+                LinkedHashMap::new))
+        .values()
+        .stream()
+        .sorted(
+            Comparator.comparing((Match each) -> !each.typed())
+                .thenComparingDouble(each -> -each.load().requestsPerSecond()))
+        .toList();
+  }
 
-/**
- * Several sources may count the requests of the same replicas. The first that can be replayed stands for all.
- *
- * @param orchestrated whether the store has workloads. Replicas without one may then be a DaemonSet, or those of another row
- */
-private ServiceReport ofOne(List<Match> same, boolean orchestrated) {
+  /**
+   * Several sources may count the requests of the same replicas. The first that can be replayed
+   * stands for all.
+   *
+   * @param orchestrated whether the store has workloads. Replicas without one may then be a
+   *     DaemonSet, or those of another row
+   */
+  private ServiceReport ofOne(List<Match> same, boolean orchestrated) {
     List<ServiceReport> tried = new ArrayList<>();
     for (Match match : same) {
       ServiceReport report = orCause(match);
       if (report.planned() != null) {
         return orchestrated && !match.typed() && match.workload().isEmpty()
- ? report.unconfirmed("no workload has its name, so its replicas may be those of another row, and it is left out of the sums: add %s, or confirm them with %s".formatted(match.option("WORKLOAD"), match.option(Match.OWN_SERIES))) : report; }
+            ? report.unconfirmed(
+                "no workload has its name, so its replicas may be those of another row, and it is left out of the sums: add %s, or confirm them with %s"
+                    .formatted(match.option("WORKLOAD"), match.option(Match.OWN_SERIES)))
+            : report;
+      }
       tried.add(report);
     }
     return Collections.min(tried, Comparator.comparing(ServiceReport::verdict));
   }
 
   private ServiceReport orCause(Match match) {
+    if (match.load().isQueue()) {
+      return ServiceReport.of(
+          match,
+          Verdict.NOT_REPLAYED,
+          "it is a queue, whose workers depend on the wait that you allow: run optimizer backtest --trace prometheus --max-wait 2m with this --load");
+    }
     try {
       return match.workloads().size() > 1
           ? ServiceReport.of(match, Verdict.NOT_MATCHED, match.ambiguity())
           : assess(match);
     } catch (MetricsUnavailableException e) {
-      return ServiceReport.of(match, Verdict.FAILED, e.getMessage() + "; see the log of Prometheus, and repeat this service with --name and another --out");
+      return ServiceReport.of(
+          match,
+          Verdict.FAILED,
+          e.getMessage()
+              + "; see the log of Prometheus, and repeat this service with --name and another --out");
     } catch (RuntimeException e) {
       return ServiceReport.of(
           match,

@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.report;
-import io.productify.optimizer.metrics.load.NamedLoad;
 
 import io.productify.optimizer.metrics.fleet.Workload;
 import io.productify.optimizer.metrics.load.FoundLoad;
+import io.productify.optimizer.metrics.load.NamedLoad;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,23 +19,34 @@ record Match(
     FoundLoad load, List<Workload> workloads, String how, boolean typed, OptionalInt count) {
 
   /** The target of an option that confirms the count by a load's own series. */
-static final String OWN_SERIES = "own";
+  static final String OWN_SERIES = "own";
 
-/** Returns the match of the sum of two loads of one source, such as the routes of one workload. */
-Match plus(Match other) {
-  FoundLoad both = new FoundLoad(new NamedLoad(load.load().source(), load.load().name() + "," + other.load.load().name()), load.namespace(), load.matchers(),
-      load.requestsPerSecond() + other.load.requestsPerSecond(), load.scrapeIntervalSeconds());
-  return new Match(both, workloads, how, typed || other.typed, count);
-}
+  /**
+   * Returns the match of the sum of two loads of one source, such as the routes of one workload.
+   */
+  Match plus(Match other) {
+    FoundLoad both =
+        new FoundLoad(
+            new NamedLoad(
+                load.load().source(), load.load().name() + "," + other.load.load().name()),
+            load.namespace(),
+            load.matchers(),
+            load.requestsPerSecond() + other.load.requestsPerSecond(),
+            load.scrapeIntervalSeconds(),
+            load.isQueue());
+    return new Match(both, workloads, how, typed || other.typed, count);
+  }
 
-/** Returns the workload, if exactly one fits. */
+  /** Returns the workload, if exactly one fits. */
   Optional<Workload> workload() {
     return workloads.stream().findAny().filter(any -> workloads.size() == 1);
   }
 
   /** Returns a value that is equal for loads whose replicas are the same. */
   Object replicas() {
-    return workload().<Object>map(known -> known).orElseGet(() -> List.of(load.matchers(), name()));
+    return load.isQueue()
+        ? load.id()
+        : workload().<Object>map(known -> known).orElseGet(() -> List.of(load.matchers(), name()));
   }
 
   String namespace() {

@@ -56,7 +56,8 @@ final class PastOutcomes {
       return 0;
     }
     // A mean hides the minutes in which the load had risen, and the count had not.
-    double fewest = history.provided(history.provided(step - 1) < history.provided(step) ? step - 1 : step);
+    double fewest =
+        history.provided(history.provided(step - 1) < history.provided(step) ? step - 1 : step);
     double beyond = history.load(step) - fewest * capacity.get().requestsPerSecond();
     if (!(beyond > 0)) {
       return 0;

@@ -32,16 +32,30 @@ public record ReportOptions(
     ZoneId zone) {
 
   /** Returns these options with the platform of some workloads, if they all have one. */
-ReportOptions on(List<Workload> workloads) {
-  List<Platform> all = workloads.stream().map(workload -> switch (workload.kind()) {
-    case DEPLOYMENT, STATEFULSET -> Platform.KUBERNETES;
-    case NOMAD -> Platform.NOMAD;
-    case SWARM -> Platform.SWARM;
-  }).distinct().toList();
-  return new ReportOptions(period, selection, serviceLevel, min, startupSeconds, price, all.size() == 1 ? all.get(0) : platform, zone);
-}
+  ReportOptions on(List<Workload> workloads) {
+    List<Platform> all =
+        workloads.stream()
+            .map(
+                workload ->
+                    switch (workload.kind()) {
+                      case DEPLOYMENT, STATEFULSET -> Platform.KUBERNETES;
+                      case NOMAD -> Platform.NOMAD;
+                      case SWARM -> Platform.SWARM;
+                    })
+            .distinct()
+            .toList();
+    return new ReportOptions(
+        period,
+        selection,
+        serviceLevel,
+        min,
+        startupSeconds,
+        price,
+        all.size() == 1 ? all.get(0) : platform,
+        zone);
+  }
 
-/** Returns the options for all services, without prices. */
+  /** Returns the options for all services, without prices. */
   public static ReportOptions of(TimeGrid period) {
     return new ReportOptions(
         period,

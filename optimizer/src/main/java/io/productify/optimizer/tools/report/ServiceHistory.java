@@ -24,19 +24,33 @@ record ServiceHistory(UsageHistory usage) {
 
   private static final int MIN_SCALE_UPS = 3;
 
-/** If fewer of the replicas report than this share of the usual ones, the load is only a part. */
-private static final double PARTIAL = 0.8;
+  /** If fewer of the replicas report than this share of the usual ones, the load is only a part. */
+  private static final double PARTIAL = 0.8;
 
   /** Returns a history from its first known step on; empty if it has none. */
-static Optional<ServiceHistory> of(UsageHistory read) {
-  IntToDoubleFunction reporting = step -> read.at(Usage.SERVING, step) / read.at(Usage.RUNNING, step);
-  double fewestReporting = PARTIAL * new ServiceHistory(read).percentile(50, reporting);
-  ServiceHistory valid = new ServiceHistory(read
-      .with(Usage.REQUEST_RATE, step -> bordersGap(read, step) || reporting.applyAsDouble(step) < fewestReporting ? Double.NaN : read.at(Usage.REQUEST_RATE, step))
-      .with(Usage.RUNNING, step -> read.at(Usage.RUNNING, step) <= MAX_REPLICAS ? read.at(Usage.RUNNING, step) : Double.NaN));
-  ServiceHistory all = new ServiceHistory(valid.usage.with(Usage.REPLICA_RATE, step -> valid.load(step) / valid.provided(step)));
-  return all.steps().boxed().findFirst().map(first -> all.last(all.length() - first));
-}
+  static Optional<ServiceHistory> of(UsageHistory read) {
+    IntToDoubleFunction reporting =
+        step -> read.at(Usage.SERVING, step) / read.at(Usage.RUNNING, step);
+    double fewestReporting = PARTIAL * new ServiceHistory(read).percentile(50, reporting);
+    ServiceHistory valid =
+        new ServiceHistory(
+            read.with(
+                    Usage.REQUEST_RATE,
+                    step ->
+                        bordersGap(read, step) || reporting.applyAsDouble(step) < fewestReporting
+                            ? Double.NaN
+                            : read.at(Usage.REQUEST_RATE, step))
+                .with(
+                    Usage.RUNNING,
+                    step ->
+                        read.at(Usage.RUNNING, step) <= MAX_REPLICAS
+                            ? read.at(Usage.RUNNING, step)
+                            : Double.NaN));
+    ServiceHistory all =
+        new ServiceHistory(
+            valid.usage.with(Usage.REPLICA_RATE, step -> valid.load(step) / valid.provided(step)));
+    return all.steps().boxed().findFirst().map(first -> all.last(all.length() - first));
+  }
 
   /** A rate over a step with only some of its samples is too low. */
   private static boolean bordersGap(UsageHistory read, int step) {
@@ -83,13 +97,16 @@ static Optional<ServiceHistory> of(UsageHistory read) {
     return desired >= 0 ? Math.min(desired, ready(step)) : ready(step);
   }
 
-  /** Returns the replicas with those that are not ready. They may still serve, and no autoscaler would have mended them. */
-double provided(int step) {
-  double desired = usage.at(Usage.ASKED, step);
-  return desired > ready(step) ? desired : ready(step);
-}
+  /**
+   * Returns the replicas with those that are not ready. They may still serve, and no autoscaler
+   * would have mended them.
+   */
+  double provided(int step) {
+    double desired = usage.at(Usage.ASKED, step);
+    return desired > ready(step) ? desired : ready(step);
+  }
 
-/** Returns the replica-hours that a count makes in a week. */
+  /** Returns the replica-hours that a count makes in a week. */
   double hoursPerWeek(IntToDoubleFunction count) {
     return 7 * 24 * steps().mapToDouble(count).average().orElse(Double.NaN);
   }

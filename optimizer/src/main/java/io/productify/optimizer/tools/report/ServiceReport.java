@@ -33,7 +33,7 @@ public record ServiceReport(
     MAY_COST_MORE("may cost more"),
     NO_SAVING("no saving proven"),
     UNCONFIRMED("match unconfirmed"),
-NOT_REPLAYED("not replayed"),
+    NOT_REPLAYED("not replayed"),
     NOT_MATCHED("not matched"),
     FAILED("failed");
 
@@ -60,7 +60,8 @@ NOT_REPLAYED("not replayed"),
    *     as bad
    * @param provenRate requests per second that one replica has served well
    * @param capacityReached whether higher rates did harm; if not, a replica may serve far more
- * @param slowdown the factor by which responses have lately taken longer; the replay's replicas serve as much less
+   * @param slowdown the factor by which responses have lately taken longer; the replay's replicas
+   *     serve as much less
    */
   public record Past(
       double days,
@@ -69,7 +70,8 @@ NOT_REPLAYED("not replayed"),
       double lostPercent,
       double unansweredPercent,
       double provenRate,
-      boolean capacityReached, double slowdown,
+      boolean capacityReached,
+      double slowdown,
       Setting startupSeconds,
       Setting minReplicas,
       double cores,
@@ -124,9 +126,12 @@ NOT_REPLAYED("not replayed"),
         name, load, otherLoads, workload, matched, verdict, cause, measured, replayed);
   }
 
-  ServiceReport unconfirmed(String why) { return new ServiceReport(name, load, otherLoads, workload, matched, Verdict.UNCONFIRMED, why, past, planned); }
+  ServiceReport unconfirmed(String why) {
+    return new ServiceReport(
+        name, load, otherLoads, workload, matched, Verdict.UNCONFIRMED, why, past, planned);
+  }
 
-ServiceReport among(List<Match> all) {
+  ServiceReport among(List<Match> all) {
     List<String> others =
         all.stream().map(match -> match.load().id()).filter(id -> !id.equals(load)).toList();
     return new ServiceReport(name, load, others, workload, matched, verdict, cause, past, planned);

@@ -1,5 +1,4 @@
 package io.productify.optimizer.tools.report;
-import java.util.Set;
 
 import io.productify.optimizer.engine.policy.NearestName;
 import io.productify.optimizer.metrics.fleet.Workload;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,10 +26,10 @@ final class WorkloadMatcher {
 
   private static final String WITH_NAMESPACE = "by its namespace and name";
 
-/** These sources name the workload itself. */
-private static final Set<String> MESHES = Set.of("istio", "linkerd");
+  /** These sources name the workload itself. */
+  private static final Set<String> MESHES = Set.of("istio", "linkerd");
 
-private final List<Workload> workloads;
+  private final List<Workload> workloads;
   private final Map<String, String> typed;
   private final List<Rule> rules;
 
@@ -92,8 +92,10 @@ private final List<Workload> workloads;
   }
 
   private Match byOption(FoundLoad load, String target) {
-    if (target.equals(Match.OWN_SERIES)) { return new Match(load, List.of(), "by the load's own series", true, OptionalInt.empty()); }
-if (COUNT.matcher(target).matches()) {
+    if (target.equals(Match.OWN_SERIES)) {
+      return new Match(load, List.of(), "by the load's own series", true, OptionalInt.empty());
+    }
+    if (COUNT.matcher(target).matches()) {
       return new Match(
           load,
           List.of(),
@@ -119,7 +121,8 @@ if (COUNT.matcher(target).matches()) {
           rule.byName().getOrDefault(name, List.of()).stream()
               .filter(each -> mayServe(each, load))
               .toList();
-      if (!found.isEmpty() && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {
+      if (!found.isEmpty()
+          && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {
         return new Match(
             load,
             found,

@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -83,5 +84,18 @@ class LoadSourceFileTest {
         .isThrownBy(() -> read(yaml))
         .withMessageStartingWith("optimizer.load-sources-file: ")
         .withMessageContaining(message);
+  }
+
+  @Test
+  void theQueueOfTheManualIsASourceAndNeedsItsCounter() throws IOException {
+    String example =
+        Files.readString(Path.of("../docs/reference/load-sources.md"))
+            .split("```yaml\n", -1)[2]
+            .split("```", -1)[0];
+
+    assertThat(new LoadSources(read(example), true).isQueue(new NamedLoad("jobs", "mail")))
+        .isTrue();
+    assertThatThrownBy(() -> read(example.replaceAll(" *done:.*", "")))
+        .hasMessageContaining("source jobs: a queue needs either counters in done, or one offset");
   }
 }

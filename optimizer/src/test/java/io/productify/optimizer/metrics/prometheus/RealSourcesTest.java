@@ -366,7 +366,11 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
   @Test
   void everyShippedSourceIsTried() {
     assertThat(LOADS.stream().map(load -> load.substring(0, load.indexOf(':'))).distinct())
-        .containsExactlyElementsOf(LoadSourceFile.SHIPPED.stream().map(LoadSource::name).toList());
+        .containsExactlyElementsOf(
+            LoadSourceFile.SHIPPED.stream()
+                .filter(each -> !each.isQueue())
+                .map(LoadSource::name)
+                .toList());
   }
 
   @ParameterizedTest

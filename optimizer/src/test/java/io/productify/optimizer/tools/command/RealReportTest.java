@@ -38,7 +38,6 @@ class RealReportTest {
   private static final int SCRAPE_SECONDS = 100;
   private static final int WEEK_HOURS = 168;
   private static final String MARKUP = "traefik:<script>alert(1)</script>\u001b@file";
-  private static final LongPredicate ALWAYS = ago -> true;
 
   @TempDir private static Path directory;
   private static RealPrometheus prometheus;
@@ -56,8 +55,10 @@ class RealReportTest {
         "istio_requests_total{reporter=destination,destination_workload=%s,destination_workload_namespace=%s,response_code=200}";
     load(istio.formatted("cart", "prod"), 60, ago -> ago < 5 * HOUR || ago > 8 * HOUR);
     deployment("prod", "cart", 6);
-    load(istio.formatted("cart", "staging"), 7.6, ALWAYS);
-load("istio_requests_total{reporter=source,destination_workload=cart,destination_workload_namespace=staging,response_flags=UF}", 0.4, ALWAYS);
+    load(istio.formatted("cart", "staging"), 7.6);
+    load(
+        "istio_requests_total{reporter=source,destination_workload=cart,destination_workload_namespace=staging,response_flags=UF}",
+        0.4);
     deployment("staging", "cart", 4);
     load(istio.formatted("young", "prod"), 10, ago -> ago < 48 * HOUR);
     gauge("kube_statefulset_status_replicas_ready{namespace=prod,statefulset=young}", ago -> 5);
@@ -65,8 +66,7 @@ load("istio_requests_total{reporter=source,destination_workload=cart,destination
       load(
           "http_server_requests_seconds_count{application=billing,status=200,instance=%d}"
               .formatted(pod),
-          7,
-          ALWAYS);
+          7);
       gauge(
           "nomad_client_allocs_cpu_allocated{job=nomad,exported_job=api,namespace=default,task_group=web,task=server,alloc_id=%d}"
               .formatted(pod),
@@ -78,7 +78,7 @@ load("istio_requests_total{reporter=source,destination_workload=cart,destination
     }
     for (String name :
         List.of("api@nomad", "blog@swarm", "cart@file", MARKUP.substring("traefik:".length()))) {
-      load("traefik_router_requests_total{service='%s',code=200}".formatted(name), 30, ALWAYS);
+      load("traefik_router_requests_total{service='%s',code=200}".formatted(name), 30);
     }
     series.to(prometheus);
     all = report("all", "--core-price=0.04", "--memory-price=0.01");
@@ -89,13 +89,10 @@ load("istio_requests_total{reporter=source,destination_workload=cart,destination
    * labels.
    */
   private static void writeShop() {
-    load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=200}", 149, ALWAYS);
-load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}", 50, ALWAYS);
-    load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=500}", 1, ALWAYS);
-    load(
-        "http_server_requests_seconds_count{application=shop,namespace=prod,status=200}",
-        190,
-        ALWAYS);
+    load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=200}", 149);
+    load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}", 50);
+    load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=500}", 1);
+    load("http_server_requests_seconds_count{application=shop,namespace=prod,status=200}", 190);
     for (String copy :
         List.of(
             "instance=a,namespace=prod,",
@@ -158,6 +155,10 @@ load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}"
                     * (0.6 * (double) (80 * HOUR - ago)
                         - 0.4 * Math.sin(radians * (double) ago) / radians)
                 : Double.NaN);
+  }
+
+  private static void load(String name, double peak) {
+    load(name, peak, ago -> true);
   }
 
   private static void today(String name, double value) {
@@ -281,11 +282,16 @@ load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}"
   @Test
   void theOptionsThatItNamesMendTheLoadsWithoutAMatch() throws IOException {
     assertThat(all.out())
-        .contains("--match 'traefik:cart@file=deployment/prod/cart'", "@file=WORKLOAD'", "--match 'micrometer:billing=own'", "would be saved by 5 services");
+        .contains(
+            "--match 'traefik:cart@file=deployment/prod/cart'",
+            "@file=WORKLOAD'",
+            "--match 'micrometer:billing=own'",
+            "would be saved by 5 services");
 
     report(
         "mended",
-        "--name=@file,billing", "--match=micrometer:billing=own",
+        "--name=@file,billing",
+        "--match=micrometer:billing=own",
         "--match",
         "traefik:cart@file=deployment/prod/cart",
         "--match",
@@ -296,8 +302,10 @@ load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}"
             each -> each.get("load").asText(),
             each -> each.at("/past/replica_hours_per_week").asInt())
         .containsExactlyInAnyOrder(
-            tuple("traefik:cart@file", 6 * WEEK_HOURS), tuple(MARKUP, 7 * WEEK_HOURS), tuple("micrometer:billing", 3 * WEEK_HOURS));
-assertThat(services("mended")).allMatch(each -> each.get("cause").asText().isEmpty());
+            tuple("traefik:cart@file", 6 * WEEK_HOURS),
+            tuple(MARKUP, 7 * WEEK_HOURS),
+            tuple("micrometer:billing", 3 * WEEK_HOURS));
+    assertThat(services("mended")).allMatch(each -> each.get("cause").asText().isEmpty());
     assertThat(directory.resolve("mended/fleet-report.html"))
         .content()
         .contains("&lt;script&gt;")
@@ -322,8 +330,9 @@ assertThat(services("mended")).allMatch(each -> each.get("cause").asText().isEmp
     assertThat(report("none", "--namespace=test").err()).contains("leave none of the 11 loads");
   }
 
-@Test
-void requestsThatOnlyTheirCallersCountHaveFailed() throws IOException {
-  assertThat(service("staging/cart").at("/past/good_percent").asDouble()).isCloseTo(95, within(0.001));
-}
+  @Test
+  void requestsThatOnlyTheirCallersCountHaveFailed() throws IOException {
+    assertThat(service("staging/cart").at("/past/good_percent").asDouble())
+        .isCloseTo(95, within(0.001));
+  }
 }

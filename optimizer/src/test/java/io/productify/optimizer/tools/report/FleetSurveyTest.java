@@ -1,9 +1,7 @@
 package io.productify.optimizer.tools.report;
-import java.util.function.IntPredicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -26,8 +24,10 @@ import io.productify.optimizer.tools.report.ServiceReport.Setting;
 import io.productify.optimizer.tools.report.ServiceReport.Verdict;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -50,7 +50,12 @@ class FleetSurveyTest {
           .mapToObj(
               i ->
                   new FoundLoad(
-                      new NamedLoad("traefik", "" + i), "", List.of(), 1, OptionalInt.empty()))
+                      new NamedLoad("traefik", "" + i),
+                      "",
+                      List.of(),
+                      1,
+                      OptionalInt.empty(),
+                      false))
           .toList();
     }
 
@@ -98,15 +103,16 @@ class FleetSurveyTest {
 
   @Test
   void theNextDayOfAnOversizedServiceReachesWhatWasStated() {
-    Scenario oversized = shop().coarse(ReplicaKind.POOL).earlierCount(30);
-ServiceReport report = report(oversized);
-    Timeline next = oversized
+    Scenario oversized = shop().earlierCount(30);
+    ServiceReport report = report(oversized);
+    Timeline next =
+        oversized
             .policy(Parameter.SERVICE_LEVEL, report.replayed(Planned::serviceLevel))
             .start()
             .play("1d");
 
     assertThat(report.verdict()).isEqualTo(Verdict.SAVES);
-    assertThat(report.past().capacityReached()).isFalse();
+    assertThat(Objects.requireNonNull(report.past()).capacityReached()).isFalse();
     double reached = 7 * (30 * 24 - next.replicaHours());
     assertThat(report.replayed(Planned::savedHoursPerWeek)).isBetween(reached / 2, reached);
     assertThat(next.good()).isGreaterThan(report.replayed(Planned::goodPercent));
@@ -124,7 +130,9 @@ ServiceReport report = report(oversized);
 
     assertThat(report.verdict()).isEqualTo(Verdict.TOO_FEW);
     assertThat(report.ran(Past::goodPercent)).isCloseTo(clients.good(), within(0.02));
-    assertThat(report.ran(Past::lostPercent)).isCloseTo(100 - clients.good(), withinPercentage(15));
+    assertThat(report.ran(Past::lostPercent))
+        .as("without those that it loses in a usual minute")
+        .isBetween(0.7 * (100 - clients.good()), 100 - clients.good());
   }
 
   @ParameterizedTest
@@ -144,7 +152,7 @@ ServiceReport report = report(oversized);
   @ParameterizedTest
   @ValueSource(ints = {60, 420})
   void anAutoscaledServiceShowsItsMinimumAndItsStartupTime(int seconds) {
-    Past past = report(shop().limits(5, 100).startup(seconds)).past();
+    Past past = Objects.requireNonNull(report(shop().limits(5, 100).startup(seconds)).past());
 
     assertThat(past.minReplicas().value()).isEqualTo(5);
     assertThat(past.startupSeconds())
@@ -172,7 +180,9 @@ ServiceReport report = report(oversized);
   void aSlowerReleaseEndsTheProofOfTheOneBefore() {
     Event slower = new Event(Fault.RELEASE, 0.5, -3 * 3600, Event.LASTING);
 
-    assertThat(report(shop().earlierCount(16).with(slower)).ran(past -> past.provenRate() / past.slowdown()))
+    assertThat(
+            report(shop().earlierCount(16).with(slower))
+                .ran(past -> past.provenRate() / past.slowdown()))
         .isLessThan(0.5 * 16);
   }
 
@@ -206,21 +216,25 @@ ServiceReport report = report(oversized);
             "FAILED status 500");
   }
 
-@Test
-void replicasThatWereOrderedAndNotReadyWereNotLacking() {
-  UsageHistory good = history(shop().earlierCount(30));
-  IntPredicate down = step -> step / 24 == 43;
+  @Test
+  void replicasThatWereOrderedAndNotReadyWereNotLacking() {
+    UsageHistory good = history(shop().earlierCount(30));
+    IntPredicate down = step -> step / 24 == 43;
 
-  ServiceReport report = report(good.with(Usage.RUNNING, step -> down.test(step) ? 0 : 30).with(Usage.FAILED_SHARE, step -> down.test(step) ? 1 : 0));
+    ServiceReport report =
+        report(
+            good.with(Usage.RUNNING, step -> down.test(step) ? 0 : 30)
+                .with(Usage.FAILED_SHARE, step -> down.test(step) ? 1 : 0));
 
-  assertThat(report.ran(Past::goodPercent)).isLessThan(95);
-  assertThat(report.ran(Past::lostPercent)).isLessThan(0.1);
-}
+    assertThat(report.ran(Past::goodPercent)).isLessThan(95);
+    assertThat(report.ran(Past::lostPercent)).isLessThan(0.1);
+  }
 
-@Test
-void aLoadOfWhichHalfWasNotScrapedIsAGap() {
-  UsageHistory partial = history(shop().earlierCount(30)).with(Usage.SERVING, step -> step / 144 == 6 ? 15 : 30);
+  @Test
+  void aLoadOfWhichHalfWasNotScrapedIsAGap() {
+    UsageHistory partial =
+        history(shop().earlierCount(30)).with(Usage.SERVING, step -> step / 144 == 6 ? 15 : 30);
 
-  assertThat(report(partial).ran(Past::days)).isEqualTo(1.5);
-}
+    assertThat(report(partial).ran(Past::days)).isEqualTo(1.5);
+  }
 }

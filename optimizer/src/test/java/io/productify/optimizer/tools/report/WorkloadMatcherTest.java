@@ -29,14 +29,21 @@ class WorkloadMatcherTest {
         .match(
             List.of(
                 new FoundLoad(
-                    NamedLoad.parse(load, ""), namespace, List.of(), 1, OptionalInt.empty())))
+                    NamedLoad.parse(load, ""),
+                    namespace,
+                    List.of(),
+                    1,
+                    OptionalInt.empty(),
+                    false)))
         .get(0);
   }
 
   @ParameterizedTest
   @CsvSource({
     "istio:shop, test, deployment/test/shop",
-    "istio:shop, other, ''", "istio:shop-2, prod, ''", "traefik:shop-web-80@kubernetes, '', ''",
+    "istio:shop, other, ''",
+    "istio:shop-2, prod, ''",
+    "traefik:shop-web-80@kubernetes, '', ''",
     "otel:shop, '', ''",
     "otel:prod/shop, '', deployment/prod/shop",
     "nginx:shop-svc, prod, deployment/prod/shop",

@@ -1,0 +1,166 @@
+package io.productify.e2e.stand;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.PrometheusServer;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Workers on a real broker follow the optimizer through a burst and a restart of the broker. Each
+ * item carries the time at which it was sent, and these times judge the late share that the
+ * optimizer reports.
+ */
+@Tag("nomad")
+class BrokersTest {
+  private static final String TOKEN = "token";
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+  private static final Duration WORK = Duration.ofMillis(50);
+  private static final int ITEMS_PER_SECOND = 30;
+  private static final int MAX_WORKERS = 5;
+
+  /** The nanoseconds until an item was done, by the time at which it was sent. */
+  private final Map<Long, Long> waited = new ConcurrentHashMap<>();
+
+  private final AtomicInteger paced = new AtomicInteger();
+  private final AtomicInteger burst = new AtomicInteger();
+  private volatile int workers = 2;
+  private volatile boolean ended;
+  private JsonNode plan = new ObjectMapper().missingNode();
+
+  private interface Task {
+    void run(Broker.Client client) throws Exception;
+  }
+
+  @Test
+  void onRabbitMq() {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "rabbitmq")) {
+      play(scene, new RabbitMq(scene));
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void onNats() throws Exception {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "nats")) {
+      play(scene, new JetStream(scene));
+    }
+  }
+
+  private void play(Scene scene, Broker broker) {
+    OptimizerService optimizer =
+        OptimizerService.reading(
+            scene,
+            TOKEN,
+            PrometheusServer.start(scene, "prometheus", broker.metricsPort()),
+            Map.of());
+    BiConsumer<String, BooleanSupplier> followUntil =
+        (what, condition) ->
+            Await.until(what, () -> follow(optimizer, broker) && condition.getAsBoolean());
+    scene.own(() -> ended = true);
+    keepRunning(broker, () -> true, this::send);
+    IntStream.range(0, MAX_WORKERS)
+        .forEach(
+            number ->
+                keepRunning(broker, () -> number < workers, client -> client.take(this::work)));
+
+    followUntil.accept("there is a plan", () -> true);
+    paced.set(50 * ITEMS_PER_SECOND);
+    followUntil.accept("the load is steady", () -> waited.size() > 15 * ITEMS_PER_SECOND);
+    burst.set(2000);
+    followUntil.accept(
+        "items are late at the maximum",
+        () -> workers == MAX_WORKERS && latePercent() > 0 && burst.get() == 0);
+    broker.restart();
+    followUntil.accept(
+        "all items are done",
+        () ->
+            paced.get() == 0
+                && plan.at("/queue/backlog").asInt() == 0
+                && System.nanoTime() - Collections.max(waited.keySet())
+                    > MAX_WAIT.plusSeconds(3).toNanos()
+                && workers < MAX_WORKERS);
+
+    double reported = 100 - plan.at("/service_level/served").asDouble();
+    System.out.printf(
+        "%s: %.1f %% of %d items were late, the optimizer reports %.1f %%%n",
+        broker.source(), latePercent(), waited.size(), reported);
+    assertThat(reported).as("%s", plan).isCloseTo(latePercent(), withinPercentage(10));
+  }
+
+  private double latePercent() {
+    return 100.0
+        * (double) waited.values().stream().filter(nanos -> nanos > MAX_WAIT.toNanos()).count()
+        / waited.size();
+  }
+
+  private void send(Broker.Client client) throws Exception {
+    AtomicInteger left = burst.get() > 0 ? burst : paced;
+    if (left.get() > 0) {
+      client.publish(System.nanoTime());
+      left.decrementAndGet();
+    }
+    LockSupport.parkNanos(burst.get() > 0 ? 0 : Duration.ofSeconds(1).toNanos() / ITEMS_PER_SECOND);
+  }
+
+  private void work(long sentNanos) {
+    LockSupport.parkNanos(WORK.toNanos());
+    waited.put(sentNanos, System.nanoTime() - sentNanos);
+  }
+
+  /** Repeats a task on a connection of its own, which ends whenever the task is not wanted. */
+  private void keepRunning(Broker broker, BooleanSupplier wanted, Task task) {
+    new Thread(
+            () -> {
+              for (; !ended; LockSupport.parkNanos(Duration.ofMillis(500).toNanos())) {
+                try (Broker.Client client = wanted.getAsBoolean() ? broker.connect() : null) {
+                  while (client != null && !ended && wanted.getAsBoolean()) {
+                    task.run(client);
+                  }
+                } catch (Exception expected) {
+                  // The broker restarts.
+                }
+              }
+            })
+        .start();
+  }
+
+  /** Asks for a plan once a second and follows it; false without one. */
+  private boolean follow(OptimizerService optimizer, Broker broker) {
+    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+    String request =
+        """
+        {"check": {"name": "load", "source": "prometheus", "load": "%s:%s"}, "current_replicas": %d, "min_replicas": 1, "max_replicas": %d,
+         "plan_interval_seconds": 1, "overrides": {"service_level": 99, "max_wait": "%ds"}}
+        """
+            .formatted(broker.source(), Broker.QUEUE, workers, MAX_WORKERS, MAX_WAIT.toSeconds());
+    try {
+      plan =
+          new ObjectMapper()
+              .readTree(Http.postJson(optimizer.address() + "/optimize", TOKEN, request).body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    workers = plan.at("/desired/0").asInt(workers);
+    return plan.has("queue");
+  }
+}

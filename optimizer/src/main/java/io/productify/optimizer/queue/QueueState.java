@@ -1,0 +1,73 @@
+package io.productify.optimizer.queue;
+
+import io.productify.optimizer.capacity.Capacity;
+import io.productify.optimizer.metrics.QueueReading;
+import java.util.function.DoubleUnaryOperator;
+
+/**
+ * A queue and its workers, as a plan finds them.
+ *
+ * @param capacity items per second of one worker
+ * @param itemSeconds the time of an item that waits for no worker
+ * @param maxWorkers the most that are worth ordering
+ * @param inVain whether more workers were lately tried, and did not help
+ */
+public record QueueState(
+    Backlog backlog,
+    QueueReading.Broker broker,
+    int maxWaitSeconds,
+    double capacity,
+    Capacity.Basis basis,
+    double itemSeconds,
+    int maxWorkers,
+    boolean inVain) {
+
+  /**
+   * The plan leaves this share of the allowed wait for a worker that fails, and for its own errors.
+   */
+  private static final double RESERVE = 0.5;
+
+  /** The figures that an operator sees. */
+  public record Figures(
+      long backlog, long waitSeconds, int maxWaitSeconds, int partitions, Capacity.Basis basis) {}
+
+  public Figures figures() {
+    return new Figures(
+        Math.round(backlog.items()),
+        Math.round(backlog.waitSeconds()),
+        maxWaitSeconds,
+        broker.partitions(),
+        basis);
+  }
+
+  /** Returns the time within which the plan wants an item done. */
+  double plannedSeconds() {
+    return maxWaitSeconds - RESERVE * Math.max(0, maxWaitSeconds - itemSeconds);
+  }
+
+  /**
+   * Returns the workers that are busy: those that the newest items have kept so, or that the
+   * backlog fills until the next sample. Prefetch hides who holds an item, so this follows from
+   * their capacity.
+   */
+  int busy(int running) {
+    int step = backlog.stepSeconds();
+    double byRate =
+        Math.min(backlog.arrived(-2 * step, 0), backlog.done(-2 * step, 0)) / (2 * step * capacity);
+    double byBacklog =
+        (backlog.items() + backlog.taken(maxWaitSeconds))
+            / Math.max(1, capacity * Math.max(step, itemSeconds));
+    return (int) Math.min(running, Math.round(Math.max(byRate, byBacklog)));
+  }
+
+  /**
+   * Returns the share of the items that is late, by the load divided by the capacity of the
+   * workers. Until others can serve, the wait grows by the excess; the items that come after it has
+   * reached the promise are late. Half of the reserve goes to the time in which the backlog is
+   * worked off.
+   */
+  public DoubleUnaryOperator lateShare(int reactionSeconds) {
+    double slack = Math.max(0, maxWaitSeconds - plannedSeconds()) / 2;
+    return load -> load > 1 ? Math.max(0, 1 - slack / ((load - 1) * reactionSeconds)) : 0;
+  }
+}
