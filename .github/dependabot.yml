@@ -1,0 +1,28 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directory: /
+    schedule: {interval: weekly}
+    groups:
+      patches: {update-types: [patch]}
+    ignore:
+      # Quarkus stays on a long-term release, and Error Prone on one that runs on Java 17.
+      - dependency-name: io.quarkus*
+        update-types: [version-update:semver-major, version-update:semver-minor]
+      - dependency-name: com.google.errorprone:error_prone_core
+        versions: ['[2.43,)']
+  - package-ecosystem: docker
+    directories: [/deploy, /deploy/kubernetes, /deploy/swarm, /deploy/swarm/cadvisor]
+    schedule: {interval: weekly}
+  - package-ecosystem: docker-compose
+    directory: /
+    schedule: {interval: weekly}
+  - package-ecosystem: gomod
+    directories: [/deploy/swarm/cadvisor, /e2e/compose, /e2e/prometheus3, /e2e/workflow]
+    schedule: {interval: monthly}
+  - package-ecosystem: npm
+    directory: /.ci/js
+    schedule: {interval: monthly}
+  - package-ecosystem: github-actions
+    directory: /
+    schedule: {interval: monthly}
