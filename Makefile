@@ -226,7 +226,7 @@ simulate: ## check the invariants on random scenarios (SEED=random SEEDS=1 HOURS
 	$(MVN) -q test -pl optimizer -Dtest=InvariantsTest -Dspotless.check.skip=true -Dtest.jvm=-XX:+UseSerialGC \
 		-Dsimulation.seed=$$seed -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(or $(HOURS),24) && echo "all invariants held"
 
-bench-simulation: ## play two days of four services request by request, and measure the time of a day
+bench-simulation: ## play two days of four services request by request beside HPAs, and measure the time of a day
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dspotless.check.skip=true
 	@grep -m1 'model name' /proc/cpuinfo; java -version 2>&1 | head -1
 	@$(SIMULATION) io.productify.bench.SimulatedDay

@@ -9,13 +9,18 @@ import java.util.Locale;
 
 /**
  * Plays the days of one application that is planned every 30 s, request by request after a week of
- * history, and prints the processor time of each day. The first also pays for the JIT compiler.
+ * history, beside HPAs. It also prints the processor time of each day. The first also pays for the
+ * JIT compiler.
  */
 public final class SimulatedDay {
+
+  private static final int DAYS = 2;
 
   private SimulatedDay() {}
 
   public static void main(String[] arguments) {
+    System.out.println(
+        "good requests and replica-hours\n| service | optimizer | HPA at 70 % | best HPA | processor seconds of each day |");
     play("a thread pool", shop());
     play(
         "an unbounded queue",
@@ -37,8 +42,8 @@ public final class SimulatedDay {
   private static void play(String name, Scenario scenario) {
     Run run = scenario.start();
     Timeline both = new Timeline();
-    double[] seconds = new double[2];
-    for (int day = 0; day < seconds.length; day++) {
+    double[] seconds = new double[DAYS];
+    for (int day = 0; day < DAYS; day++) {
       double before = processorSeconds();
       long end = run.simulation().epochSecond() + 86_400;
       while (run.simulation().epochSecond() < end) {
@@ -46,14 +51,42 @@ public final class SimulatedDay {
       }
       seconds[day] = processorSeconds() - before;
     }
+    scenario.history("10m");
     System.out.printf(
         Locale.ROOT,
-        "%-30s %.3f %% good, %.0f replica-hours; the two days took %.1f and %.1f s%n",
+        "| %s | %s | %s | %s | %.1f, %.1f |%n",
         name,
-        both.good(),
-        both.replicaHours(),
+        cell(both),
+        cell(hpa(scenario, 70)),
+        bestHpa(scenario),
         seconds[0],
         seconds[1]);
+  }
+
+  /** Returns the HPA with the highest target that keeps the promise, in steps of five points. */
+  private static String bestHpa(Scenario scenario) {
+    for (int percent = 90; percent >= 10; percent -= 5) {
+      Timeline days = hpa(scenario, percent);
+      if (days.good() >= 99.9) {
+        return "%s (at %d %%)".formatted(cell(days), percent);
+      }
+    }
+    return "none";
+  }
+
+  private static Timeline hpa(Scenario scenario, int percent) {
+    Timeline days = new Timeline();
+    scenario
+        .earlierUtilization(percent / 100.0)
+        .withoutOptimizer()
+        .dropWhile(step -> step.epochSecond() < Scenario.ORIGIN)
+        .takeWhile(step -> step.epochSecond() < Scenario.ORIGIN + DAYS * 86_400)
+        .forEach(days::add);
+    return days;
+  }
+
+  private static String cell(Timeline days) {
+    return String.format(Locale.ROOT, "%.3f %%, %.0f", days.good(), days.replicaHours());
   }
 
   /** Returns the time of all threads, with compiler and garbage collector. */
