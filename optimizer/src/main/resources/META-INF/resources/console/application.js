@@ -4,7 +4,7 @@ import * as api from './api.js';
 import * as capacity from './capacity.js';
 import * as chart from './chart.js';
 import * as decisions from './decisions.js';
-import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds } from './format.js';
+import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds, unit } from './format.js';
 import * as observation from './observation.js';
 import * as queue from './queue.js';
 import * as whatIf from './what-if.js';
@@ -24,6 +24,8 @@ export function show(newest) {
   const another = !page || api.pathOf(page.summary) !== api.pathOf(newest.summary);
   page = newest;
   chooseUnit(Boolean(page.queue));
+  element('unit').textContent = `${unit}/s`;
+  element('excess').textContent = page.queue ? 'Adds to the backlog' : 'Not served';
   const { summary } = page;
   render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
     ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);

@@ -120,7 +120,7 @@ record ReportWords(FleetReport report) {
         "would serve less than today. No saving is counted there.");
     counted.accept(
         (long) report.services().size() - totals.services(),
-        "could not be compared, or need a --match.");
+        "could not be compared, or need a match.");
     return lines;
   }
 
