@@ -235,7 +235,7 @@ bench-report-savings: ## hold the report on 50 invented services against their n
 	@$(MVN) -q -Pbench -pl optimizer,bench -am package -DskipTests -Dspotless.check.skip=true
 	@$(SIMULATION) io.productify.bench.ReportHonesty $(or $(SEED),1) $(or $(SEEDS),50)
 
-bench-queues: ## play three days of four traces as queues, beside KEDA's best thresholds: seven minutes (TRACES=dir)
+bench-queues: ## play three days of four traces as queues, beside KEDA's best thresholds: eight minutes (TRACES=dir)
 	@$(MVN) -q -Pbench -pl optimizer,bench -am package -DskipTests -Dspotless.check.skip=true
 	@$(SIMULATION) io.productify.bench.QueueTable 3 0 $(addprefix $(TRACES)/,ms_mongo_app1_req_60s.csv wc98_web_60s.csv nasa95_jul_web_60s.csv twitter_stream_60s.csv)
 
