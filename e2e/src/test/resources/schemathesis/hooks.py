@@ -44,5 +44,9 @@ def before_call(context, case, kwargs):
         for key, value in overrides.items():
             if isinstance(value, str) and re.fullmatch(r"(?is).*\d.*|\s*(true|false|yes|no|y|n|on|off)\s*", value):
                 overrides[key] = "text"
+        # A valid max_wait still needs a queue as the load.
+        wait = overrides.get("max_wait")
+        if not isinstance(wait, bool) and wait in range(1, 7201):
+            del overrides["max_wait"]
     if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):
         overrides["schedule"] = "Mon-Fri 08:00-20:00 min 2 max 5; Europe/Berlin"
