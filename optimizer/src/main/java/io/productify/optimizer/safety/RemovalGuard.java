@@ -105,13 +105,19 @@ final class RemovalGuard {
     return needed;
   }
 
-  /** The cost of a step is convex in its count, so the search ends at the first higher cost. */
+  /** The cost of a step is convex in its count, so bisection finds the cheapest one. */
   private int cheapest(int step, int most) {
-    int count = most;
-    while (count > 0 && cost(step, count - 1) <= cost(step, count)) {
-      count--;
+    int low = 0;
+    int high = most;
+    while (low < high) {
+      int count = (low + high + 1) / 2;
+      if (cost(step, count - 1) <= cost(step, count)) {
+        high = count - 1;
+      } else {
+        low = count;
+      }
     }
-    return count;
+    return low;
   }
 
   private double cost(int step, int count) {
