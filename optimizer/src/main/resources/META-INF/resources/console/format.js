@@ -51,7 +51,7 @@ export const number = (value) => value.toLocaleString('en', { maximumSignificant
 
 export const whole = (count) => count.toLocaleString('en');
 
-/** What the load of the shown application consists of. */
+/** The unit of the shown application's load. */
 export let unit = 'requests';
 
 /** @param {boolean} isQueue */

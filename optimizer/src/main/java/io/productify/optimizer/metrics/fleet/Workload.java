@@ -27,7 +27,7 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
   }
 
   /**
-   * What the orchestrator's series tell of a workload today; {@code NaN} where they tell nothing.
+   * The limits, size and startup time of a workload today; {@code NaN} where no series has them.
    *
    * @param minReplicas the minimum of its HPA
    * @param cores the processor that one replica requests

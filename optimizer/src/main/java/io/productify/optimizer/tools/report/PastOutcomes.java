@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 
 /**
- * How the requests of a history ended. Those beyond the usual errors, refusals and aborts were lost
- * for lack of replicas if a replica then had more than its proven rate. Rates are per second.
+ * The good and the bad requests of a history. Those beyond the usual errors, refusals and aborts
+ * were lost for lack of replicas if a replica then had more than its proven rate. Rates are per
+ * second.
  */
 final class PastOutcomes {
 

@@ -22,6 +22,7 @@ record ServiceHistory(UsageHistory usage) {
   /** No workload has so many replicas, so a higher sample is false. */
   static final int MAX_REPLICAS = 10_000;
 
+  /** The fewest whose median leaves out one that waited for a node. */
   private static final int MIN_SCALE_UPS = 3;
 
   /** If fewer of the replicas report than this share of the usual ones, the load is only a part. */

@@ -52,7 +52,7 @@ public record ServiceReport(
   public record Setting(int value, String origin) {}
 
   /**
-   * What really happened.
+   * The measured figures.
    *
    * @param days the time that all figures are about, without gaps
    * @param lostPercent the requests that were bad for lack of replicas
@@ -78,7 +78,7 @@ public record ServiceReport(
       double gibibytes) {}
 
   /**
-   * What the optimizer would have done.
+   * The figures of the replay.
    *
    * @param savedHoursPerWeek replica-hours; below 0 if it would have run more
    * @param goodPercent at most the service level, less the errors that no count prevents
