@@ -386,7 +386,9 @@ sidekiq:
       namespace_label: namespace
       done: sidekiq_jobs_executed_total
       backlog: sidekiq_jobs_waiting_count
-      blind_spots: &taken the waiting time ends when a worker takes an item
+      # A job's latency is observed when it starts.
+      started: sidekiq_job_latency_seconds_count
+      blind_spots: a job that is retried counts as another one
 
 celery:
   conventions:
@@ -395,4 +397,7 @@ celery:
       scope_labels: [namespace]
       done: [celery_task_succeeded_total, celery_task_failed_total, celery_task_retried_total]
       backlog: celery_queue_length
-      blind_spots: *taken
+      # Its counter of started tasks would drift by each lost event.
+      active: celery_worker_tasks_active
+      worker_labels: [hostname]
+      blind_spots: the time for which a worker has reserved a task, and not started it, is not measured

@@ -2,6 +2,7 @@ package io.productify.optimizer.queue;
 
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.metrics.QueueReading;
+import io.productify.optimizer.metrics.Slowness;
 import java.util.function.DoubleUnaryOperator;
 
 /**
@@ -50,14 +51,26 @@ public record QueueState(
    * backlog fills until the next sample. Prefetch hides who holds an item, so this follows from
    * their capacity.
    */
-  int busy(int running) {
+  public int busy(int running) {
     int step = backlog.stepSeconds();
     double byRate =
         Math.min(backlog.arrived(-2 * step, 0), backlog.done(-2 * step, 0)) / (2 * step * capacity);
     double byBacklog =
         (backlog.items() + backlog.taken(maxWaitSeconds))
             / Math.max(1, capacity * Math.max(step, itemSeconds));
-    return (int) Math.min(running, Math.round(Math.max(byRate, byBacklog)));
+    return (int)
+        Math.min(
+            running, Math.round(Math.max(Math.max(byRate, byBacklog), withLongItems(running))));
+  }
+
+  /**
+   * The capacity says nothing of items that take far longer than usual. They count at the pace that
+   * workers have had since, so each may hold a worker of its own.
+   */
+  private double withLongItems(int running) {
+    double seconds = Math.max(backlog.stepSeconds(), Slowness.FACTOR * itemSeconds);
+    return backlog.itemsUntil(-seconds)
+        / Math.max(1, backlog.done(-seconds, 0) / Math.max(1, running));
   }
 
   /**

@@ -56,4 +56,14 @@ class BacklogTest {
                 .busy(10))
         .isEqualTo(busy);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0, 7", "100, 1"})
+  void itemsThatOutlastTheUsualOnesKeepTheirWorkers(double doneInAStep, int busy) {
+    Backlog held = of(new double[] {0, doneInAStep, doneInAStep}, 7, 7, 7);
+
+    assertThat(
+            new QueueState(held, BROKER, 600, 16, Capacity.Basis.LIMIT, 0.25, 100, false).busy(10))
+        .isEqualTo(busy);
+  }
 }

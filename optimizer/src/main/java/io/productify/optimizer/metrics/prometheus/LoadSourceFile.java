@@ -70,6 +70,9 @@ public final class LoadSourceFile {
           "done",
           "offset",
           "unacknowledged",
+          "started",
+          "active",
+          "worker_labels",
           "partition_labels",
           "rebalance_seconds",
           "outlives_workers",
@@ -150,6 +153,8 @@ public final class LoadSourceFile {
     Function<String, Selector> selector = text -> Selector.parse(text).where(always);
     Function<String, Selector> one =
         key -> within(key, () -> selector.apply(text(fields.get(key))));
+    Function<String, Optional<Selector>> optional =
+        key -> Optional.of(key).filter(fields::containsKey).map(one);
     Object rebalance = Objects.requireNonNullElse(fields.get("rebalance_seconds"), 0);
     if (!(rebalance instanceof Integer seconds)) {
       throw new IllegalArgumentException(
@@ -162,7 +167,11 @@ public final class LoadSourceFile {
                 .toList(),
             fields.containsKey("offset"),
             one.apply("backlog"),
-            Optional.of("unacknowledged").filter(fields::containsKey).map(one),
+            new QueueSeries.InProgress(
+                optional.apply("unacknowledged"),
+                optional.apply("started"),
+                optional.apply("active"),
+                labels(fields, "worker_labels")),
             labels(fields, "partition_labels"),
             seconds,
             flag(fields, "outlives_workers"));

@@ -107,7 +107,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                           rates ->
                               ScrapeTargets.ANY.sumBy(
                                   grouping(convention, dialect),
-                                  repeated ? QueueQueries.onceOf(convention, rates) : rates))
+                                  repeated ? QueueExpressions.onceOf(convention, rates) : rates))
                       .collect(Collectors.joining(" or "));
               String idle =
                   convention.queue().isEmpty()

@@ -1,11 +1,12 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import static io.productify.optimizer.metrics.prometheus.QueueExpressions.MEMORY_SECONDS;
+import static io.productify.optimizer.metrics.prometheus.QueueExpressions.last;
+
 import io.productify.optimizer.metrics.QueueReading;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.QueueSeries;
-import io.productify.optimizer.metrics.load.Selector;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,8 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A load that is a queue. Its rate is that of the arrivals: the items that are done, and the growth
@@ -30,9 +29,6 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   private static final String OF_ONE_TOPIC = "queue_topic_partitions";
   private static final String UNCOMMITTED = "queue_uncommitted";
   private static final String UNSCRAPED = "queue_unscraped";
-
-  /** A counter is continued over a gap of this length, and a partition is stuck after it. */
-  private static final int MEMORY_SECONDS = 300;
 
   @Override
   public Dialect dialect() {
@@ -87,7 +83,7 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   /** Returns the query of the time between two scrapes. */
   String scrapeInterval() {
     return first(
-        each -> "(%s)".formatted(ScrapeIntervalQueries.longest(each.own(each.queue.backlog()))));
+        each -> "(%s)".formatted(ScrapeIntervalQueries.longest(each.own(each.queue().backlog()))));
   }
 
   /** Returns the query whose answer {@link #read} takes. A step holds at least one scrape. */
@@ -102,12 +98,12 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
               each ->
                   "count(%s and on (instance, job) up == 0)"
                       .formatted(
-                          last(MEMORY_SECONDS, 0).apply(each.own(each.queue.done().get(0))))));
+                          last(MEMORY_SECONDS, 0).apply(each.own(each.queue().done().get(0))))));
     }
     List<String> labels = queue().partitionLabels();
     if (!labels.isEmpty()) {
-      Function<Candidate, String> lags =
-          each -> each.once(last(step, 0).apply(each.own(each.queue.backlog())));
+      Function<QueueExpressions, String> lags =
+          each -> each.once(last(step, 0).apply(each.own(each.queue().backlog())));
       queries.put(PARTITIONS, first(lags.andThen("count(%s)"::formatted)));
       queries.put(
           OF_ONE_TOPIC,
@@ -117,7 +113,7 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
                       "max(count %s (%s))"
                           .formatted(PromQl.by(labels.subList(0, labels.size() - 1)), all))));
       queries.put(UNCOMMITTED, first(lags.andThen("count(%s < 0)"::formatted)));
-      queries.put(STUCK, first(Candidate::stuck));
+      queries.put(STUCK, first(QueueExpressions::stuck));
     }
     return PromQl.together(queries);
   }
@@ -178,86 +174,13 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
     return source.candidates().get(0).convention().queue().orElseThrow();
   }
 
-  private String first(Function<Candidate, String> query) {
+  private String first(Function<QueueExpressions, String> query) {
     return source
         .firstWithData(
-            each -> each.convention().queue().map(queue -> query.apply(new Candidate(each, queue))))
+            each ->
+                each.convention()
+                    .queue()
+                    .map(queue -> query.apply(new QueueExpressions(each, queue))))
         .orElseThrow();
-  }
-
-  /** Returns the newest sample within some seconds that end some seconds ago. */
-  private static Function<Selector, String> last(int within, int ago) {
-    return series ->
-        "last_over_time(%s[%ds]%s)"
-            .formatted(PromQl.selector(series), within, ago == 0 ? "" : " offset " + ago + "s");
-  }
-
-  /** The series of one convention. */
-  private record Candidate(SourceSeries series, QueueSeries queue) {
-
-    Selector own(Selector metric) {
-      return metric.where(series.matchers());
-    }
-
-    /** Counts a part of the queue once, however many processes report it. */
-    String once(String gauges) {
-      return onceOf(series.convention(), gauges);
-    }
-
-    String backlog(Function<Selector, String> sample) {
-      return Stream.concat(Stream.of(queue.backlog()), queue.unacknowledged().stream())
-          .map(gauge -> "sum(clamp_min(%s, 0))".formatted(once(sample.apply(own(gauge)))))
-          .collect(Collectors.joining(" + ", "(", ")"));
-    }
-
-    /** A counter that went back has begun at 0. An offset that went back tells no work. */
-    String done(Function<Selector, String> now, Function<Selector, String> before) {
-      return queue.isOffset()
-          ? "sum(clamp_min(%s - %s, 0))".formatted(offset(now), offset(before))
-          : PromQl.sumOf(
-              queue.done().stream()
-                  .map(this::own)
-                  .map(
-                      counter ->
-                          series.sum(
-                              "%1$s - (%2$s <= %1$s or 0 * %2$s)"
-                                  .formatted(now.apply(counter), before.apply(counter))))
-                  .toList());
-    }
-
-    /** Kafka has -1 before the first commit. */
-    private String offset(Function<Selector, String> sample) {
-      return Stream.concat(queue.done().stream(), queue.unacknowledged().stream())
-          .map(gauge -> once(sample.apply(own(gauge))))
-          .collect(Collectors.joining(" - ", "(", " >= 0)"));
-    }
-
-    String stuck() {
-      String moved =
-          "(%s - %s)"
-              .formatted(offset(PromQl::selector), offset(last(MEMORY_SECONDS, MEMORY_SECONDS)));
-      Selector lag = own(queue.backlog());
-      // After a time without workers, all partitions but the first to move would look stuck.
-      return "(sum(%1$s and %2$s > 0 and %3$s == 0) and max(%4$s - %5$s) > 0)"
-          .formatted(
-              once(PromQl.selector(lag)),
-              once(last(MEMORY_SECONDS, MEMORY_SECONDS).apply(lag)),
-              moved,
-              offset(last(MEMORY_SECONDS, MEMORY_SECONDS / 2)),
-              offset(last(MEMORY_SECONDS, MEMORY_SECONDS)));
-    }
-  }
-
-  /** Returns one of the copies of each part of the queues of a convention. */
-  static String onceOf(LoadSource.Convention convention, String series) {
-    List<String> labels =
-        Stream.of(
-                convention.naming().labels(),
-                convention.naming().scopeLabels(),
-                convention.queue().orElseThrow().partitionLabels(),
-                List.of("cluster", NomadSeries.NAMESPACE))
-            .flatMap(List::stream)
-            .toList();
-    return "max %s (%s)".formatted(PromQl.by(labels), series);
   }
 }

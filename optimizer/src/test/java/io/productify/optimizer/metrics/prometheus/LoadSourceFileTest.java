@@ -97,5 +97,8 @@ class LoadSourceFileTest {
         .isTrue();
     assertThatThrownBy(() -> read(example.replaceAll(" *done:.*", "")))
         .hasMessageContaining("source jobs: a queue needs either counters in done, or one offset");
+    assertThatThrownBy(
+            () -> read(example.replace("outlives_workers: true", "active: jobs_running")))
+        .hasMessageContaining("active and worker_labels need each other");
   }
 }

@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.QueueReading;
@@ -12,6 +13,7 @@ import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.LoadSource;
 import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.queue.Backlog;
+import io.productify.optimizer.queue.QueueState;
 import io.productify.optimizer.tools.command.Doctor;
 import io.productify.optimizer.tools.command.Report;
 import io.vertx.mutiny.core.Vertx;
@@ -37,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -95,7 +98,34 @@ class RealQueuesTest {
       }
       line("sidekiq_jobs_executed_total{queue=orders," + copy + "}", 1e6, 4);
       line("sidekiq_jobs_waiting_count{queue=orders," + copy + "}", 4000, 2);
+      line("sidekiq_jobs_waiting_count{queue=videos," + copy + "}", 0, 0);
+      line("celery_queue_length{queue_name=videos," + copy + "}", 0, 0);
+      for (String host : List.of("one", "two", "three", "idle")) {
+        line(
+            "celery_task_succeeded_total{queue_name=videos,hostname=%s,%s}".formatted(host, copy),
+            0,
+            0);
+      }
+      Map.of("one", 1, "two", 1, "three", 1, "idle", 0, "foreign", 9)
+          .forEach(
+              (host, tasks) ->
+                  line(
+                      "celery_worker_tasks_active{hostname=%s,%s}".formatted(host, copy),
+                      tasks,
+                      0));
     }
+    // Worker c is at its first job, and d is idle.
+    Map.of("a", 51, "b", 21, "c", 1, "d", 5)
+        .forEach(
+            (worker, jobs) ->
+                line(
+                    "sidekiq_job_latency_seconds_count{queue=videos,instance=" + worker + "}",
+                    jobs,
+                    0));
+    Map.of("a", 50, "b", 20, "d", 5)
+        .forEach(
+            (worker, jobs) ->
+                line("sidekiq_jobs_executed_total{queue=videos,instance=" + worker + "}", jobs, 0));
     line(
         "kafka_consumergroup_current_offset{consumergroup=orders,topic=retries,partition=0}",
         -1,
@@ -182,6 +212,26 @@ class RealQueuesTest {
     assertThat(read.backlog().waitSeconds()).isCloseTo(400, within(0.01));
     // The wait grows by a fifth of a second in each, so it passed 380 s a hundred seconds ago.
     assertThat(read.backlog().late(300, 380)).isCloseTo(1000, within(10.0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sidekiq:videos", "celery:videos"})
+  void workersWithLongItemsAreBusyThoughNoItemWaits(String load) {
+    Read read = read(load);
+
+    assertThat(read.backlog().items()).isEqualTo(3);
+    assertThat(
+            new QueueState(
+                    read.backlog(),
+                    read.queue().broker(),
+                    3600,
+                    16,
+                    Capacity.Basis.LIMIT,
+                    0.25,
+                    100,
+                    false)
+                .busy(4))
+        .isEqualTo(3);
   }
 
   @Test
