@@ -22,10 +22,11 @@ COPY --from=build /src/optimizer/target/quarkus-app /opt/optimizer
 RUN /opt/optimizer/make-archive --native
 USER 10001:10001
 WORKDIR /opt/optimizer
+# Below 2 GiB Java would take its serial collector, whose pauses make the plans of a large fleet late.
 ENV QUARKUS_HTTP_HOST=0.0.0.0 \
     QUARKUS_HTTP_PORT=8080 \
     OPTIMIZER_DECISIONS_URL=jdbc:sqlite:/data/decisions.db \
-    OPTIMIZER_JAVA_OPTS="-XX:MaxRAMPercentage=60"
+    OPTIMIZER_JAVA_OPTS="-XX:MaxRAMPercentage=60 -XX:+AlwaysActAsServerClassMachine"
 EXPOSE 8080
 VOLUME /tmp /data
 # bash can send HTTP requests itself, so curl is not needed. With TLS it only checks that the port

@@ -33,7 +33,7 @@ final class StoreGuest {
   private static final Pattern FIRST_COUNT = Pattern.compile("\"desired\":\\[(\\d+)");
 
   /** Heap and collector are those that the image gets in a container of 1 GiB. */
-  private static final String JAVA_OPTIONS = "-Xmx614m -XX:+UseSerialGC";
+  private static final String JAVA_OPTIONS = "-Xmx614m -XX:+AlwaysActAsServerClassMachine";
 
   private static final int MILLIS_PER_TICK = 10;
 

@@ -72,9 +72,12 @@ final class ConventionFinder {
   }
 
   /** Returns them without a query; empty if a search is due. */
-  Optional<SeriesSettings> fresh(String app, Instant now) {
+  private Optional<SeriesSettings> fresh(String app, Instant now) {
     return Optional.ofNullable(found.get(app))
-        .filter(last -> Math.abs(now.getEpochSecond() - last.epochSecond()) < LIFETIME_SECONDS)
+        .filter(
+            last ->
+                Math.abs(now.getEpochSecond() - last.epochSecond())
+                    < Jitter.of(app, LIFETIME_SECONDS))
         .map(Found::series);
   }
 
@@ -113,8 +116,11 @@ final class ConventionFinder {
 
   /** Returns the settings with the conventions that were found last, or else with all. */
   SeriesSettings known(String app) {
-    Found known = found.get(app);
-    return known == null ? settings.series() : known.series();
+    return last(app).orElse(settings.series());
+  }
+
+  Optional<SeriesSettings> last(String app) {
+    return Optional.ofNullable(found.get(app)).map(Found::series);
   }
 
   /** Has the next reading search again, because an application lacks its rate or a part of it. */

@@ -1,6 +1,8 @@
 package io.productify.optimizer.metrics.prometheus;
 
 import io.productify.optimizer.metrics.Identity;
+import io.productify.optimizer.metrics.MetricsSource;
+import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.load.LabelMatcher;
@@ -10,6 +12,8 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,9 +57,21 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
    * The part of a batch's answers that belongs to one application.
    *
    * @param tail the points of the load
-   * @param seconds the span of the outcomes; 0 without them
+   * @param outcomes by the seconds of their span
    */
-  record Result(TimeGrid tail, PrometheusAnswer load, int seconds, PrometheusAnswer outcomes) {}
+  record Result(TimeGrid tail, PrometheusAnswer load, Map<Integer, PrometheusAnswer> outcomes) {
+
+    Optional<PrometheusAnswer> outcomesOf(MetricsQuery query) {
+      return query.outcomes().map(asked -> outcomes.get(asked.seconds()));
+    }
+
+    /** Tells whether a reading then needs a query of its own only now and then. */
+    boolean serves(MetricsQuery query) {
+      return !query.signals()
+          && query.size() != MetricsSource.Size.REQUIRED
+          && (query.outcomes().isEmpty() || outcomesOf(query).isPresent());
+    }
+  }
 
   /**
    * All that the queries depend on, beside name and namespace. So a bad matcher reaches only those
@@ -79,19 +95,24 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   }
 
   /** Returns the result of an application; empty if it must ask alone. Never fails. */
-  Uni<Optional<Result>> resultOf(Load load, TimeGrid window, Optional<Outcomes.Query> outcomes) {
+  CompletableFuture<Optional<Result>> resultOf(
+      Load load, TimeGrid window, Optional<Outcomes.Query> outcomes) {
     List<LabelMatcher> own = load.queries(client.dialect()).ownMatchers();
-    if (own.isEmpty()) {
-      return Uni.createFrom().item(Optional.empty());
-    }
-    CompletableFuture<Optional<Result>> result =
-        batches.read(
+    return own.isEmpty()
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : batches.read(
             load.app(), window.endEpochSecond(), new Question(load, own, window, outcomes));
+  }
+
+  /** Waits for such a result, and returns none if it is late. */
+  Uni<Optional<Result>> inTime(CompletableFuture<Optional<Result>> result) {
     return Uni.createFrom()
         .completionStage(
             result.isDone()
                 ? result
-                : scheduler.within(patience, result).exceptionally(late -> Optional.empty()));
+                : scheduler
+                    .within(patience, result.copy())
+                    .exceptionally(late -> Optional.empty()));
   }
 
   @Override
@@ -148,14 +169,14 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
         client
             .range(load.counterNames(), query.of(windows.queryOf(first.load(), load)), tail)
             .map(query::split));
-    if (load instanceof SourceQueries source && first.outcomes().isPresent()) {
+    List<Outcomes.Query> spans = load instanceof SourceQueries ? spans(batch) : List.of();
+    for (Outcomes.Query span : spans) {
       answers.addAll(
           outcomes(
               batch,
               query,
-              new OutcomeQueries(source, first.outcomes().get(), first.load().spans(), 0, 0)));
+              new OutcomeQueries((SourceQueries) load, span, first.load().spans(), 0, 0)));
     }
-    int seconds = first.outcomes().map(Outcomes.Query::seconds).orElse(0);
     return Uni.join()
         .all(answers)
         .andCollectFailures()
@@ -164,9 +185,26 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                 IntStream.range(0, batch.size())
                     .mapToObj(
                         member ->
-                            result(
-                                tail, seconds, all.stream().map(one -> one.get(member)).toList()))
+                            result(tail, spans, all.stream().map(one -> one.get(member)).toList()))
                     .toList());
+  }
+
+  /**
+   * Returns the span of the first member's outcomes, and the usual one of the others. They differ
+   * when plans were missed, and the store is then least able to answer each member alone.
+   */
+  private static List<Outcomes.Query> spans(List<Question> batch) {
+    List<Outcomes.Query> all =
+        batch.stream().flatMap(member -> member.outcomes().stream()).toList();
+    if (all.isEmpty()) {
+      return all;
+    }
+    Outcomes.Query median =
+        all.stream()
+            .sorted(Comparator.comparingInt(Outcomes.Query::seconds))
+            .toList()
+            .get((all.size() - 1) / 2);
+    return median.seconds() == all.get(0).seconds() ? List.of(median) : List.of(all.get(0), median);
   }
 
   /** Callers name an application by other labels, so each has a query of its own. */
@@ -197,19 +235,20 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
 
   /** Only its own query shows that the load of an application is missing. */
   private static Optional<Result> result(
-      TimeGrid tail, int seconds, List<Optional<PrometheusAnswer>> answers) {
-    return answers
-        .get(0)
-        .filter(load -> !load.series().isEmpty() && answers.stream().allMatch(Optional::isPresent))
-        .map(
-            load ->
-                new Result(
-                    tail,
-                    load,
-                    seconds,
-                    PrometheusAnswer.joined(
-                        load.asked(),
-                        answers.stream().skip(1).map(Optional::orElseThrow).toList())));
+      TimeGrid tail, List<Outcomes.Query> spans, List<Optional<PrometheusAnswer>> answers) {
+    List<PrometheusAnswer> all = answers.stream().flatMap(Optional::stream).toList();
+    if (all.size() < answers.size() || all.get(0).series().isEmpty()) {
+      return Optional.empty();
+    }
+    Map<Integer, PrometheusAnswer> outcomes = new HashMap<>();
+    for (int i = 0; i < spans.size(); i++) {
+      int each = (all.size() - 1) / spans.size();
+      outcomes.put(
+          spans.get(i).seconds(),
+          PrometheusAnswer.joined(
+              all.get(0).asked(), all.subList(1 + i * each, 1 + (i + 1) * each)));
+    }
+    return Optional.of(new Result(tail, all.get(0), outcomes));
   }
 
   @Override

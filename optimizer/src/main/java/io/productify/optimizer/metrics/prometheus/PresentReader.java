@@ -23,7 +23,7 @@ final class PresentReader {
   private static final String JUMPING = "jumping";
 
   /** A size that only prices a replica is worth a query of its own so seldom. */
-  private static final Duration PRICED_SIZE_LIFETIME = Duration.ofMinutes(10);
+  private static final int PRICED_SIZE_SECONDS = 600;
 
   private final QueryApi client;
   private final PrometheusSettings settings;
@@ -62,15 +62,7 @@ final class PresentReader {
    */
   Uni<Present> read(
       MetricsQuery query, Load load, Optional<FleetReader.Result> batched, boolean jumps) {
-    Optional<PrometheusAnswer> outcomes =
-        batched
-            .filter(
-                result ->
-                    query
-                        .outcomes()
-                        .filter(asked -> asked.seconds() == result.seconds())
-                        .isPresent())
-            .map(FleetReader.Result::outcomes);
+    Optional<PrometheusAnswer> outcomes = batched.flatMap(result -> result.outcomesOf(query));
     Optional<ReplicaSizes> known = batched.flatMap(any -> pricedSizes(query));
     Wanted wanted =
         new Wanted(
@@ -93,10 +85,8 @@ final class PresentReader {
         .filter(
             last ->
                 query.size() == Size.OPTIONAL
-                    && Duration.between(last.readAt(), query.now())
-                            .abs()
-                            .compareTo(PRICED_SIZE_LIFETIME)
-                        < 0)
+                    && Duration.between(last.readAt(), query.now()).abs().toSeconds()
+                        < Jitter.of(query.target().app(), PRICED_SIZE_SECONDS))
         .map(Sized::sizes);
   }
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.netty.handler.codec.http.QueryStringEncoder;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.http.BoundedBody;
@@ -14,8 +15,6 @@ import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
 import io.vertx.mutiny.core.Vertx;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -29,7 +28,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -159,9 +157,8 @@ final class PrometheusClient implements QueryApi {
       return Uni.createFrom().failure(unusable(asked, "it has asked us to wait (Retry-After)"));
     }
     String path = range ? "/api/v1/query_range" : "/api/v1/query";
-    boolean inAddress =
-        URLEncoder.encode(parameters.getOrDefault("query", ""), StandardCharsets.UTF_8).length()
-            <= LONGEST_QUERY_IN_ADDRESS;
+    String form = form(parameters);
+    boolean inAddress = form.length() <= LONGEST_QUERY_IN_ADDRESS;
     HttpRequest<Buffer> request =
         web.requestAbs(inAddress ? HttpMethod.GET : HttpMethod.POST, endpoint.url() + path)
             .timeout(endpoint.timeoutMs());
@@ -183,22 +180,18 @@ final class PrometheusClient implements QueryApi {
                 body ->
                     inAddress
                         ? request.as(body).send()
-                        : request.as(body).sendBuffer(form(parameters)),
+                        : request.as(body).sendBuffer(Buffer.buffer(form)),
                 limit,
                 response -> answerOf(asked, range, response)))
         .onFailure(cause -> !(cause instanceof MetricsUnavailableException))
         .transform(cause -> unanswered(asked, cause));
   }
 
-  private static Buffer form(Map<String, String> parameters) {
-    return Buffer.buffer(
-        parameters.entrySet().stream()
-            .map(
-                each ->
-                    each.getKey()
-                        + "="
-                        + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
-            .collect(Collectors.joining("&")));
+  /** Netty escapes as the address will be, and several times as fast as the JDK. */
+  private static String form(Map<String, String> parameters) {
+    QueryStringEncoder encoder = new QueryStringEncoder("");
+    parameters.forEach(encoder::addParam);
+    return encoder.toString().substring("?".length());
   }
 
   private MetricsUnavailableException unanswered(List<String> asked, Throwable cause) {

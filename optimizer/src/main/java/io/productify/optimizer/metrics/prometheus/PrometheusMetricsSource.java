@@ -22,8 +22,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
@@ -139,37 +141,34 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   /**
    * A reading that its batch serves does not wait in the queue, so those that ask alone cannot hold
-   * it up.
+   * it up. One that waits there still takes a late batch.
    */
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
-    boolean asksAlone = query.signals() || query.size() == Size.REQUIRED;
-    Function<Load, Uni<Optional<FleetReader.Result>>> batch =
+    Function<Load, CompletableFuture<Optional<FleetReader.Result>>> batchOf =
         load -> fleet.resultOf(load, settings.windowAt(query.now()), query.outcomes());
-    return conventions
-        .fresh(target.app(), query.now())
-        .map(series -> load(target, series))
-        .map(
-            load ->
-                batch
-                    .apply(load)
-                    .flatMap(
-                        batched ->
-                            batched.isPresent() && !asksAlone
-                                ? reading(query, load, batched)
-                                : queue.run(() -> reading(query, load, batched))))
-        .orElseGet(
-            () ->
-                queue.run(
-                    () ->
-                        conventions
-                            .current(client, target, query.now())
-                            .map(series -> load(target, series))
-                            .flatMap(
-                                load ->
-                                    batch
-                                        .apply(load)
-                                        .flatMap(batched -> reading(query, load, batched)))));
+    Optional<Load> known = conventions.last(target.app()).map(series -> load(target, series));
+    Optional<CompletableFuture<Optional<FleetReader.Result>>> batch = known.map(batchOf);
+    Supplier<Uni<MetricsReading>> rest =
+        () ->
+            conventions
+                .current(client, target, query.now())
+                .map(series -> load(target, series))
+                .flatMap(
+                    load ->
+                        known.equals(Optional.of(load))
+                            ? reading(query, load, batch.orElseThrow().getNow(Optional.empty()))
+                            : fleet
+                                .inTime(batchOf.apply(load))
+                                .flatMap(batched -> reading(query, load, batched)));
+    return batch
+        .map(fleet::inTime)
+        .orElseGet(() -> Uni.createFrom().item(Optional.empty()))
+        .flatMap(
+            batched ->
+                batched.filter(result -> result.serves(query)).isPresent()
+                    ? rest.get()
+                    : queue.run(rest));
   }
 
   private Load load(ScalingTarget target, SeriesSettings series) {

@@ -62,7 +62,7 @@ final class ScrapeIntervals {
         new Found(
             seconds == 0 ? before : seconds,
             now.getEpochSecond(),
-            seconds == before ? CHECK_SECONDS : UNCERTAIN_CHECK_SECONDS));
+            seconds == before ? Jitter.of(app, CHECK_SECONDS) : UNCERTAIN_CHECK_SECONDS));
   }
 
   /** Has the interval read again soon, because an application has no rate. */

@@ -25,9 +25,6 @@ final class WindowCache {
   /** A smaller change of a past rate changes no plan. */
   private static final double REVISION = 0.01;
 
-  /** A prime that scatters the hash codes of similar names. */
-  private static final long SCATTER = 7919;
-
   /** Requests may overtake each other, and a clock is corrected by a few seconds now and then. */
   private static final int OUT_OF_ORDER_SECONDS = 10;
 
@@ -96,16 +93,13 @@ final class WindowCache {
         && whole.endEpochSecond() - known.wholeReadEpochSecond() < refreshSeconds(app, known);
   }
 
-  /**
-   * Returns the age at which a window is read whole again: half to all of the configured one.
-   * Applications that began together would otherwise be read together, again and again.
-   */
+  /** Returns the age at which a window is read whole again. */
   private int refreshSeconds(String app, Remembered known) {
     int max =
         known.revised() || known.window().hasGaps()
             ? Math.min(GAP_REFRESH_SECONDS, fullRefreshSeconds)
             : fullRefreshSeconds;
-    return max - Math.floorMod(app.hashCode() * SCATTER, max / 2 + 1);
+    return Jitter.of(app, max);
   }
 
   /** Remembers a window that was read as a whole. */
