@@ -192,6 +192,44 @@
               </target>
             </configuration>
           </execution>
+          <execution>
+            <!-- The jars of SQLite and JNA have libraries for twenty platforms. Only that of the solver's stays. -->
+            <id>native-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${quarkus.build.skip}</skip>
+              <target>
+                <macrodef name="keep-library">
+                  <attribute name="jar"/>
+                  <attribute name="folder"/>
+                  <sequential>
+                    <local name="whole"/>
+                    <pathconvert property="whole">
+                      <fileset dir="${project.build.directory}/quarkus-app/lib/main" includes="@{jar}"/>
+                    </pathconvert>
+                    <zip destfile="${whole}.new">
+                      <zipfileset src="${whole}" excludes="**/*.so,**/*.dll,**/*.dylib,**/*.jnilib,**/*.a"/>
+                      <zipfileset src="${whole}" includes="@{folder}/*"/>
+                    </zip>
+                    <move file="${whole}.new" tofile="${whole}"/>
+                  </sequential>
+                </macrodef>
+                <loadresource property="sqlite.platform">
+                  <string value="${solver.platform}"/>
+                  <filterchain>
+                    <replacestring from="linux-" to="Linux/"/>
+                    <replacestring from="darwin-" to="Mac/"/>
+                    <replacestring from="x86-64" to="x86_64"/>
+                  </filterchain>
+                </loadresource>
+                <keep-library jar="*.sqlite-jdbc-*.jar" folder="org/sqlite/native/${sqlite.platform}"/>
+                <keep-library jar="*.jna-?.*.jar" folder="com/sun/jna/${solver.platform}"/>
+              </target>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
