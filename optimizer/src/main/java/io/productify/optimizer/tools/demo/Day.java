@@ -12,6 +12,7 @@ import io.productify.optimizer.recorded.Recording;
 import io.productify.optimizer.request.Parameter;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.PlanningParameters;
+import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.RateService;
@@ -34,7 +35,7 @@ import java.util.stream.IntStream;
 /**
  * The day that the demo plays: the first one of the recording {@code bookshop}, which also fills
  * the two weeks before it. The replicas shed load. A release at 14:30 is 30 % slower, and from
- * 16:00 to 16:40 the database is down.
+ * 16:00 to 16:40 the database may be down.
  */
 final class Day {
 
@@ -50,32 +51,33 @@ final class Day {
   /** Requests per second of a saturated replica, before the release. */
   private static final int THROUGHPUT = 160;
 
-  private static final Service SHOP =
-      new Service(
-          ReplicaKind.SHEDDING,
-          OptionalDouble.empty(),
-          List.of(
-              Fault.RELEASE.of(0.7).at("7h"),
-              Fault.FAILING_DEPENDENCY.of(1).at("8h30m").lasting("40m")),
-          true,
-          OptionalDouble.empty());
+  private static final Event RELEASE = Fault.RELEASE.of(0.7).at("7h");
+  private static final Event OUTAGE = Fault.FAILING_DEPENDENCY.of(1).at("8h30m").lasting("40m");
+  private static final String DURING_OUTAGE = "16:10";
 
   private static final Map<String, String> EVENTS =
       Map.of(
-          "08:04", "the shop has opened",
-          "13:06", "a burst that nobody announced",
-          "14:30", "a release that is 30 % slower",
-          "16:10", "the database is down, requests fail at once",
-          "20:10", "the shop has closed");
+          "08:04",
+          "the shop has opened",
+          "13:06",
+          "a burst that nobody announced",
+          "14:30",
+          "a release that is 30 % slower",
+          DURING_OUTAGE,
+          "the database is down, requests fail at once",
+          "20:10",
+          "the shop has closed");
 
   private final ZoneOffset zone;
+  private final Service shop;
+  private final boolean outage;
   private final PlayedTrace played;
   private final RateService service;
 
   /**
    * @param zone in which the day begins at 07:30
    */
-  Day(ZoneOffset zone) {
+  Day(ZoneOffset zone, boolean outage) {
     Recording recording = Recording.load("bookshop");
     double[] rates = new double[HISTORY_STEPS + STEPS];
     Arrays.setAll(
@@ -88,15 +90,29 @@ final class Day {
             rates.length);
     this.zone = zone;
     this.played = new PlayedTrace("shop", new Trace(grid, rates), HISTORY_STEPS, THROUGHPUT);
-    this.service = SHOP.playing(played, false);
+    this.outage = outage;
+    this.shop =
+        new Service(
+            ReplicaKind.SHEDDING,
+            OptionalDouble.empty(),
+            outage ? List.of(RELEASE, OUTAGE) : List.of(RELEASE),
+            true,
+            OptionalDouble.empty());
+    this.service = shop.playing(played, false);
+  }
+
+  boolean hasOutage() {
+    return outage;
   }
 
   static LocalTime timeOf(int step) {
     return START.toLocalTime().plus(STEP.multipliedBy(step));
   }
 
-  static Optional<String> eventOf(int step) {
-    return Optional.ofNullable(EVENTS.get(timeOf(step).toString()));
+  Optional<String> eventOf(int step) {
+    return Optional.of(timeOf(step).toString())
+        .filter(time -> outage || !time.equals(DURING_OUTAGE))
+        .map(EVENTS::get);
   }
 
   /** Returns the requests per second of a step. */
@@ -145,7 +161,7 @@ final class Day {
             new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact")),
             policy,
             100,
-            SHOP,
+            shop,
             new Replay.Model(1, STEPS / 6, true, zone));
     return Replay.observed(
         played,

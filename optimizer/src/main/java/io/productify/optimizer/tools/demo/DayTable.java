@@ -56,7 +56,7 @@ final class DayTable {
     boolean early =
         step > 0 && replicas[step] > replicas[step - 1] + 2 && replicas[step] > 3 * needed(step);
     Optional<String> event =
-        early ? Optional.of("replicas run before the load") : Day.eventOf(step);
+        early ? Optional.of("replicas run before the load") : day.eventOf(step);
     boolean due = step % (STEPS_AN_HOUR * (terminal.isRich() ? 1 : 4)) == 0;
     if (event.isEmpty() && !due) {
       return;
@@ -92,8 +92,10 @@ final class DayTable {
   void summary(double[] replicas) {
     Comparison.Result ours = day.compared().of("Productify", replicas);
     terminal.line("");
-    terminal.line("\"Good\" leaves out the errors of the database's 40 minutes,");
-    terminal.line("which no count prevents. The console counts them.");
+    if (day.hasOutage()) {
+      terminal.line("\"Good\" leaves out the errors of the database's 40 minutes,");
+      terminal.line("which no count prevents. The console counts them.");
+    }
     terminal.line(terminal.styled(Style.BOLD, result(ours.name(), ours)));
     terminal.line(result("reactive rule", rule) + against(rule, ours));
     Comparison.Result fixed = day.compared().fixedCount(Day.SERVICE_LEVEL);

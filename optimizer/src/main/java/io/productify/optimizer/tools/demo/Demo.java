@@ -27,6 +27,7 @@ import picocli.CommandLine.ParameterException;
 public final class Demo extends Tool {
 
   static final String STAY = "--stay";
+  static final String NO_OUTAGE = "--no-outage";
 
   /** Keys of an installation on this machine that would change the console's address or the day. */
   private static final List<String> UNSET =
@@ -43,6 +44,9 @@ public final class Demo extends Tool {
   @Option(names = STAY, description = "Keep the console running after the day, until Ctrl-C.")
   private boolean stay;
 
+  @Option(names = NO_OUTAGE, description = "Play the day without the failure of its database.")
+  private boolean noOutage;
+
   @Option(
       names = "--report",
       description = "Show the report on an invented fleet instead, and write it into this folder.")
@@ -53,6 +57,9 @@ public final class Demo extends Tool {
     if (report) {
       if (stay) {
         throw new ParameterException(command(), "--report has no console, so leave out --stay");
+      }
+      if (noOutage) {
+        throw new ParameterException(command(), "--report plays no day, so leave out --no-outage");
       }
       return command()
           .getParent()
@@ -67,7 +74,8 @@ public final class Demo extends Tool {
     Quarkus.run(
         PlayedDay.class,
         (code, failure) -> System.exit(failure == null ? code : failed(oneLine(failure))),
-        stay ? new String[] {STAY} : new String[0]);
+        stay ? STAY : "",
+        noOutage ? NO_OUTAGE : "");
     return 0;
   }
 

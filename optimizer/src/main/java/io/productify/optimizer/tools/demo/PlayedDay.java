@@ -53,15 +53,18 @@ public class PlayedDay implements QuarkusApplication {
     if (!stay) {
       terminal.line("It ends with the demo; make demo DEMO_ARGS=--stay keeps it.");
     }
-    play(terminal, ZoneOffset.of(config.timezone().orElseThrow()));
+    play(
+        terminal,
+        ZoneOffset.of(config.timezone().orElseThrow()),
+        !List.of(arguments).contains(Demo.NO_OUTAGE));
     if (stay) {
       Quarkus.waitForExit();
     }
     return 0;
   }
 
-  private void play(Terminal terminal, ZoneOffset zone) {
-    Day day = new Day(zone);
+  private void play(Terminal terminal, ZoneOffset zone, boolean outage) {
+    Day day = new Day(zone, outage);
     DayTable table = new DayTable(terminal, day);
     Replay replay = day.replay(committer);
     Supplier<double[]> replicas =

@@ -27,7 +27,7 @@ class DayTableTest {
         new DayTable(
             new Terminal(
                 new PrintStream(out, true, StandardCharsets.UTF_8), Map.of("TERM", term), width),
-            new Day(ZoneOffset.UTC));
+            new Day(ZoneOffset.UTC, true));
     double[] replicas = new double[Day.STEPS];
     Arrays.fill(replicas, 4);
 
