@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-queues bench-nomad bench-learning bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-applications bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-queues bench-nomad bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -58,7 +58,7 @@ test-pods: ## install the chart on a real kubelet, and judge by a client: 20 min
 	@e2e/pods/images
 	@e2e/pods/machine $(E2E) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.kubernetes.RealPods
 
-bench-hpa: ## play five short days to the controller, to real HPAs and to the backtest's hpa: 20 minutes
+bench-hpa: ## play five short days to real HPAs and to the backtest's hpa: 20 minutes
 	@e2e/parts kubernetes
 	@$(QUICK_BUILD)
 	@$(E2E) io.productify.e2e.kubernetes.HpaBench
@@ -92,18 +92,12 @@ bench-report: ## measure time and memory of optimizer report with 10 and 100 ser
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
 	@$(E2E) io.productify.e2e.bench.ReportBench optimizer/target/quarkus-app/optimizer
 
-bench-learning: ## deploy a slower release and fail a dependency on a real Nomad, with a policy of two lines: ten minutes
-	@e2e/parts install || test $$? = 4
-	@e2e/parts stand
-	@$(QUICK_BUILD)
-	@$(E2E) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.stand.LearningBench
-
-bench-nomad: ## play seven short days on a real Nomad, beside target-value and fixed counts: 30 minutes (DAYS=7 SEED=1)
+bench-nomad: ## play a shop's morning on a real Nomad and in the simulation: 35 minutes
 	@e2e/parts install || test $$? = 4
 	@e2e/parts stand
 	@$(QUICK_BUILD)
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@$(E2E) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.stand.NomadBench $(or $(DAYS),7) $(or $(SEED),1)
+	@$(subst bench/target/classes,e2e/target/classes:e2e/target/lib/*,$(SIMULATION)) -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 io.productify.e2e.stand.NomadBench
 
 check: ## format, compile everything, and run the unit tests of the changed classes, in about a minute
 	@start=$$(date +%s); mkdir -p target && touch target/unchecked && \
@@ -140,11 +134,6 @@ bench: ## measure start, memory and request times of optimizer and plugin
 bench-files: ## list the source files that one request executes
 	@$(MVN) -q package -Dmaven.test.skip=true -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.FilesOfARequest
-
-bench-applications: ## find how many applications one optimizer plans every ten seconds
-	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
-	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Applications
 
 bench-against: ## compare the time of a request with that of another built checkout: OTHER=dir
 	@test -x "$(OTHER)/optimizer/target/quarkus-app/optimizer" || { echo "OTHER must name a checkout in which mvn package has run" >&2; exit 2; }

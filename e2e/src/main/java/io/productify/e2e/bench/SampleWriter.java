@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Collects samples, and sends them to Prometheus by remote write. */
-final class SampleWriter {
+public final class SampleWriter {
 
   /** The value that ends a series. */
-  static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
+  public static final double STALE = Double.longBitsToDouble(0x7ff0000000000002L);
 
   /** The tag of a literal in Snappy whose length follows in four bytes. */
   private static final byte LITERAL = (byte) (63 << 2);
@@ -30,7 +30,7 @@ final class SampleWriter {
   private final List<Series> changed = new ArrayList<>();
 
   /** One series, with its samples since the last write. */
-  final class Series {
+  public final class Series {
     private final byte[] labels;
     private long[] millis = {};
     private double[] values = {};
@@ -40,7 +40,7 @@ final class SampleWriter {
       this.labels = labels;
     }
 
-    void add(long epochSecond, double value) {
+    public void add(long epochSecond, double value) {
       if (size == 0) {
         changed.add(this);
       }
@@ -72,14 +72,16 @@ final class SampleWriter {
     }
   }
 
-  SampleWriter(String prometheus) {
+  public SampleWriter(String prometheus) {
     this.address = URI.create(prometheus + "/api/v1/write");
   }
 
   /**
+   * Begins a series.
+   *
    * @param labels as in {@code a=1,b=2}
    */
-  Series series(String metric, String labels) {
+  public Series series(String metric, String labels) {
     UnknownFieldSet.Field.Builder all = UnknownFieldSet.Field.newBuilder();
     Stream.of(("__name__=" + metric + "," + labels).split(",", -1))
         .map(label -> label.split("=", 2))
@@ -95,7 +97,7 @@ final class SampleWriter {
     return new Series(all.build().toByteString(1).toByteArray());
   }
 
-  void write() throws IOException, InterruptedException {
+  public void write() throws IOException, InterruptedException {
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     CodedOutputStream out = CodedOutputStream.newInstance(request);
     for (Series series : changed) {

@@ -21,11 +21,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * {@code make bench-hpa}: plays the same {@link Days} to Deployments that the controller and real
- * HPAs scale, and to the backtest's {@code hpa}. All of them see the mean load of the last step.
+ * {@code make bench-hpa}: plays the same {@link Days} to Deployments that real HPAs scale, and to
+ * the backtest's {@code hpa}. All of them see the mean load of the last step.
  */
 public final class HpaBench {
 
@@ -50,26 +49,18 @@ public final class HpaBench {
 
   public static void main(String[] arguments) throws IOException, GeneralSecurityException {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "bench-hpa")) {
-      Map<String, String> settings =
-          Map.of(
-              "OPTIMIZER_DAY_SECONDS",
-              "" + Days.DAY.toSeconds(),
-              "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
-              "");
       HpaBench bench =
-          new HpaBench(new Installation(scene, Duration.ofSeconds(STEP_SECONDS), settings));
+          new HpaBench(new Installation(scene, Duration.ofSeconds(STEP_SECONDS), Map.of()));
       Days days = bench.play();
       System.out.println(RealParts.line());
-      bench.printScores(days);
+
       bench.printBacktests(days);
     }
   }
 
   private Days play() throws IOException, GeneralSecurityException {
-    installation.startController("--interval=" + STEP_SECONDS).awaitLead();
-    Stream.concat(
-            Stream.of("learned", "typed"),
-            TARGET_PERCENTS.stream().map(percent -> "hpa-" + percent))
+    TARGET_PERCENTS.stream()
+        .map(percent -> "hpa-" + percent)
         .forEach(
             name ->
                 samples.put(
@@ -79,12 +70,6 @@ public final class HpaBench {
     Days days = new Days(Instant.now(), DAYS);
     samples.keySet().forEach(workload -> installation.mesh.load(workload, days::requestsPerSecond));
     ExternalMetrics.serve(installation.plane, name -> meanRate(days, Instant.now()));
-    String promise = BOUNDS + ", load: {name: 'istio:%s', serviceLevel: 99.9%s}";
-    installation.deployment("learned").autoscale(promise.formatted("learned", ""));
-    String typed =
-        ", parameters: {requests_per_second_per_replica: %s, learn_capacity: false, startup_delay: %ss}"
-            .formatted(Mesh.CAPACITY, START_SECONDS + STEP_SECONDS);
-    installation.deployment("typed").autoscale(promise.formatted("typed", typed));
     String behavior =
         ", behavior: {scaleDown: {stabilizationWindowSeconds: " + STABILIZATION_SECONDS + "}}";
     TARGET_PERCENTS.forEach(
@@ -119,39 +104,6 @@ public final class HpaBench {
 
   private static Mesh.Totals between(List<Sample> own, int from, int to) {
     return own.get(to).totals().minus(own.get(from).totals());
-  }
-
-  private void printScores(Days days) {
-    System.out.println(
-        "served share and pod-seconds: all days | from day 3, without the burst | failed on each day");
-    int end = step(days, days.end());
-    samples.forEach(
-        (workload, own) -> {
-          Mesh.Totals all = between(own, 0, end);
-          Mesh.Totals late =
-              between(own, step(days, days.start(3)), end)
-                  .minus(between(own, step(days, days.burstStart()), step(days, days.burstEnd())));
-          List<Long> failed =
-              IntStream.rangeClosed(1, DAYS)
-                  .mapToObj(
-                      day ->
-                          Math.round(
-                              between(
-                                      own,
-                                      step(days, days.start(day)),
-                                      step(days, days.start(day + 1)))
-                                  .failed()))
-                  .toList();
-          System.out.printf(
-              Locale.ROOT,
-              "%-8s %7.3f %% %,7.0f | %7.3f %% %,7.0f | %s%n",
-              workload.name(),
-              all.servedPercent(),
-              all.podSeconds(),
-              late.servedPercent(),
-              late.podSeconds(),
-              failed);
-        });
   }
 
   private void printBacktests(Days days) {

@@ -135,6 +135,10 @@ public final class PrometheusServer {
                 "prometheus",
                 "--config.file=" + scene.path(name + "/prometheus.yml"),
                 "--storage.tsdb.path=" + scene.path(name + "/data"),
+                // A benchmark writes a week of history after the first scrapes.
+                "--web.enable-remote-write-receiver",
+                "--storage.tsdb.min-block-duration=30d",
+                "--storage.tsdb.max-block-duration=30d",
                 "--web.listen-address=127.0.0.1:" + port),
             Map.of());
     started.awaitReady("answered that it is ready", () -> Http.answers(address() + "/-/ready"));

@@ -11,16 +11,10 @@ import java.time.Instant;
  * @param latency time from {@code due} until the answer
  */
 public record Answer(Instant due, int status, Duration latency) {
-  private static final Duration GOOD_LATENCY = Duration.ofSeconds(1);
 
   /** Returns whether the status is 2xx. */
   public boolean isServed() {
     return status / 100 == 2;
-  }
-
-  /** Returns whether it was served within a second. */
-  public boolean isGood() {
-    return isServed() && latency.compareTo(GOOD_LATENCY) <= 0;
   }
 
   /** Returns whether it was due in this time, without its end. */

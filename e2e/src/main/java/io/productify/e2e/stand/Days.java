@@ -2,13 +2,10 @@ package io.productify.e2e.stand;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
 
 /**
- * The load of the benchmark: short days with a night, a sharp morning, a ramp to the peak and an
- * evening. The last day but one has a burst that nothing announces.
+ * The load of {@code make bench-hpa}: short days with a night, a sharp morning, a ramp to the peak
+ * and an evening. The last day but one has a burst that nothing announces.
  *
  * @param begin start of the first day
  * @param count number of days
@@ -24,7 +21,6 @@ public record Days(Instant begin, int count) {
   private static final int BURST_FROM_SECOND = 90;
   private static final int BURST_TO_SECOND = 120;
   private static final double BURST_REQUESTS_PER_SECOND = 33;
-  private static final double HIGHEST_REQUESTS_PER_SECOND = 75;
 
   public Days {
     if (count < 4) {
@@ -60,21 +56,5 @@ public record Days(Instant begin, int count) {
     double usual = from[1] + (to[1] - from[1]) * (second - from[0]) / (to[0] - from[0]);
     boolean burst = !time.isBefore(burstStart()) && time.isBefore(burstEnd());
     return burst ? usual + BURST_REQUESTS_PER_SECOND : usual;
-  }
-
-  /**
-   * Draws the arrivals of a Poisson process with this load, by thinning one of the highest load.
-   */
-  List<Instant> arrivals(long seed) {
-    Random random = new Random(seed);
-    List<Instant> arrivals = new ArrayList<>();
-    Instant time = begin;
-    while (time.isBefore(end())) {
-      if (random.nextDouble(HIGHEST_REQUESTS_PER_SECOND) < requestsPerSecond(time)) {
-        arrivals.add(time);
-      }
-      time = time.plusNanos((long) (1e9 * random.nextExponential() / HIGHEST_REQUESTS_PER_SECOND));
-    }
-    return arrivals;
   }
 }

@@ -4,159 +4,168 @@ import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import io.productify.e2e.stand.Job.Life;
-import io.productify.e2e.stand.JobFile.Replica;
+import io.productify.optimizer.baseline.NamedSettings;
+import io.productify.optimizer.baseline.TargetValue;
+import io.productify.optimizer.simulation.Scenario;
+import io.productify.optimizer.simulation.Step;
+import io.productify.optimizer.simulation.Timeline;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * {@code make bench-nomad}: plays the {@link Days} to one job for each way of scaling. All jobs run
- * at the same time and get the same arrivals.
+ * {@code make bench-nomad}: plays a {@link Morning} to jobs on a real Nomad, all at the same time,
+ * and then to their scenarios in the simulation.
  */
 public final class NomadBench {
-  private static final Duration STEP = Duration.ofSeconds(5);
-  private static final Policies POLICIES = new Policies(2, 14, STEP, Duration.ofSeconds(10));
+  private static final Duration SCRAPE = Duration.ofSeconds(15);
+  private static final String HISTORY = "7d";
+  private static final int SEEDS = 3;
+  private static final int FIRST_COUNT = 3;
+  private static final double TARGET = 0.7;
 
-  /** Its deployment has Nomad's default of {@code min_healthy_time}. */
-  private static final Replica REPLICA =
-      new Replica(6, Duration.ofSeconds(15), Duration.ofSeconds(10), 100);
+  /** Real requests follow the written ones for so long before the policies begin. */
+  private static final Duration LEAD = Duration.ofMinutes(1);
 
-  private static final List<Double> TARGETS = List.of(0.7, 0.5, 0.3, 0.25, 0.2);
+  /** Pace and cooldown are the defaults of the shipped agent. */
+  private static final Policies POLICIES =
+      new Policies(Morning.MIN, Morning.MAX, Duration.ofSeconds(10), Duration.ofSeconds(10));
 
-  /** The smallest count above the daily peak, and one that shows the losses of the stand itself. */
-  private static final List<Integer> FIXED_COUNTS = List.of(7, 10);
+  private static final List<Arm> ARMS =
+      List.of(
+          new Arm("productify", true, new Morning(1)),
+          new Arm("target-value", false, new Morning(1)),
+          new Arm("productify-burst", true, new Morning(2)),
+          new Arm("target-value-burst", false, new Morning(2)));
 
-  private static final Map<String, String> OPTIMIZER =
-      Map.of(
-          "OPTIMIZER_DAY_SECONDS",
-          Long.toString(Days.DAY.toSeconds()),
-          "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
-          "");
+  private record Arm(String name, boolean planned, Morning morning) {
+    JobFile job(String scaling) {
+      return JobFile.of(name, FIRST_COUNT, Morning.REPLICA, scaling);
+    }
+
+    String scaling() {
+      return POLICIES.of(
+          planned
+              ? POLICIES.twoLines("traefik:" + name + "@nomad")
+              : POLICIES.targetValue(name, TARGET, SCRAPE));
+    }
+
+    Timeline simulated(int seed) {
+      Scenario scenario = morning.scenario().seed(seed);
+      if (planned) {
+        return scenario.history(HISTORY).start().play(Morning.LENGTH.toMinutes() + "m");
+      }
+      Timeline steps = new Timeline();
+      scenario
+          .under(new TargetValue(NamedSettings.parse("target-value:target=" + TARGET)))
+          .dropWhile(step -> step.epochSecond() < Scenario.ORIGIN)
+          .takeWhile(step -> step.epochSecond() < Scenario.ORIGIN + Morning.LENGTH.toSeconds())
+          .forEach(steps::add);
+      return steps;
+    }
+  }
+
+  /** The real morning of a job. */
+  private record Played(Arm arm, Instant begin, List<Answer> answers, List<Job.Life> lives) {
+    Score minutes(long from, long to) {
+      return Score.between(
+          answers, lives, begin.plusSeconds(60 * from), begin.plusSeconds(60 * to));
+    }
+  }
 
   private NomadBench() {}
 
-  private record Arm(String title, List<Answer> answers, List<Life> lives) {
-    Score between(Instant from, Instant to) {
-      return Score.between(answers, lives, from, to);
-    }
-  }
-
-  /** Takes the number of days and the seed of the arrivals. */
-  public static void main(String[] arguments) {
-    int count = Integer.parseInt(arguments[0]);
-    long seed = Long.parseLong(arguments[1]);
+  public static void main(String[] arguments) throws IOException, InterruptedException {
+    List<Step> history =
+        new Morning(1)
+            .scenario()
+            .history(HISTORY)
+            .withoutOptimizer()
+            .takeWhile(step -> step.epochSecond() < Scenario.ORIGIN - LEAD.toSeconds())
+            .toList();
+    List<Played> played;
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "bench-nomad")) {
-      NomadStand stand = new NomadStand(scene, STEP, OPTIMIZER);
-      Map<String, Job> jobs = new LinkedHashMap<>();
-      files().forEach((title, file) -> jobs.put(title, stand.run(file)));
-      Await.until(
-          "the first deployments",
-          Duration.ofMinutes(5),
-          () -> jobs.values().stream().noneMatch(Job::isDeploying));
-      Days days = new Days(Instant.now().plusSeconds(2), count);
-      System.out.println(RealParts.line());
-      System.out.printf(
-          "%d days from %s until %s, seed %d%n", count, days.begin(), days.end(), seed);
-      List<Arm> arms = play(stand, jobs, days.arrivals(seed));
-      System.out.print(table(arms, days));
-      System.out.println("every five seconds: " + scene.write("steps.csv", steps(arms, days)));
+      // The empty value gives the key its default again.
+      played =
+          play(
+              new NomadStand(scene, SCRAPE, Map.of("OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "")),
+              history);
     }
+    played.forEach(NomadBench::compare);
   }
 
-  private static Map<String, JobFile> files() {
-    Map<String, JobFile> files = new LinkedHashMap<>();
-    files.put("Productify", promising("shop", "1m"));
-    files.put("Productify unstabilized", promising("plain", "0s"));
-    for (double target : TARGETS) {
-      String name = "target-" + Math.round(100 * target);
-      files.put(
-          "target-value " + target, scaled(name, POLICIES.of(POLICIES.targetValue(name, target))));
-    }
-    for (int count : FIXED_COUNTS) {
-      files.put("fixed " + count, JobFile.of("fixed-" + count, count, REPLICA, ""));
-    }
-    return files;
-  }
-
-  /** Returns a job with the checks of the shipped example, whose stabilization is a minute. */
-  private static JobFile promising(String name, String stabilization) {
-    String promise =
-        POLICIES.promise(
-            "traefik:" + name + "@nomad",
-            "scale_down_stabilization = \"" + stabilization + '"',
-            "min = " + POLICIES.min(),
-            "max = " + POLICIES.max(),
-            "cache_size = " + STEP.toSeconds(),
-            // The warm-up, and a step until Traefik has found the replica.
-            "override_startup_delay = " + REPLICA.warmUp().plus(STEP).dividedBy(STEP));
-    return scaled(name, POLICIES.of(promise, POLICIES.guard(name)));
-  }
-
-  private static JobFile scaled(String name, String scaling) {
-    return JobFile.of(name, POLICIES.min(), REPLICA, scaling);
-  }
-
-  private static List<Arm> play(NomadStand stand, Map<String, Job> jobs, List<Instant> arrivals) {
-    List<Supplier<Arm>> playing = new ArrayList<>();
-    jobs.forEach(
-        (title, job) -> {
-          Client client = stand.client(job, arrivals.iterator());
-          playing.add(() -> new Arm(title, client.allAnswers(), job.lives()));
-        });
-    return playing.stream().map(Supplier::get).toList();
-  }
-
-  private static String table(List<Arm> arms, Days days) {
-    StringBuilder table = new StringBuilder("\ngood: 2xx within 1 s\n");
-    String row = "%-23s %26s   %26s   %s\n";
-    table.append(row.formatted("", "all days", "from day 3, without burst", "not good"));
-    String columns = "good  replica-seconds";
-    table.append(row.formatted("", columns, columns, "on each day"));
-    for (Arm arm : arms) {
-      Score burst = arm.between(days.burstStart(), days.burstEnd());
-      Score late = arm.between(days.start(3), days.end());
-      StringBuilder byDay = new StringBuilder();
-      for (int day = 1; day <= days.count(); day++) {
-        byDay.append("%5d".formatted(arm.between(days.start(day), days.start(day + 1)).bad()));
-      }
-      table.append(
-          row.formatted(
-              arm.title(),
-              cells(arm.between(days.begin(), days.end())),
-              cells(late.without(burst)),
-              byDay));
-    }
-    return table.toString();
-  }
-
-  private static String cells(Score score) {
-    return String.format(
-        Locale.ROOT, "%.3f %% %,16.0f", score.goodPercent(), score.replicaSeconds());
-  }
-
-  private static String steps(List<Arm> arms, Days days) {
-    StringBuilder csv = new StringBuilder("arm,time,second,sent,not_good,replicas\n");
-    for (Arm arm : arms) {
-      for (Instant time = days.begin(); time.isBefore(days.end()); time = time.plus(STEP)) {
-        Score score = arm.between(time, time.plus(STEP));
-        csv.append(
-            String.format(
-                Locale.ROOT,
-                "%s,%s,%d,%d,%d,%.1f\n",
-                arm.title(),
-                time,
-                Duration.between(days.begin(), time).toSeconds(),
-                score.sent(),
-                score.bad(),
-                score.replicaSeconds() / STEP.toSeconds()));
+  private static List<Played> play(NomadStand stand, List<Step> history)
+      throws IOException, InterruptedException {
+    List<Job> jobs = ARMS.stream().map(arm -> stand.run(arm.job(""))).toList();
+    Await.until("the first deployments", () -> jobs.stream().noneMatch(Job::isDeploying));
+    Instant first = Instant.now().plus(SCRAPE);
+    Instant begin = first.plus(LEAD);
+    for (Arm arm : ARMS) {
+      if (arm.planned()) {
+        new WrittenHistory(stand, arm.name()).write(history, first);
       }
     }
-    return csv.toString();
+    List<Client> clients =
+        IntStream.range(0, ARMS.size())
+            .mapToObj(
+                i ->
+                    stand.client(
+                        jobs.get(i), ARMS.get(i).morning().arrivals(first, begin), Morning.TIMEOUT))
+            .toList();
+    System.out.printf(
+        "%s%nfrom %s until %s%n", RealParts.line(), begin, begin.plus(Morning.LENGTH));
+    Await.until("the morning", () -> Instant.now().isAfter(begin));
+    ARMS.forEach(arm -> stand.run(arm.job(arm.scaling())));
+    return IntStream.range(0, ARMS.size())
+        .mapToObj(
+            i -> new Played(ARMS.get(i), begin, clients.get(i).allAnswers(), jobs.get(i).lives()))
+        .toList();
+  }
+
+  private static void compare(Played real) {
+    int minutes = (int) Morning.LENGTH.toMinutes();
+    Score whole = real.minutes(0, minutes);
+    System.out.printf(
+        "%n%s, %d requests: good share, replica-minutes, and the replicas of each minute from %s%n",
+        real.arm().name(), whole.sent(), Morning.clock(0));
+    print(
+        "real",
+        whole.goodPercent(),
+        IntStream.range(0, minutes)
+            .mapToDouble(minute -> real.minutes(minute, minute + 1).replicaSeconds() / 60)
+            .toArray());
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Timeline simulated = real.arm().simulated(seed);
+      List<Integer> counts = simulated.counts();
+      double[] replicas = new double[minutes];
+      for (int step = 0; step < counts.size(); step++) {
+        replicas[step * minutes / counts.size()] +=
+            (double) counts.get(step) * minutes / counts.size();
+      }
+      print("seed " + seed, simulated.good(), replicas);
+    }
+    System.out.println(
+        "really lost in each minute: "
+            + IntStream.range(0, minutes)
+                .mapToObj(minute -> real.minutes(minute, minute + 1).bad())
+                .toList());
+  }
+
+  private static void print(String name, double goodPercent, double[] replicas) {
+    System.out.printf(
+        Locale.ROOT,
+        "%-7s %7.3f %% %4.0f  %s%n",
+        name,
+        goodPercent,
+        Arrays.stream(replicas).sum(),
+        Arrays.stream(replicas)
+            .mapToObj(count -> "%3d".formatted(Math.round(count)))
+            .collect(Collectors.joining()));
   }
 }

@@ -78,6 +78,11 @@ public final class NomadStand {
     return prometheus;
   }
 
+  /** Returns the label {@code instance} of Traefik's series. */
+  String traefikInstance() {
+    return "127.0.0.1:" + traefik.metricsPort();
+  }
+
   public AutoscalerAgent agent() {
     return agent;
   }

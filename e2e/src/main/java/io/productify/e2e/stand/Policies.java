@@ -66,21 +66,21 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
 
   /** Returns the reactive guard of the shipped policies, for a job behind Traefik. */
   public String guard(String job) {
-    String query = "ceil(%s) or vector(0)".formatted(busyReplicas(job));
+    String query = "ceil(%s) or vector(0)".formatted(busyReplicas(job, step));
     return check("reactive-guard", query, "pass-through", "");
   }
 
   /** Returns a check that keeps the utilization of a job's replicas at a target, 0 to 1. */
-  public String targetValue(String job, double target) {
+  public String targetValue(String job, double target, Duration scrape) {
     String query =
         "%s / max(nomad_nomad_job_summary_running{exported_job='%s'}) or vector(0)"
-            .formatted(busyReplicas(job), job);
+            .formatted(busyReplicas(job, scrape), job);
     return check("utilization", query, "target-value", "target = " + target);
   }
 
-  private String busyReplicas(String job) {
+  private static String busyReplicas(String job, Duration scrape) {
     return "sum(rate(traefik_router_requests_total{service='%s@nomad'}[%ds])) / %d"
-        .formatted(job, 2 * step.toSeconds(), JobFile.CAPACITY);
+        .formatted(job, 2 * scrape.toSeconds(), JobFile.CAPACITY);
   }
 
   private static String check(String name, String query, String strategy, String settings) {

@@ -8,7 +8,7 @@ import java.util.List;
  * The served requests and the cost of a job in some time.
  *
  * @param sent requests
- * @param good those of them that got 2xx within a second
+ * @param good those of them that got 2xx before their client gave up
  */
 record Score(long sent, long good, double replicaSeconds) {
 
@@ -16,13 +16,8 @@ record Score(long sent, long good, double replicaSeconds) {
     List<Answer> due = answers.stream().filter(answer -> answer.isBetween(from, to)).toList();
     return new Score(
         due.size(),
-        due.stream().filter(Answer::isGood).count(),
+        due.stream().filter(Answer::isServed).count(),
         lives.stream().mapToDouble(life -> life.secondsBetween(from, to)).sum());
-  }
-
-  /** Returns the score without a part of its time. */
-  Score without(Score part) {
-    return new Score(sent - part.sent, good - part.good, replicaSeconds - part.replicaSeconds);
   }
 
   long bad() {

@@ -15,7 +15,7 @@ class ScoreTest {
   }
 
   @Test
-  void aGoodRequestGot2xxWithinASecond() {
+  void aGoodRequestGot2xx() {
     List<Answer> answers =
         List.of(
             new Answer(at(9), 200, Duration.ZERO),
@@ -27,8 +27,8 @@ class ScoreTest {
 
     Score score = Score.between(answers, List.of(), at(10), at(20));
 
-    assertThat(score).isEqualTo(new Score(4, 1, 0));
-    assertThat(score.goodPercent()).isEqualTo(25);
+    assertThat(score).isEqualTo(new Score(4, 2, 0));
+    assertThat(score.goodPercent()).isEqualTo(50);
   }
 
   @Test
@@ -40,6 +40,6 @@ class ScoreTest {
     Score part = Score.between(List.of(), lives, at(12), at(17));
 
     assertThat(whole.replicaSeconds()).isEqualTo(3 + 4);
-    assertThat(whole.without(part).replicaSeconds()).isEqualTo(2 + 3);
+    assertThat(part.replicaSeconds()).isEqualTo(1 + 1);
   }
 }
