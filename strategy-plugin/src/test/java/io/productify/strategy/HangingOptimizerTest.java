@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(Await.LIMIT_SECONDS)
 class HangingOptimizerTest {
 
+  private static final OptimizerConnection.Timeouts TIMEOUTS =
+      HttpOptimizer.timeouts(Duration.ZERO);
+
   private final ExecutorService httpThreads = Executors.newFixedThreadPool(2);
+  private final Set<CompletableFuture<Duration>> limits = ConcurrentHashMap.newKeySet();
   private final Settings settings = settings();
   private final PredictiveStrategy strategy =
       new PredictiveStrategy(
@@ -59,11 +64,23 @@ class HangingOptimizerTest {
 
   private Settings settings() {
     RenewedHttpClient http = new RenewedHttpClient(Tls.DEFAULT, httpThreads, warning -> {});
-    OptimizerConnection connection =
-        new OptimizerConnection(http, HttpOptimizer.timeouts(Duration.ZERO));
     return new Settings(
         AgentConfig.NONE,
-        new HttpOptimizer(new OptimizerLanes(), deadline -> connection, warning -> {}));
+        new HttpOptimizer(
+            new OptimizerLanes(),
+            deadline -> new OptimizerConnection(http, TIMEOUTS, this::timer),
+            warning -> {}));
+  }
+
+  /** A pause passes at once, and the limit of an attempt only when a test lets it. */
+  private CompletableFuture<Duration> timer(Duration time) {
+    CompletableFuture<Duration> timer = new CompletableFuture<>();
+    if (time.equals(TIMEOUTS.pause())) {
+      timer.complete(time);
+    } else if (time.equals(TIMEOUTS.attempt())) {
+      limits.add(timer);
+    }
+    return timer;
   }
 
   @AfterEach
@@ -96,26 +113,34 @@ class HangingOptimizerTest {
     return block(scheme + "://127.0.0.1:" + server.port(), "run_deadline", "60s");
   }
 
-  @Test
-  void anAttemptThatHangsIsCutOffAndMadeOnceMore() throws Exception {
-    try (RawServer silent = new RawServer(Manner.SILENT);
-        RawServer dripping = new RawServer(Manner.DRIPPING);
-        RawServer silentOverTls = new RawServer(Manner.SILENT)) {
-      // At the same time, because each takes more than four seconds.
-      List<CompletableFuture<Answer>> answers =
-          List.of(
-              evaluate("silent", patient("http", silent)),
-              evaluate("dripping", patient("http", dripping)),
-              evaluate("silent over TLS", patient("https", silentOverTls)));
+  @ParameterizedTest
+  @CsvSource({"http,SILENT", "http,DRIPPING", "https,SILENT"})
+  void anAttemptThatHangsIsCutOffAndMadeOnceMore(String scheme, Manner manner) throws Exception {
+    try (RawServer server = new RawServer(manner)) {
+      CompletableFuture<Answer> answer = evaluate("load", patient(scheme, server));
 
-      for (CompletableFuture<Answer> answer : answers) {
-        assertThat(answer.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS).reason())
-            .isEqualTo("optimizer timed out, holding 3");
+      for (int attempt = 0; attempt < 2; attempt++) {
+        server.accepted().acquire();
+        List.copyOf(limits).forEach(limit -> limit.complete(TIMEOUTS.attempt()));
+        server.ended().acquire();
       }
-      for (RawServer server : List.of(silent, dripping, silentOverTls)) {
-        assertThat(server.ended().tryAcquire(2, Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
-        assertThat(server.accepted().availablePermits()).isEqualTo(2);
-      }
+
+      assertThat(answer.get().reason()).isEqualTo("optimizer timed out, holding 3");
+      assertThat(server.accepted().availablePermits()).isZero();
+    }
+  }
+
+  @Test
+  void anAnswerAfterTheDeadlineOfItsRunServesTheNextOne() throws Exception {
+    try (StubOptimizer optimizer =
+        StubOptimizer.waiting(200, "{\"desired\":[5],\"step_seconds\":3600}")) {
+      assertThat(evaluate("load", block(optimizer.url(), "run_deadline", "100ms")).get().count())
+          .isEqualTo(3);
+      optimizer.open();
+
+      assertThat(evaluate("load", block(optimizer.url(), "run_deadline", "60s")).get().count())
+          .isEqualTo(5);
+      assertThat(optimizer.requests()).hasSize(1);
     }
   }
 

@@ -172,6 +172,10 @@ public final class PluginProcess implements AutoCloseable {
         .setStrategy(
             ScalingPolicyStrategy.newBuilder()
                 .setName("productify-scaler")
+                .putAllConfig(
+                    Optional.ofNullable(System.getProperty("productify.run-deadline"))
+                        .map(deadline -> Map.of("run_deadline", deadline))
+                        .orElse(Map.of()))
                 .putAllConfig(evaluation.config()))
         .build();
   }

@@ -89,13 +89,13 @@ final class Installation {
     return plane.kubeconfig(name, account.text("status/token"), NAMESPACE);
   }
 
-  /** Starts a controller, without waiting for it. */
+  /** Starts a controller, without waiting for it. Its lease outlasts every test. */
   Controller startController(String... options) {
     int port = FreePorts.next();
     List<String> command = new ArrayList<>();
     command.add(
         scene.parts().home().resolve("kubernetes/target/dist/productify-controller").toString());
-    command.addAll(List.of("--address=127.0.0.1", "--port=" + port));
+    command.addAll(List.of("--address=127.0.0.1", "--port=" + port, "--lease-duration=1h"));
     command.addAll(List.of(options));
     Map<String, String> environment =
         Map.of(

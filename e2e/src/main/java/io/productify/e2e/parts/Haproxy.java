@@ -1,7 +1,11 @@
 package io.productify.e2e.parts;
 
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +28,27 @@ public final class Haproxy {
     }
     ChildProcess process =
         scene.start(
-            "haproxy",
-            List.of("haproxy", "-db", "-f", configuration(scene.parts()).toString()),
-            environment);
+            "haproxy", List.of("haproxy", "-db", "-f", patient(scene).toString()), environment);
     process.awaitReady("answered", () -> Http.answers(proxy.address() + "/health/ready"));
     RealParts.ran("haproxy", RealParts.version("haproxy", "-v"));
     return proxy;
+  }
+
+  /**
+   * Returns a copy whose time limits are out of reach. A dead optimizer refuses connections at
+   * once.
+   */
+  private static Path patient(Scene scene) {
+    String limit = Await.LIMIT.toSeconds() + "s";
+    try {
+      return scene.write(
+          "haproxy.cfg",
+          Files.readString(configuration(scene.parts()))
+              .replaceAll("(?m)^( +timeout \\S+ )\\S+", "$1" + limit)
+              .replace("  timeout server", "  timeout check " + limit + "\n  timeout server"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the shipped configuration. */

@@ -1,5 +1,6 @@
 package io.productify.e2e.parts;
 
+import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,7 +12,7 @@ import java.time.Duration;
 
 /** HTTP calls to the programs under test. */
 public final class Http {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final Duration LIMIT = Await.LIMIT;
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
 

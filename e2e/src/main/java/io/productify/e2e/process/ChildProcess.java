@@ -29,9 +29,6 @@ import java.util.stream.Stream;
 public final class ChildProcess implements AutoCloseable {
   private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
 
-  /** A child may keep the output open after the process has ended. */
-  private static final Duration LAST_LINES_LIMIT = Duration.ofSeconds(1);
-
   private static final Set<ChildProcess> RUNNING = ConcurrentHashMap.newKeySet();
 
   /**
@@ -177,7 +174,8 @@ public final class ChildProcess implements AutoCloseable {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         return OptionalInt.empty();
       }
-      log.awaitEnd(LAST_LINES_LIMIT);
+      // A child may keep the output open after the process has ended.
+      log.awaitEnd(limit.dividedBy(5));
       return OptionalInt.of(process.exitValue());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -203,6 +201,13 @@ public final class ChildProcess implements AutoCloseable {
     descendants.forEach(ProcessHandle::destroyForcibly);
     awaitExit(STOP_LIMIT);
     RUNNING.remove(this);
+  }
+
+  /** Ends it with SIGTERM, and gives it all the time for its last work. */
+  public void stop() {
+    process.toHandle().destroy();
+    awaitExit();
+    close();
   }
 
   /** Ends it with SIGTERM, and after 5 s with SIGKILL. */

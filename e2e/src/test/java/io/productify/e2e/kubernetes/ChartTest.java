@@ -153,7 +153,7 @@ class ChartTest {
     plane.helm("install", URL).orThrow();
     assertThat(plane.token()).isEmpty();
 
-    cluster.startController("--token-secret=productify-token").awaitLead().process().close();
+    cluster.startController("--token-secret=productify-token").awaitLead().process().stop();
     String token = plane.token();
     plane.helm("upgrade", "--reuse-values").orThrow();
     plane.run("helm", "rollback productify 1 --namespace productify").orThrow();
@@ -192,6 +192,7 @@ class ChartTest {
           .as(controller.log().tail(5))
           .startsWith("Normal 1 -> 3");
       old.awaitCondition("Planned");
+      controller.stop();
     }
     assertThat(plane.token()).isNotEmpty().isEqualTo(token);
   }

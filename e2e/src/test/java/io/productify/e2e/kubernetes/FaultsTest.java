@@ -41,6 +41,11 @@ class FaultsTest {
   @AfterEach
   void stopControllers() {
     controllers.forEach(ChildProcess::close);
+    letTheLeaseRunOut();
+  }
+
+  private static void letTheLeaseRunOut() {
+    cluster.api.patch(LEASE, "{'spec':{'renewTime':'2020-01-01T00:00:00.000000Z'}}");
   }
 
   @AfterAll
@@ -67,9 +72,8 @@ class FaultsTest {
   @Test
   void aKilledLeaderIsReplacedAndNoCountFalls() {
     cluster.api.create("/api/v1/nodes", "metadata: {name: spare}");
-    Installation.Controller leader =
-        startController("--interval=1s", "--lease-duration=10s").awaitLead();
-    Installation.Controller standby = startController("--interval=1s", "--lease-duration=10s");
+    Installation.Controller leader = startController("--interval=1s").awaitLead();
+    Installation.Controller standby = startController("--interval=1s");
     standby.process().awaitLine(0, "the leader is");
     Workload busy = busy("led");
     busy.awaitStatus(status -> status.number("desiredReplicas") == 4);
@@ -92,6 +96,7 @@ class FaultsTest {
     leader.process().kill();
     busy.scale(1);
     cluster.api.patch(off.resource(), "{'spec':{'static':{'numServers':2}}}");
+    letTheLeaseRunOut();
     standby.awaitLead();
 
     assertThat(busy.awaitEvent("Restored")).startsWith("Normal 1 -> 4");
@@ -167,7 +172,7 @@ class FaultsTest {
 
   @Test
   void aLeaderThatIsStoppedSaysSoAndGivesUpItsLease() {
-    ChildProcess leader = startController("--lease-duration=1h").awaitLead().process();
+    ChildProcess leader = startController().awaitLead().process();
     Workload left = cluster.deployment("left").create(1, 0).autoscale("static: {numServers: 1}");
     left.awaitCondition("Planned");
 
@@ -187,6 +192,5 @@ class FaultsTest {
 
     assertThat(controller.process().awaitExit()).hasValue(1);
     assertThat(controller.process().log().tail(5)).contains("all counts stay");
-    cluster.api.delete(LEASE);
   }
 }

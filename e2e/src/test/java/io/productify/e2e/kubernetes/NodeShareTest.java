@@ -46,7 +46,7 @@ class NodeShareTest {
 
   @AfterEach
   void stopController() {
-    controllers.forEach(ChildProcess::close);
+    controllers.forEach(ChildProcess::stop);
   }
 
   @AfterAll

@@ -47,7 +47,7 @@ class WorkloadsTest {
                 "" + DAY_SECONDS,
                 "OPTIMIZER_TRAINING_WINDOW_MINUTES",
                 "5"));
-    cluster.startController("--interval=1s", "--lease-duration=1m").awaitLead();
+    cluster.startController("--interval=1s").awaitLead();
   }
 
   @AfterAll
@@ -112,9 +112,14 @@ class WorkloadsTest {
         .get(1)
         .awaitReady(4)
         .awaitStatus(status -> status.decimal("errorBudgetLeftPercent").orElse(0) < 0);
-    Json calm = carts.get(0).awaitStatus(status -> status.is("measured"));
+    Json calm =
+        carts
+            .get(0)
+            .awaitStatus(
+                status ->
+                    status.is("measured")
+                        && Math.abs(status.decimal("requestsPerSecond").orElse(0) - 4) <= 2);
 
-    assertThat(calm.decimal("requestsPerSecond").orElseThrow()).isBetween(2.0, 6.0);
     assertThat(calm.decimal("errorBudgetLeftPercent")).hasValue(100);
     assertThat(carts.get(1).awaitEvent("Scaled")).matches("Normal \\d -> \\d: .+");
     Await.until(

@@ -1,5 +1,6 @@
 package io.productify.e2e.scenario;
 
+import io.productify.e2e.process.Await;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import java.util.stream.IntStream;
  */
 final class AutoscalingGroup implements AutoCloseable {
   private static final Pattern CONTENT_LENGTH = Pattern.compile("(?i)content-length: (\\d+)");
-  private static final int PATIENCE_MILLIS = 5000;
+  private static final int PATIENCE_MILLIS = (int) Await.LIMIT.toMillis();
 
   private final String name;
   private final ServerSocket server;

@@ -7,6 +7,7 @@ import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,6 +117,8 @@ class HostileCallersTest {
                 "--header=Authorization: Bearer " + TOKEN,
                 "--checks=all",
                 "--mode=all",
+                "--request-timeout=" + Await.LIMIT.toSeconds(),
+                "--max-response-time=" + Await.LIMIT.toSeconds(),
                 "--continue-on-failure",
                 "--max-examples=" + (System.getenv("CI") == null ? 4 : 10),
                 "--seed=1",

@@ -57,7 +57,8 @@ class OptimizerRestartTest {
       double fallback = capacity(optimize(optimizer, 0));
       double known = capacity(optimize(optimizer, 3));
       assertThat(known).as("told apart from the fallback").isNotEqualTo(fallback);
-      optimizer.process().close();
+      Await.until("both decisions in the log", () -> logged(optimizer) == 2);
+      optimizer.process().stop();
       optimizer.restart();
       JsonNode first = optimize(optimizer, 0);
       assertThat(capacity(first)).isEqualTo(known);

@@ -132,7 +132,7 @@ class OptimizerUnderFireTest {
   @Test
   void whatIsUnderWayIsAnsweredBeforeItEnds() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
-      OptimizerService optimizer = reading(silent, Duration.ofSeconds(30), "");
+      OptimizerService optimizer = reading(silent, Duration.ofSeconds(60), "");
       // The first request takes longer than those after it. It counts for as long as its read.
       plan(optimizer, "first");
       List<CompletableFuture<HttpResponse<String>>> underWay = begin(optimizer, 8);
@@ -141,7 +141,7 @@ class OptimizerUnderFireTest {
       Await.until(
           "that it is not ready", () -> !Http.answers(optimizer.address() + "/health/ready"));
       for (CompletableFuture<HttpResponse<String>> answer : underWay) {
-        assertThat(answer.get(60, SECONDS).body()).contains("\"desired\":[5");
+        assertThat(answer.get(Await.LIMIT.toSeconds(), SECONDS).body()).contains("\"desired\":[5");
       }
       assertThat(optimizer.process().awaitExit()).isPresent();
     }
@@ -153,6 +153,8 @@ class OptimizerUnderFireTest {
         Map.of(
             "OPTIMIZER_PROMETHEUS_URL",
             "http://127.0.0.1:" + prometheus.getLocalPort(),
+            "QUARKUS_SHUTDOWN_TIMEOUT",
+            Await.LIMIT.toString(),
             "OPTIMIZER_PROMETHEUS_TIMEOUT_MS",
             Long.toString(readLimit.toMillis()),
             "OPTIMIZER_REQUEST_TIMEOUT_MS",

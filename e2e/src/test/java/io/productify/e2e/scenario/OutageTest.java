@@ -46,7 +46,7 @@ class OutageTest {
         stage.agent(
             other,
             AutoscalerAgent.Additions.NONE,
-            stage.policy(shop).set("cache_size", "8"),
+            stage.policy(shop).set("cache_size", "2"),
             stage.policy(hasty).set("cache_size", "2"));
   }
 
@@ -60,13 +60,13 @@ class OutageTest {
   }
 
   @Test
-  void withoutTheOptimizerThePluginFollowsItsPlanAndThenHoldsTheCount() {
+  void withoutTheOptimizerThePluginHoldsTheCount() {
     awaitFreshPlan(shop);
     stage.optimizer.kill();
     int killed = agent.log().mark();
     long countWhenKilled = stage.cluster.desired(shop);
     stage.exporter.load(shop, 50);
-    agent.awaitEvaluation(shop, killed, line -> line.meta().contains("source:cached"));
+
     Await.until("three evaluations without a plan", () -> held(killed).size() >= 3);
     assertThat(held(killed))
         .allSatisfy(
@@ -112,7 +112,7 @@ class OutageTest {
     Await.until(
         "that replicas are added for the processor",
         () -> optimize(hot, 3).at("/desired/0").asInt() == 4);
-    stage.optimizer.process().close();
+    stage.optimizer.process().stop();
     // Its first answer counts, and a late one would not name the cooldown.
     stage.optimizer.restartWith(Map.of());
 

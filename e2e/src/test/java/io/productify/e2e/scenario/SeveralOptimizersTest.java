@@ -155,10 +155,7 @@ class SeveralOptimizersTest {
                 () -> started(() -> OptimizerService.reading(scene, TOKEN, prometheus, settings)))
             .limit(3)
             .toList();
-    List<OptimizerService> optimizers = starting.stream().map(CompletableFuture::join).toList();
-    // A slow first request can fail a health check, and HAProxy would move applications.
-    optimizers.forEach(optimizer -> optimizer.dryRun("reactive", "exact"));
-    return optimizers;
+    return starting.stream().map(CompletableFuture::join).toList();
   }
 
   private static <T> CompletableFuture<T> started(Supplier<T> work) {

@@ -3,6 +3,7 @@ package io.productify.e2e.stand;
 import io.productify.e2e.process.Await;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,8 +23,12 @@ final class Visitors implements AutoCloseable {
     this.client = stand.client(job, Stream.iterate(Instant.now(), this::after).iterator());
   }
 
+  /** After a stall of this machine, overdue requests would all come at once. */
   private Instant after(Instant due) {
-    return due.plus(Duration.ofSeconds(1).dividedBy(requestsPerSecond));
+    return Collections.max(
+        List.of(
+            due.plus(Duration.ofSeconds(1).dividedBy(requestsPerSecond)),
+            Instant.now().minusSeconds(1)));
   }
 
   void rate(int perSecond) {
@@ -37,9 +42,9 @@ final class Visitors implements AutoCloseable {
 
   /** Waits for the answers to the requests of ten seconds from a time on, and returns them. */
   List<Answer> awaitAnswers(Instant from) {
-    Instant to = from.plusSeconds(SERVED_SECONDS);
-    Await.until("an answer after " + to, () -> !since(to).isEmpty());
-    return since(from).stream().filter(answer -> answer.isBetween(from, to)).toList();
+    int wanted = SERVED_SECONDS * requestsPerSecond;
+    Await.until(wanted + " answers", () -> since(from).size() >= wanted);
+    return since(from).subList(0, wanted);
   }
 
   /** Waits until every request of ten seconds in a row was served, counted from now. */

@@ -122,12 +122,11 @@ class ServicesTest {
         .filteredOn(line -> line.contains("the label is ignored"))
         .hasSize(2);
     assertThat(daemon.run(1, "doctor ignored")).contains("deploy.labels");
+    Await.until(
+        "measured replicas",
+        () -> daemon.run(0, "doctor labelled").contains("2 of 2 replicas are measured"));
     assertThat(daemon.run(0, "doctor labelled"))
-        .contains(
-            "2 of 2 replicas are measured",
-            "no CPU limit",
-            "no requests for labelled",
-            "swarmctl.engine is ignored");
+        .contains("no CPU limit", "no requests for labelled", "swarmctl.engine is ignored");
   }
 
   /** Eight requests a second take 0.16 CPUs: 80 % of one replica. */

@@ -32,7 +32,8 @@ final class Election {
     this.namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
     String identity = OptimizerOptions.env("HOSTNAME", "controller") + "_" + UUID.randomUUID();
     Duration lease = Duration.ofSeconds(leaseSeconds);
-    // The proportions of Kubernetes' own controllers: 15, 10 and 2 s.
+    // The proportions of Kubernetes' own controllers: 15, 10 and 2 s. A longer lease does not delay
+    // the successor of a leader that resigns.
     this.elector =
         client
             .leaderElector()
@@ -42,7 +43,10 @@ final class Election {
                     .withLock(new LeaseLock(namespace, LEASE, identity))
                     .withLeaseDuration(lease)
                     .withRenewDeadline(lease.multipliedBy(10).dividedBy(15))
-                    .withRetryPeriod(lease.multipliedBy(2).dividedBy(15))
+                    .withRetryPeriod(
+                        Duration.ofSeconds(Math.min(15, leaseSeconds))
+                            .multipliedBy(2)
+                            .dividedBy(15))
                     .withLeaderCallbacks(
                         new LeaderCallbacks(
                             () -> won.complete(true),

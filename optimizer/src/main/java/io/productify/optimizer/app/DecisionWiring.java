@@ -46,9 +46,6 @@ class DecisionWiring {
   private static final int FIRST = 1;
   private static final int LAST = 1_000_000;
 
-  /** Longest delay of a start by a slow or missing database. */
-  private static final Duration RESTORE = Duration.ofSeconds(1);
-
   /** Longest delay of a stop by rows that are not written yet. */
   private static final Duration FLUSH = Duration.ofSeconds(5);
 
@@ -186,7 +183,8 @@ class DecisionWiring {
   StateStore stateStore(Store store, Wiring.Threads threads) {
     return store
         .writer()
-        .<StateStore>map(writer -> new SqlStateStore(writer, threads.late()))
+        .<StateStore>map(
+            writer -> new SqlStateStore(writer, threads.late(), config.requestTimeoutMs()))
         .orElse(StateStore.NONE);
   }
 
@@ -196,11 +194,14 @@ class DecisionWiring {
     }
   }
 
-  /** Waits a moment, so that the first request finds the restored state. */
+  /**
+   * Waits at most as long as a request may take, so that the first request finds the restored
+   * state.
+   */
   void await(@Observes @Priority(LAST) StartupEvent started, Store store) {
     store
         .writer()
-        .filter(writer -> writer.awaitRestored(RESTORE))
+        .filter(writer -> writer.awaitRestored(Duration.ofMillis(config.requestTimeoutMs())))
         .ifPresent(writer -> LOG.infof("decision log: %s", writer.database().place()));
   }
 }

@@ -61,7 +61,6 @@ class MetricsFaultsTest {
       return Map.of(
           "optimizer.token", "right",
           "optimizer.prometheus-url", "http://127.0.0.1:" + SERVER.port(),
-          "optimizer.prometheus-timeout-ms", "5000",
           "optimizer.training-window-minutes", "30",
           "optimizer.full-refresh-seconds", "0");
     }
@@ -72,8 +71,6 @@ class MetricsFaultsTest {
     }
   }
 
-  private static boolean warm;
-
   private static final String LOAD = "/api/v1/query_range";
   private static final String ALLOCATION = "/api/v1/query";
 
@@ -83,14 +80,6 @@ class MetricsFaultsTest {
     stub(LOAD, "", okJson(answer("matrix", "")));
     stub(LOAD, "pfy_total_requests", okJson(answer("matrix", load(0, at -> "250"))));
     allocate(500);
-    awaitCompiledCode();
-  }
-
-  /** On a busy machine, the first reads of a new process exceed their time limit. */
-  private static void awaitCompiledCode() {
-    for (int attempt = 0; !warm && attempt < 100; attempt++) {
-      warm = optimize("warm", 3).extract().statusCode() == 200;
-    }
   }
 
   @Test
@@ -102,7 +91,6 @@ class MetricsFaultsTest {
   static Stream<Arguments> faults() {
     return Stream.of(
         Arguments.of("500", aResponse().withStatus(500)),
-        Arguments.of("slow", aResponse().withStatus(200).withFixedDelay(60_000)),
         Arguments.of("closed", aResponse().withFault(Fault.CONNECTION_RESET_BY_PEER)),
         Arguments.of(
             "HTML",

@@ -1,6 +1,7 @@
 package io.productify.optimizer.engine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
@@ -29,7 +30,7 @@ public final class PlanProblems {
   public static PlanTerms terms(int delay, OptionalLong budget) {
     Prices prices =
         new Prices(new Prices.Shortfall(0.05, 0.5, 0.1), new Prices.Changes(2, 0.5), 0.05, 1);
-    return new PlanTerms(prices, delay, budget, Duration.ofSeconds(10));
+    return new PlanTerms(prices, delay, budget, Await.LIMIT);
   }
 
   public static PlanProblem withoutBudget(PlanProblem problem) {

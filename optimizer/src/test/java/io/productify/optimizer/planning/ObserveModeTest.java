@@ -11,7 +11,7 @@ import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.request.Stage;
-import io.productify.optimizer.time.SystemScheduler;
+import io.productify.optimizer.simulation.VirtualScheduler;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +99,7 @@ class ObserveModeTest {
   void aLateAnswerIsObservedToo() {
     Committer committer = Pipelines.committer(Mode.OBSERVE, listener);
     Engine hold = new Hold();
+    VirtualScheduler time = new VirtualScheduler(Pipelines.NOW);
     Engine needy = FakeEngine.failing("milp");
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
@@ -107,11 +108,9 @@ class ObserveModeTest {
                 Pipelines.deciders(List.of(needy), hold, committer),
                 Runnable::run),
             new PlanningDispatcher.Bounds(10, 20),
-            new PlanningDispatcher.Clocks(
-                () -> new DecisionStamp("id", Pipelines.NOW), SystemScheduler.DEFAULT),
+            new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", Pipelines.NOW), time),
             Runnable::run);
-    Decision late =
-        dispatcher.answer(Pipelines.request(30, ONE_TO_TWENTY)).toCompletableFuture().join();
+    Decision late = time.await(dispatcher.answer(Pipelines.request(30, ONE_TO_TWENTY)));
     assertThat(late.desired()).containsExactly(30, 30, 30, 30);
     assertThat(late.fallback()).isFalse();
     assertThat(late.reason())

@@ -85,11 +85,23 @@ class PlanningDispatcherTest {
   }
 
   @Test
-  void aReadThatNeverAnswersIsAHoldThatNamesTheStage() throws Exception {
-    Decision answer = dispatcher(10, 20).answer(request(5)).toCompletableFuture().get();
+  void aReadThatHangsIsAHoldThatNamesTheStageAndKeepsItsPlaceUntilItEnds() {
+    VirtualScheduler time = new VirtualScheduler(Pipelines.NOW);
+    PlanningDispatcher dispatcher =
+        new PlanningDispatcher(
+            Pipelines.pipeline(source),
+            new PlanningDispatcher.Bounds(10, 20),
+            new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", Pipelines.NOW), time),
+            Runnable::run);
+
+    Decision answer = time.await(dispatcher.answer(request(5)));
+
     assertThat(answer.desired()).containsExactly(5, 5, 5, 5);
     assertThat(answer.fallback()).isTrue();
     assertThat(answer.reason()).isEqualTo("the metrics stage was late (limit 20 ms), holding 5");
+    assertThat(dispatcher.underWay()).isOne();
+    answerReads();
+    assertThat(dispatcher.underWay()).isZero();
   }
 
   @Test

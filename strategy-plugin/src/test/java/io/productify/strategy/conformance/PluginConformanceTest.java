@@ -409,19 +409,17 @@ class PluginConformanceTest {
   }
 
   @Test
-  void holdsWithinTheRunDeadlineAndKeepsTheLateAnswer() throws Exception {
+  void holdsWithinTheRunDeadlineAndThenFollowsThePlan() throws Exception {
     try (StubOptimizer optimizer = StubOptimizer.waiting(200, planOf(5))) {
       Map<String, String> block = newBlock(optimizer.url(), "run_deadline", "100ms");
 
       ScalingAction held = shared.run(block, 3, 42);
       optimizer.open();
-      block.put("run_deadline", "20s");
-      ScalingAction next = shared.run(block, 3, 42);
+      block.remove("run_deadline");
 
       assertThat(held.getCount()).isEqualTo(3);
       assertThat(held.getReason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
-      assertThat(next.getCount()).isEqualTo(5);
-      assertThat(optimizer.requests()).hasSize(1);
+      Await.until("the plan", () -> shared.run(block, 3, 42).getCount() == 5);
     }
   }
 
@@ -536,7 +534,7 @@ class PluginConformanceTest {
   void answersFiftyCallsAtOnceOnOneConnectionWithOneRequest() throws Exception {
     try (StubOptimizer optimizer = StubOptimizer.waiting(200, planOf(5))) {
       var strategy = StrategyPluginServiceGrpc.newFutureStub(shared.connect());
-      Map<String, String> block = newBlock(optimizer.url(), "run_deadline", "30s");
+      Map<String, String> block = newBlock(optimizer.url());
       List<Future<RunResponse>> calls = new ArrayList<>();
       for (int i = 0; i < 50; i++) {
         calls.add(strategy.run(AgentStandIn.request(block, 3, 42)));

@@ -73,6 +73,7 @@ class SigtermTest {
     command.environment().put("DOCKER_HOST", "tcp://127.0.0.1:" + port);
     command.environment().put("OPTIMIZER_URL", optimizer.url("").toString());
     command.environment().put("OPTIMIZER_TOKEN", "token");
+    command.environment().put("OPTIMIZER_TIMEOUT", "5m");
     return command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }
 

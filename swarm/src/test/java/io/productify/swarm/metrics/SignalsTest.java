@@ -224,11 +224,12 @@ class SignalsTest {
       URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
       Log log = new Log(line -> {});
       Scraper cadvisor = new Scraper(List.of(url.resolve("/hangs"), url.resolve("/metrics")), log);
+      Instant end = Instant.now().plusSeconds(300);
 
       assertThat(
               Stream.generate(
                       () -> Signals.read(cadvisor, Instant.EPOCH, new Scraper(List.of(), log)))
-                  .limit(100_000)
+                  .takeWhile(read -> Instant.now().isBefore(end))
                   .anyMatch(read -> read.memoryBytes(CLUSTER.tasks().get(0)) == 40))
           .isTrue();
     } finally {

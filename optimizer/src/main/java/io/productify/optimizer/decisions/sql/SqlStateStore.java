@@ -24,11 +24,11 @@ import org.jboss.logging.Logger;
  */
 public final class SqlStateStore implements StateStore, AutoCloseable {
 
-  /** Longest time that a request waits for the store before it is planned. */
-  static final long RECALL_MILLIS = 200;
-
-  /** Longest time that a request waits for the store before it is answered. */
-  static final long KEEP_MILLIS = 100;
+  /**
+   * A request waits for the store for this part of its time before it is planned, by default 200
+   * ms, and half as long before it is answered.
+   */
+  private static final int PARTS_OF_A_REQUEST = 9;
 
   /** While the store fails, only one request a second tries it again. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -36,6 +36,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
   private static final int READERS = 4;
 
   private final LogWriter writer;
+  private final long recallMillis;
 
   private final Executor late;
 
@@ -53,8 +54,10 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
   /**
    * @param writer writes the log
    * @param late continues requests for which the store was too slow
+   * @param requestMillis the time limit of a request
    */
-  public SqlStateStore(LogWriter writer, Executor late) {
+  public SqlStateStore(LogWriter writer, Executor late, long requestMillis) {
+    this.recallMillis = requestMillis / PARTS_OF_A_REQUEST;
     this.writer = writer;
 
     this.late = late;
@@ -73,9 +76,9 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     if (sqlite || writer.now() - askAgainNanos < 0) {
       return CompletableFuture.completedStage(sqlite && writer.isRestored());
     }
-    long deadline = writer.now() + TimeUnit.MILLISECONDS.toNanos(RECALL_MILLIS);
+    long deadline = writer.now() + TimeUnit.MILLISECONDS.toNanos(recallMillis);
     return CompletableFuture.runAsync(() -> read(target, deadline, restore), readers)
-        .orTimeout(RECALL_MILLIS, TimeUnit.MILLISECONDS)
+        .orTimeout(recallMillis, TimeUnit.MILLISECONDS)
         .thenApply(done -> true)
         .exceptionallyAsync(failure -> unknown(), late);
   }
@@ -105,7 +108,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     return written.isDone() || !writer.status().isUp()
         ? CompletableFuture.completedStage(null)
         : written
-            .orTimeout(KEEP_MILLIS, TimeUnit.MILLISECONDS)
+            .orTimeout(recallMillis / 2, TimeUnit.MILLISECONDS)
             .exceptionallyAsync(tooLate -> null, late);
   }
 

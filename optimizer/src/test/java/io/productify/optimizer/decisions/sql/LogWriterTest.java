@@ -78,7 +78,7 @@ class LogWriterTest {
     List<StateRecord> known = new CopyOnWriteArrayList<>();
     try (LogWriter next = Writers.writer(place, 10)) {
       next.start(known::add);
-      assertThat(next.awaitRestored(Duration.ofSeconds(20))).isTrue();
+      assertThat(next.awaitRestored(Await.LIMIT)).isTrue();
     }
     return known;
   }
@@ -235,8 +235,7 @@ class LogWriterTest {
 
   @Test
   void oldRowsAreForgottenAsTimePasses() throws InterruptedException {
-    LogWriter.Settings aDay =
-        new LogWriter.Settings(100, Duration.ofDays(1), 100, Duration.ofSeconds(20));
+    LogWriter.Settings aDay = new LogWriter.Settings(100, Duration.ofDays(1), 100, Await.LIMIT);
     InstantSource noonAndADay =
         InstantSource.fixed(Decisions.NOON.plus(Duration.ofDays(1)).plusSeconds(2));
     try (LogWriter writer = new LogWriter(place(), aDay, noonAndADay, System::nanoTime)) {
@@ -244,7 +243,7 @@ class LogWriterTest {
         writer.add(Decisions.planned(n, 5));
       }
       start(writer);
-      assertThat(writer.awaitRestored(Duration.ofSeconds(20))).isTrue();
+      assertThat(writer.awaitRestored(Await.LIMIT)).isTrue();
       Await.until("the first two are gone", () -> Writers.written(place()) == 2);
     }
     SqlDecisionLog log = new SqlDecisionLog(place());

@@ -11,7 +11,6 @@ import io.productify.optimizer.state.StateRecord;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -43,11 +42,11 @@ class RealPostgresqlMemoryTest {
   private static final class Instance implements AutoCloseable {
     private final LogWriter writer = Writers.writer(postgresql.database(), 10);
     private final List<StateRecord> told = new CopyOnWriteArrayList<>();
-    private final SqlStateStore memory = new SqlStateStore(writer, Runnable::run);
+    private final SqlStateStore memory = new SqlStateStore(writer, Runnable::run, 1800);
 
     Instance() {
       writer.start(facts -> {});
-      assertThat(writer.awaitRestored(Duration.ofSeconds(20))).isTrue();
+      assertThat(writer.awaitRestored(Await.LIMIT)).isTrue();
     }
 
     boolean recall(ScalingTarget target) throws Exception {
@@ -61,7 +60,6 @@ class RealPostgresqlMemoryTest {
     }
   }
 
-  /** Fails after ten seconds, in case the store hangs. */
   private static <T> T ended(CompletionStage<T> stage) throws Exception {
     return stage.toCompletableFuture().get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }

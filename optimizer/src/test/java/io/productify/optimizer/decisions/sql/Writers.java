@@ -1,5 +1,6 @@
 package io.productify.optimizer.decisions.sql;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.planning.DecisionSummary;
 import java.time.Duration;
@@ -14,7 +15,7 @@ final class Writers {
   private Writers() {}
 
   static LogWriter writer(Database place, int queue) {
-    return writer(place, new LogWriter.Settings(queue, FOR_EVER, 100, Duration.ofSeconds(20)));
+    return writer(place, new LogWriter.Settings(queue, FOR_EVER, 100, Await.LIMIT));
   }
 
   static LogWriter writer(Database place, LogWriter.Settings settings) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.ortools.linearsolver.MPModelProto;
 import com.google.ortools.linearsolver.MPSolutionResponse;
 import com.google.ortools.linearsolver.MPSolverResponseStatus;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Plan;
@@ -82,13 +83,13 @@ class WatchdogTest {
         .extracting(Plan.Note::text)
         .containsExactly(
             "SCIP is not called while 2 earlier calls have not returned, planned exactly");
-    assertThat(asked).hasValue(2);
+    Await.until("both calls", () -> asked.get() == 2);
 
     stuck.countDown();
     while (engine.plan(problem).notes().toString().contains("not called")) {
       Thread.onSpinWait();
     }
-    assertThat(asked).hasValueGreaterThan(2);
+    Await.until("another call", () -> asked.get() > 2);
   }
 
   @Test

@@ -76,7 +76,7 @@ class PrometheusMetricsSourceTest {
 
   private static PrometheusSettings settings(String url, Access access, SeriesSettings series) {
     return new PrometheusSettings(
-        new Endpoint(url, 20_000, Optional.empty(), access), new WindowSettings(15, 1, 0), series);
+        new Endpoint(url, 60_000, Optional.empty(), access), new WindowSettings(15, 1, 0), series);
   }
 
   private PrometheusSettings impatient() {
@@ -286,7 +286,7 @@ class PrometheusMetricsSourceTest {
 
   @Test
   void anAnswerThatNeverComesIsUnavailableInTime() {
-    prometheus.everything(okJson("{}").withFixedDelay(20_000));
+    prometheus.everything(okJson("{}").withFixedDelay(60_000));
     assertThat(failure(impatient()))
         .hasMessage("Prometheus did not answer within 400 ms, asked for pfy_total_requests");
   }
@@ -294,7 +294,7 @@ class PrometheusMetricsSourceTest {
   @Test
   void aSlowBodyIsUnavailableInTime() {
     String body = FakePrometheus.matrix(at(60, "\"5\""));
-    prometheus.everything(okJson(body).withChunkedDribbleDelay(40, 20_000));
+    prometheus.everything(okJson(body).withChunkedDribbleDelay(40, 60_000));
     assertThat(failure(impatient()))
         .hasMessageStartingWith("Prometheus did not answer within 400 ms");
   }
@@ -406,7 +406,7 @@ class PrometheusMetricsSourceTest {
   @Test
   void anOffsetReadsAnEarlierWindow() {
     PrometheusSettings plain = settings(prometheus.url(), Access.open(), SeriesSettings.defaults());
-    ReadLimits late = new ReadLimits(20_000, 30, 10);
+    ReadLimits late = new ReadLimits(60_000, 30, 10);
     assertThat(
             read(source(
                     new PrometheusSettings(plain.endpoint(), plain.window(), plain.series(), late)))

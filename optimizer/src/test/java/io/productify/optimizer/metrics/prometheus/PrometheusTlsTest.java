@@ -78,7 +78,7 @@ class PrometheusTlsTest {
 
   private boolean answers(Optional<Path> caFile) {
     Endpoint endpoint =
-        new Endpoint("https://127.0.0.1:" + server.httpsPort(), 20_000, caFile, Access.open());
+        new Endpoint("https://127.0.0.1:" + server.httpsPort(), 60_000, caFile, Access.open());
     PrometheusSettings settings =
         new PrometheusSettings(endpoint, WindowSettings.defaults(), SeriesSettings.defaults());
     try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {

@@ -106,7 +106,7 @@ class RealPrometheusTest {
 
   private static PrometheusMetricsSource source(
       RealPrometheus asked, SeriesSettings series, int fullRefreshSeconds) {
-    Endpoint endpoint = new Endpoint(asked.url(), 20_000, Optional.empty(), Access.open());
+    Endpoint endpoint = new Endpoint(asked.url(), 60_000, Optional.empty(), Access.open());
     WindowSettings window = new WindowSettings(1, 1, fullRefreshSeconds);
     return new PrometheusMetricsSource(
         vertx, new PrometheusSettings(endpoint, window, series), () -> {});
