@@ -113,7 +113,13 @@ public final class OptimizerOptions {
           "the token is sent unencrypted to another machine: use https, or set --optimizer-allow-insecure");
     }
     Executor threads = Executors.newCachedThreadPool(OptimizerOptions::daemon);
-    RenewedHttpClient http = new RenewedHttpClient(tls, threads, words -> log.warn("TLS", words));
+    // A connection that cannot be opened leaves time for the retry.
+    RenewedHttpClient http =
+        new RenewedHttpClient(
+            tls,
+            timeouts().call().multipliedBy(2).dividedBy(5),
+            threads,
+            words -> log.warn("TLS", words));
     return OptimizerClient.at(address, token, new OptimizerConnection(http, timeouts()), threads);
   }
 

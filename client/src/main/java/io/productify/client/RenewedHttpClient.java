@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RenewedHttpClient implements Supplier<HttpClient> {
 
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-
   private final Tls tls;
+  private final Duration connectLimit;
   private final Executor executor;
   private final Consumer<String> warn;
   private final ReentrantLock looking = new ReentrantLock();
@@ -37,10 +36,13 @@ public final class RenewedHttpClient implements Supplier<HttpClient> {
    * Reads the files for the first time, and fails with {@link TlsFiles.InvalidException}.
    *
    * @param tls the files
+   * @param connectLimit the time to open a connection, with its handshake
    * @param executor threads that handle answers
    * @param warn receives one warning if changed files are invalid
    */
-  public RenewedHttpClient(Tls tls, Executor executor, Consumer<String> warn) {
+  public RenewedHttpClient(
+      Tls tls, Duration connectLimit, Executor executor, Consumer<String> warn) {
+    this.connectLimit = connectLimit;
     this.tls = tls;
     this.executor = executor;
     this.warn = warn;
@@ -105,7 +107,7 @@ public final class RenewedHttpClient implements Supplier<HttpClient> {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(CONNECT_TIMEOUT)
+            .connectTimeout(connectLimit)
             .executor(executor);
     context.ifPresent(builder::sslContext);
     return builder.build();

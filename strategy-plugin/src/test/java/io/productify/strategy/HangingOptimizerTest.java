@@ -63,7 +63,8 @@ class HangingOptimizerTest {
               () -> Meter.NONE));
 
   private Settings settings() {
-    RenewedHttpClient http = new RenewedHttpClient(Tls.DEFAULT, httpThreads, warning -> {});
+    RenewedHttpClient http =
+        new RenewedHttpClient(Tls.DEFAULT, Await.LIMIT, httpThreads, warning -> {});
     return new Settings(
         AgentConfig.NONE,
         new HttpOptimizer(
@@ -121,6 +122,7 @@ class HangingOptimizerTest {
 
       for (int attempt = 0; attempt < 2; attempt++) {
         server.accepted().acquire();
+        server.dripping().acquire(manner == Manner.DRIPPING ? 1 : 0);
         List.copyOf(limits).forEach(limit -> limit.complete(TIMEOUTS.attempt()));
         server.ended().acquire();
       }

@@ -79,7 +79,8 @@ class ServicesTest {
             swarm,
             swarm.optimizer(settings),
             Map.of("default", heat.entry(1)),
-            "--docker %s --traefik http://%s/metrics".formatted(socket.host(), traefik));
+            "--docker %s --docker-timeout 5 --traefik http://%s/metrics"
+                .formatted(socket.host(), traefik));
   }
 
   @AfterAll

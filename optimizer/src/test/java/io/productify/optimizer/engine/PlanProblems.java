@@ -7,7 +7,6 @@ import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.policy.Limits;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -70,7 +69,7 @@ public final class PlanProblems {
             prices,
             in.get("startup_delay_steps").asInt(),
             budget.isMissingNode() ? OptionalLong.empty() : OptionalLong.of(budget.asLong()),
-            Duration.ofSeconds(60)));
+            Await.LIMIT));
   }
 
   private static Workload workload(JsonNode in, JsonNode twoStream) {
@@ -126,7 +125,7 @@ public final class PlanProblems {
         fleet,
         new Workload(demand, coverage, Optional.empty()),
         new ReplicaProfile(50 + random.nextInt(100), random.nextInt(8) == 0 ? 0 : 1),
-        new PlanTerms(prices, random.nextInt(4), budget, Duration.ofSeconds(60)));
+        new PlanTerms(prices, random.nextInt(4), budget, Await.LIMIT));
   }
 
   /** {@link #random} with a separate queue and a price for waiting work. */
@@ -177,7 +176,7 @@ public final class PlanProblems {
                 random.nextBoolean() ? 1 : 0.95),
             random.nextInt(5),
             OptionalLong.empty(),
-            Duration.ofSeconds(60));
+            Await.LIMIT);
     Workload one = wave(random, steps);
     Workload work =
         random.nextBoolean()
@@ -238,7 +237,7 @@ public final class PlanProblems {
                 random.nextBoolean() ? 1 : 0.95),
             random.nextInt(6),
             OptionalLong.empty(),
-            Duration.ofSeconds(60)));
+            Await.LIMIT));
   }
 
   private static Workload wave(Random random, int steps) {

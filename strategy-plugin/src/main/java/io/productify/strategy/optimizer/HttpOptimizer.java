@@ -27,6 +27,9 @@ public record HttpOptimizer(
     Consumer<String> warn)
     implements Optimizer {
 
+  /** That of the longest run_deadline. A shorter attempt closes its connection itself. */
+  public static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(30);
+
   /**
    * Returns limits in which two attempts fit into a run_deadline. One below the default shortens
    * none, because a late plan is kept for the next evaluation.

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,8 @@ import javax.net.ssl.SSLException;
  * @param http the client, with the configured certificates
  */
 record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
+
+  static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
 
   private static final int TIMEOUT_SECONDS = 10;
   private static final Pattern CONSTANT = Pattern.compile("vector\\((\\d{1,9}(?:\\.\\d+)?)\\)");

@@ -72,7 +72,10 @@ public final class SourceServices {
             log.log(Level.WARN, "the previous certificates stay in use: " + CERTIFICATES, Map.of());
     try {
       prometheus =
-          new PrometheusClient(config, new RenewedHttpClient(config.tls(), httpThreads, warn));
+          new PrometheusClient(
+              config,
+              new RenewedHttpClient(
+                  config.tls(), PrometheusClient.CONNECT_LIMIT, httpThreads, warn));
     } catch (TlsFiles.InvalidException e) {
       throw new InvalidConfigException(SourceConfig.WHERE, List.of(CERTIFICATES));
     }

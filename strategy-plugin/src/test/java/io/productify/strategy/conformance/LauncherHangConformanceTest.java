@@ -10,10 +10,8 @@ import io.productify.strategy.wire.StrategyPluginServiceGrpc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,11 +25,32 @@ class LauncherHangConformanceTest {
 
   private static final String PLAN = "{\"desired\":[5],\"step_seconds\":3600}";
 
-  /** A copy of the plugin with other limits. */
-  private static Path withLimits(Path directory, Map<String, Integer> limits) throws Exception {
-    Map<String, String> changes = new HashMap<>();
-    limits.forEach((key, limit) -> changes.put("^" + key + "=\\d+", key + "=" + limit));
-    return Launched.changedCopy(directory, changes);
+  /**
+   * A copy of the plugin whose guard makes a round only when the test asks, and takes a stopped JVM
+   * for one that hangs.
+   */
+  private static Path withPlayedRounds(Path directory) throws Exception {
+    Path round = directory.resolve("round");
+    return Launched.changedCopy(
+        directory,
+        Map.of(
+            "^stopped_rounds=\\d+",
+            "stopped_rounds=99",
+            "nap_for \"\\$round_seconds\"",
+            "nap_for 0.02",
+            "^ +watch_pulse$",
+            "if [ -e '%1$s' ]; then watch_pulse; rm '%1$s'; fi".formatted(round)));
+  }
+
+  private static void playRound(Path directory) throws Exception {
+    Path round = Files.createFile(directory.resolve("round"));
+    Await.until("the round", () -> !Files.exists(round));
+  }
+
+  private static void playRoundsUntilTheEndOf(ProcessHandle jvm, Path directory) throws Exception {
+    while (jvm.isAlive()) {
+      playRound(directory);
+    }
   }
 
   private static String lastDeath(AgentStandIn agent, String containing) throws Exception {
@@ -64,38 +83,46 @@ class LauncherHangConformanceTest {
     }
   }
 
+  /**
+   * It counts rounds of two seconds and reads no clock, so the time of a suspended machine does not
+   * count.
+   */
   @Test
   void givesAJvmThatHangsByItselfMoreRoundsEachTime(@TempDir Path directory) throws Exception {
-    // The first JVM may be silent for 5 s, the second for 9 s.
-    Path launcher =
-        withLimits(directory, Map.of("round_seconds", 1, "silent_rounds", 4, "stopped_rounds", 99));
+    Path launcher = withPlayedRounds(directory);
     try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of())) {
       ProcessHandle first = Launched.jvm(agent);
       Launched.awaitPulse(agent);
       Launched.signal(first, "STOP");
-      assertThat(lastDeath(agent, "no sign of life")).contains("for 5 s");
+      playRoundsUntilTheEndOf(first, directory);
+      assertThat(lastDeath(agent, "no sign of life")).contains("for 12 s");
 
       ProcessHandle second = Launched.nextJvm(Launched.launcher(agent), first);
       Launched.awaitPulse(agent);
       Launched.signal(second, "STOP");
-      assertThat(lastDeath(agent, "no sign of life for 9 s")).contains("the next starts in 1 s");
+      playRoundsUntilTheEndOf(second, directory);
+      assertThat(lastDeath(agent, "no sign of life for 22 s")).contains("the next starts in 1 s");
     }
   }
 
   @Test
   void asksAJvmThatHangsForItsThreadsAndLetsItLiveIfThatWakesIt(@TempDir Path directory)
       throws Exception {
-    Path launcher = withLimits(directory, Map.of("silent_rounds", 1, "stopped_rounds", 99));
+    Path launcher = withPlayedRounds(directory);
     try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of())) {
       ProcessHandle jvm = Launched.jvm(agent);
       Launched.awaitPulse(agent);
       Launched.signal(jvm, "STOP");
-      Await.until("the question", () -> isAskedForItsThreads(jvm));
+      while (!isAskedForItsThreads(jvm)) {
+        playRound(directory);
+      }
       Launched.signal(jvm, "CONT");
 
       Await.until(
           "the threads",
           () -> agent.stderrSoFar().stream().anyMatch(line -> line.contains("Full thread dump")));
+      Launched.awaitPulse(agent);
+      playRound(directory);
       Launched.awaitPulse(agent);
       assertThat(jvm.isAlive()).isTrue();
       assertThat(agent.stderrSoFar()).noneMatch(line -> line.contains("no sign of life"));
@@ -111,51 +138,28 @@ class LauncherHangConformanceTest {
     }
   }
 
-  /** Stops all processes, as a suspended machine does. */
-  @Test
-  void countsNoRoundsWhileAllOfItIsStopped(@TempDir Path directory) throws Exception {
-    // A JVM may be silent for 5 s.
-    Path launcher = withLimits(directory, Map.of("round_seconds", 1, "silent_rounds", 4));
-    try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of())) {
-      ProcessHandle jvm = Launched.jvm(agent);
-      Launched.awaitPulse(agent);
-      List<ProcessHandle> all =
-          Stream.concat(Stream.of(Launched.launcher(agent)), Launched.launcher(agent).children())
-              .toList();
-      assertThat(all).hasSize(3).contains(jvm);
-      for (ProcessHandle process : all) {
-        Launched.signal(process, "STOP");
-      }
-      TimeUnit.SECONDS.sleep(7);
-      for (ProcessHandle process : all) {
-        Launched.signal(process, "CONT");
-      }
-
-      for (int beat = 0; beat < 2; beat++) {
-        Launched.awaitPulse(agent);
-      }
-      assertThat(Launched.jvm(agent).pid()).isEqualTo(jvm.pid());
-      assertThat(agent.stderrSoFar()).noneMatch(line -> line.contains("no sign of life"));
-    }
-  }
-
   @Test
   void givesUpAJvmThatDoesNotComeToServe(@TempDir Path directory) throws Exception {
     Path java = directory.resolve("java");
     Files.createSymbolicLink(java, Path.of(System.getProperty("java.home")));
-    Path launcher = withLimits(directory, Map.of("round_seconds", 1, "start_rounds", 3));
+    Path launcher = withPlayedRounds(directory);
     try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of("JAVA_HOME", java.toString()))) {
       Path away = Files.move(java, directory.resolve("away"));
       Path program = Files.createDirectories(java.resolve("bin")).resolve("java");
-      Files.writeString(program, "#!/bin/sh\nexec sleep 60\n");
+      Path pid = directory.resolve("pid");
+      Files.writeString(program, "#!/bin/sh\necho $$ >'" + pid + "'\nexec sleep 600\n");
       Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
       Launched.jvm(agent).destroyForcibly();
 
-      assertThat(lastDeath(agent, "no sign of life")).contains("for 4 s", "starts in 1 s");
+      Await.until("its successor", () -> Files.exists(pid) && Files.size(pid) > 0);
       Files.delete(program);
       Files.delete(program.getParent());
       Files.delete(java);
       Files.move(away, java);
+      playRoundsUntilTheEndOf(
+          ProcessHandle.of(Long.parseLong(Files.readString(pid).strip())).orElseThrow(), directory);
+
+      assertThat(lastDeath(agent, "no sign of life")).contains("for 62 s", "starts in 1 s");
       Launched.awaitServing(agent);
     }
     Files.delete(java);

@@ -17,6 +17,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -79,7 +80,7 @@ class RenewedHttpClientTest {
     renew(cert, before.certFile());
     renew(key, before.keyFile());
     Tls tls = new Tls(Optional.of(ca), Optional.of(new Tls.Client(cert, key)));
-    return new RenewedHttpClient(tls, THREADS, warnings::add);
+    return new RenewedHttpClient(tls, Duration.ofMinutes(5), THREADS, warnings::add);
   }
 
   private static PlanReply ask(StubOptimizer optimizer, RenewedHttpClient http) throws Exception {
@@ -153,7 +154,7 @@ class RenewedHttpClientTest {
     RenewedHttpClient http = client();
 
     assertThat(http.get()).isSameAs(http.get());
-    assertThat(new RenewedHttpClient(Tls.DEFAULT, THREADS, warnings::add))
+    assertThat(new RenewedHttpClient(Tls.DEFAULT, Duration.ofMinutes(5), THREADS, warnings::add))
         .satisfies(plain -> assertThat(plain.get()).isSameAs(plain.get()));
   }
 }

@@ -17,6 +17,7 @@ import io.productify.strategy.testing.Checks;
 import io.productify.strategy.testing.StubOptimizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -64,7 +65,7 @@ class TlsFilesTest {
   }
 
   private static PlanReply ask(StubOptimizer optimizer, Tls tls) throws Exception {
-    var http = new RenewedHttpClient(tls, THREADS, warning -> {});
+    var http = new RenewedHttpClient(tls, Duration.ofMinutes(5), THREADS, warning -> {});
     return Checks.patient(http)
         .request(request("load", block(optimizer.url())))
         .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);

@@ -34,6 +34,7 @@ public final class RawServer implements AutoCloseable {
   private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
   private final Semaphore accepted = new Semaphore(0);
   private final Semaphore ended = new Semaphore(0);
+  private final Semaphore dripping = new Semaphore(0);
   private final CountDownLatch closed = new CountDownLatch(1);
 
   public RawServer(Manner manner) throws IOException {
@@ -49,6 +50,11 @@ public final class RawServer implements AutoCloseable {
   /** Counts accepted connections. */
   public Semaphore accepted() {
     return accepted;
+  }
+
+  /** Counts connections that have got some bytes of their body. */
+  public Semaphore dripping() {
+    return dripping;
   }
 
   /** Counts closed connections. */
@@ -84,8 +90,9 @@ public final class RawServer implements AutoCloseable {
         out.write(
             "HTTP/1.1 200 OK\r\nContent-Length: 1000000\r\n\r\n"
                 .getBytes(StandardCharsets.US_ASCII));
-        while (!closed.await(10, java.util.concurrent.TimeUnit.MILLISECONDS)) {
+        for (int sent = 1; !closed.await(10, java.util.concurrent.TimeUnit.MILLISECONDS); sent++) {
           out.write(' ');
+          dripping.release(sent == 5 ? 1 : 0);
         }
       }
       if (manner == Manner.ALERTING) {

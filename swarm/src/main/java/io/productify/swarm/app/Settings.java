@@ -26,8 +26,6 @@ import picocli.CommandLine.Option;
  */
 final class Settings {
 
-  private static final Duration DOCKER_LIMIT = Duration.ofSeconds(5);
-
   @Option(
       names = "--docker",
       paramLabel = "HOST",
@@ -48,6 +46,14 @@ final class Settings {
       paramLabel = "URLS",
       description = "Metrics of Traefik, in the same form (SWARMCTL_TRAEFIK).")
   String traefik = OptimizerOptions.env("SWARMCTL_TRAEFIK", "");
+
+  @Option(
+      names = "--docker-timeout",
+      converter = Seconds.class,
+      paramLabel = "TIME",
+      defaultValue = "${env:SWARMCTL_DOCKER_TIMEOUT:-5s}",
+      description = "Time limit of a call to Docker (SWARMCTL_DOCKER_TIMEOUT, else 5s).")
+  int dockerSeconds = 5;
 
   @Option(
       names = "--move-timeout",
@@ -90,7 +96,7 @@ final class Settings {
     Scraper containers = new Scraper(urls("--cadvisor", cadvisor), log);
     Scraper proxies = new Scraper(urls("--traefik", traefik), log);
     return new WatchLoop.Setup(
-        new EngineApi(host, DOCKER_LIMIT),
+        new EngineApi(host, Duration.ofSeconds(within("--docker-timeout", dockerSeconds, 3600))),
         () -> Signals.read(containers, Instant.now().minus(interval.multipliedBy(2)), proxies),
         new Optimizer(optimizer.client(log), log),
         interval,

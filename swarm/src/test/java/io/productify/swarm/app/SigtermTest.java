@@ -74,6 +74,7 @@ class SigtermTest {
     command.environment().put("OPTIMIZER_URL", optimizer.url("").toString());
     command.environment().put("OPTIMIZER_TOKEN", "token");
     command.environment().put("OPTIMIZER_TIMEOUT", "5m");
+    command.environment().put("SWARMCTL_DOCKER_TIMEOUT", "5m");
     return command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
   }
 
