@@ -72,7 +72,7 @@ final class ConventionFinder {
   }
 
   /** Returns them without a query; empty if a search is due. */
-  private Optional<SeriesSettings> fresh(String app, Instant now) {
+  Optional<SeriesSettings> fresh(String app, Instant now) {
     return Optional.ofNullable(found.get(app))
         .filter(
             last ->

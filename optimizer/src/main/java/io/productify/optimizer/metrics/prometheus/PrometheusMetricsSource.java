@@ -140,8 +140,8 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   /**
-   * A reading that its batch serves does not wait in the queue, so those that ask alone cannot hold
-   * it up. One that waits there still takes a late batch.
+   * A reading that its batch serves, and that has no search due, does not wait in the queue, so
+   * those that ask alone cannot hold it up. One that waits there still takes a late batch.
    */
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
@@ -167,6 +167,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .flatMap(
             batched ->
                 batched.filter(result -> result.serves(query)).isPresent()
+                        && conventions.fresh(target.app(), query.now()).isPresent()
                     ? rest.get()
                     : queue.run(rest));
   }

@@ -47,22 +47,13 @@ class RealFleetLoadTest {
 
   private final VirtualScheduler time = new VirtualScheduler(NOW);
   private final List<String> queries = new ArrayList<>();
-  private final PrometheusMetricsSource source =
-      new PrometheusMetricsSource(
-          new QueryApi.Connector(
-              endpoint -> new Delayed(QueryApi.Connector.http(vertx, () -> {}).open(endpoint)),
-              time),
-          new PrometheusSettings(
-              new Endpoint(prometheus.url(), TIMEOUT_MS, Optional.empty(), Access.open()),
-              new WindowSettings(15, 4, 3600),
-              SeriesSettings.defaults()),
-          SignalSettings.defaults());
+  private PrometheusMetricsSource source;
   private int batchMillis;
   private int second = -630;
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    prometheus = RealPrometheus.receiving(Store.values()[0], directory);
+    prometheus = RealPrometheus.receiving(Store.PROMETHEUS_2, directory);
     RemoteWrite series = new RemoteWrite(NOW);
     for (int app = 0; app < APPLICATIONS; app++) {
       for (int at = -1500; at <= 0; at += 15) {
@@ -82,6 +73,16 @@ class RealFleetLoadTest {
 
   @BeforeEach
   void settle() {
+    source =
+        new PrometheusMetricsSource(
+            new QueryApi.Connector(
+                endpoint -> new Delayed(QueryApi.Connector.http(vertx, () -> {}).open(endpoint)),
+                time),
+            new PrometheusSettings(
+                new Endpoint(prometheus.url(), TIMEOUT_MS, Optional.empty(), Access.open()),
+                new WindowSettings(15, 4, 3600),
+                SeriesSettings.defaults()),
+            SignalSettings.defaults());
     step(app -> 15);
     step(app -> 15);
   }
