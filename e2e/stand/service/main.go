@@ -10,7 +10,6 @@ import (
 	"math"
 	"math/rand"
 	"net/http"
-	"os"
 	"sync"
 	"syscall"
 	"time"
@@ -19,12 +18,13 @@ import (
 // The standard deviation of the logarithm of a request's work.
 const spread = 0.4
 
+// The mean time of a request.
+const work = 200 * time.Millisecond
+
 // A pool has workers, and a bounded queue before them.
 type pool struct {
 	places  chan struct{}
 	workers chan struct{}
-	work    time.Duration
-	outage  string
 }
 
 func (p pool) serve(http.ResponseWriter) int {
@@ -36,10 +36,7 @@ func (p pool) serve(http.ResponseWriter) int {
 	}
 	p.workers <- struct{}{}
 	defer func() { <-p.workers }()
-	time.Sleep(time.Duration(float64(p.work) * math.Exp(spread*(rand.NormFloat64()-spread/2))))
-	if _, err := os.Stat(p.outage); err == nil && rand.Intn(2) == 0 {
-		return http.StatusInternalServerError
-	}
+	time.Sleep(time.Duration(float64(work) * math.Exp(spread*(rand.NormFloat64()-spread/2))))
 	return http.StatusOK
 }
 
@@ -117,8 +114,6 @@ func main() {
 	workers := flag.Int("workers", 2, "requests that are served at the same time")
 	queue := flag.Int("queue", 6, "requests that may wait for a worker")
 	warmUp := flag.Duration("warm-up", 0, "time from the start until it listens")
-	work := flag.Duration("work", 200*time.Millisecond, "mean time of a request")
-	outage := flag.String("outage", "", "while this file exists, a dependency fails half of the requests")
 	busy := flag.Duration("busy", 0, "time after the start in which it uses the processor, as a JVM does")
 	flag.Parse()
 	if *workers < 1 || *queue < 0 {
@@ -126,7 +121,7 @@ func main() {
 	}
 
 	requests := timer{application: *application, totals: map[series]total{}}
-	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers), *work, *outage}.serve)
+	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers)}.serve)
 	requests.handle("/actuator/health", func(http.ResponseWriter) int { return http.StatusOK })
 	requests.handle("/actuator/prometheus", requests.export)
 	go burn(*busy)

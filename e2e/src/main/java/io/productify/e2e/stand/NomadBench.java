@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * {@code make bench-nomad}: plays a {@link Morning} to jobs on a real Nomad, all at the same time,
- * and then to their scenarios in the simulation.
+ * {@code make bench-nomad}: plays a {@link Morning} in the simulation, and then to jobs on a real
+ * Nomad, all at the same time.
  */
 public final class NomadBench {
   private static final Duration SCRAPE = Duration.ofSeconds(15);
@@ -30,8 +30,11 @@ public final class NomadBench {
   private static final int FIRST_COUNT = 3;
   private static final double TARGET = 0.7;
 
+  /** The morning begins on a step of the history, as it does in the simulation. */
+  private static final int HISTORY_STEP_SECONDS = 300;
+
   /** Real requests follow the written ones for so long before the policies begin. */
-  private static final Duration LEAD = Duration.ofMinutes(1);
+  private static final Duration LEAD = Duration.ofMinutes(3);
 
   /** Pace and cooldown are the defaults of the shipped agent. */
   private static final Policies POLICIES =
@@ -89,23 +92,29 @@ public final class NomadBench {
             .withoutOptimizer()
             .takeWhile(step -> step.epochSecond() < Scenario.ORIGIN - LEAD.toSeconds())
             .toList();
-    List<Played> played;
+    Map<Arm, List<Timeline>> simulated =
+        ARMS.stream()
+            .collect(
+                Collectors.toMap(
+                    arm -> arm,
+                    arm -> IntStream.rangeClosed(1, SEEDS).mapToObj(arm::simulated).toList()));
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "bench-nomad")) {
       // The empty value gives the key its default again.
-      played =
-          play(
+      play(
               new NomadStand(scene, SCRAPE, Map.of("OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "")),
-              history);
+              history)
+          .forEach(real -> compare(real, simulated.getOrDefault(real.arm(), List.of())));
     }
-    played.forEach(NomadBench::compare);
   }
 
   private static List<Played> play(NomadStand stand, List<Step> history)
       throws IOException, InterruptedException {
     List<Job> jobs = ARMS.stream().map(arm -> stand.run(arm.job(""))).toList();
     Await.until("the first deployments", () -> jobs.stream().noneMatch(Job::isDeploying));
-    Instant first = Instant.now().plus(SCRAPE);
-    Instant begin = first.plus(LEAD);
+    long earliest = Instant.now().plus(SCRAPE).plus(LEAD).getEpochSecond();
+    Instant begin =
+        Instant.ofEpochSecond(earliest + Math.floorMod(-earliest, HISTORY_STEP_SECONDS));
+    Instant first = begin.minus(LEAD);
     for (Arm arm : ARMS) {
       if (arm.planned()) {
         new WrittenHistory(stand, arm.name()).write(history, first);
@@ -120,7 +129,7 @@ public final class NomadBench {
             .toList();
     System.out.printf(
         "%s%nfrom %s until %s%n", RealParts.line(), begin, begin.plus(Morning.LENGTH));
-    Await.until("the morning", () -> Instant.now().isAfter(begin));
+    Await.until("the morning", Morning.LENGTH, () -> Instant.now().isAfter(begin));
     ARMS.forEach(arm -> stand.run(arm.job(arm.scaling())));
     return IntStream.range(0, ARMS.size())
         .mapToObj(
@@ -128,7 +137,7 @@ public final class NomadBench {
         .toList();
   }
 
-  private static void compare(Played real) {
+  private static void compare(Played real, List<Timeline> seeds) {
     int minutes = (int) Morning.LENGTH.toMinutes();
     Score whole = real.minutes(0, minutes);
     System.out.printf(
@@ -141,7 +150,7 @@ public final class NomadBench {
             .mapToDouble(minute -> real.minutes(minute, minute + 1).replicaSeconds() / 60)
             .toArray());
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Timeline simulated = real.arm().simulated(seed);
+      Timeline simulated = seeds.get(seed - 1);
       List<Integer> counts = simulated.counts();
       double[] replicas = new double[minutes];
       for (int step = 0; step < counts.size(); step++) {
