@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.productify</groupId>
     <artifactId>productify-autoscaler</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>e2e</artifactId>
   <name>Productify end-to-end</name>
@@ -177,6 +177,7 @@
             <OPTIMIZER_JAVA_OPTS>-Xms128m ${test.jvm}</OPTIMIZER_JAVA_OPTS>
             <!-- A missed deadline changes the answer, so none is in reach here. They are tested in virtual time. -->
             <OPTIMIZER_TIMEOUT>5m</OPTIMIZER_TIMEOUT>
+            <SWARMCTL_DOCKER_TIMEOUT>5m</SWARMCTL_DOCKER_TIMEOUT>
             <OPTIMIZER_BACKGROUND_FITS>false</OPTIMIZER_BACKGROUND_FITS>
             <OPTIMIZER_REQUEST_TIMEOUT_MS>60000</OPTIMIZER_REQUEST_TIMEOUT_MS>
             <OPTIMIZER_PROMETHEUS_TIMEOUT_MS>30000</OPTIMIZER_PROMETHEUS_TIMEOUT_MS>

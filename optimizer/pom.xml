@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.productify</groupId>
     <artifactId>productify-autoscaler</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>optimizer</artifactId>
   <name>Productify Optimizer</name>
@@ -178,22 +178,7 @@
         <version>${antrun.version}</version>
         <executions>
           <execution>
-            <id>launcher</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <copy todir="${project.build.directory}/quarkus-app" overwrite="true">
-                  <fileset dir="${project.basedir}/src/main/launcher"/>
-                </copy>
-                <chmod dir="${project.build.directory}/quarkus-app" includes="optimizer,make-archive" perm="755"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The jars of SQLite and JNA have libraries for twenty platforms. Only that of the solver's stays. -->
+            <!-- The jars of SQLite and JNA have libraries for twenty platforms. Only the build's own stays. -->
             <id>native-libraries</id>
             <phase>package</phase>
             <goals>
@@ -227,6 +212,22 @@
                 </loadresource>
                 <keep-library jar="*.sqlite-jdbc-*.jar" folder="org/sqlite/native/${sqlite.platform}"/>
                 <keep-library jar="*.jna-?.*.jar" folder="com/sun/jna/${solver.platform}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- It comes last: make test takes the launcher for the sign that the build is complete. -->
+            <id>launcher</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${project.build.directory}/quarkus-app" overwrite="true">
+                  <fileset dir="${project.basedir}/src/main/launcher"/>
+                </copy>
+                <chmod dir="${project.build.directory}/quarkus-app" includes="optimizer,make-archive" perm="755"/>
               </target>
             </configuration>
           </execution>

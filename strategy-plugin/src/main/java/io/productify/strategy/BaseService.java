@@ -144,7 +144,8 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
   private Settings settingsFor(AgentConfig config) throws InvalidConfigException {
     Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
     try {
-      RenewedHttpClient http = new RenewedHttpClient(config.tls(), httpThreads, warn);
+      RenewedHttpClient http =
+          new RenewedHttpClient(config.tls(), HttpOptimizer.LONGEST_ATTEMPT, httpThreads, warn);
       Optimizer optimizer =
           new HttpOptimizer(
               lanes,
