@@ -13,6 +13,7 @@ final class Variables {
   static final List<String> KNOWN =
       List.of(
           "SWARMCTL_CADVISOR",
+          "SWARMCTL_DOCKER_TIMEOUT",
           "SWARMCTL_HOOK_SECRET_FILE",
           "SWARMCTL_JAVA_OPTS",
           "SWARMCTL_POOLS_FILE",
