@@ -24,7 +24,7 @@ class LateAnswerTest {
     public Map<String, String> getConfigOverrides() {
       return Map.of(
           "optimizer.request-timeout-ms", "100",
-          "optimizer.prometheus-timeout-ms", "600000");
+          "optimizer.prometheus-timeout-ms", "60000");
     }
   }
 
