@@ -88,6 +88,8 @@ final class PrometheusClient implements QueryApi {
             .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
             .setIdleTimeout(1 + endpoint.timeoutMs() / 1000)
             .setMaxPoolSize(CONNECTIONS);
+    options.setSslHandshakeTimeout(
+        Math.max(options.getSslHandshakeTimeout(), options.getIdleTimeout()));
     endpoint.connection().configure(options);
     this.web = WebClient.create(vertx.getDelegate(), options);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.app.tls.OwnCertificate;
 import io.productify.optimizer.metrics.http.Connection;
 import io.vertx.core.http.ClientAuth;
@@ -149,6 +150,7 @@ class StoreConnectionTest {
     HttpServerOptions options =
         new HttpServerOptions()
             .setSsl(true)
+            .setSslHandshakeTimeout(Await.LIMIT_SECONDS)
             .setClientAuth(ClientAuth.REQUIRED)
             .setTrustOptions(new PemTrustOptions().addCertPath(ours.cert().toString()))
             .setKeyCertOptions(
