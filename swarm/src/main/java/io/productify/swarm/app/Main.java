@@ -87,7 +87,7 @@ public final class Main {
   void services(
       @Mixin Settings settings,
       @Option(names = "--json", description = "Print JSON.") boolean json) {
-    List<Row> rows = measured(settings, row -> true).rows();
+    List<Row> rows = measured(settings, any -> true).rows();
     System.out.println(json ? Row.json(rows) : Table.of(rows));
   }
 
@@ -99,10 +99,8 @@ public final class Main {
       @Parameters(paramLabel = "SERVICE", description = "Its name or id.") String name,
       @Option(names = "--json", description = "Print JSON.") boolean json) {
     Service service = settings.setup(INTERVAL, log).docker().cluster().requireService(name);
-    Predicate<Row> own = row -> row.service().equals(service.name());
-    WatchLoop loop = measured(settings, own);
-    List<Finding> findings =
-        new ArrayList<>(Finding.of(service, loop.rows().stream().filter(own).findAny()));
+    WatchLoop loop = measured(settings, each -> each.id().equals(service.id()));
+    List<Finding> findings = new ArrayList<>(Finding.of(service, loop.rows().stream().findAny()));
     loop.ignoredLabels(service)
         .forEach((label, cause) -> findings.add(Finding.ofIgnored(label, cause)));
     System.out.println(
@@ -112,12 +110,12 @@ public final class Main {
     return findings.stream().anyMatch(Finding::prevents) ? 1 : 0;
   }
 
-  private WatchLoop measured(Settings settings, Predicate<Row> shown) {
+  private WatchLoop measured(Settings settings, Predicate<Service> shown) {
     settings.dryRun = true;
     WatchLoop loop = new WatchLoop(settings.setup(INTERVAL, log), log);
     for (int reading = 1; ; reading++) {
-      loop.cycle();
-      List<Row> rows = loop.rows().stream().filter(shown).toList();
+      loop.examine(shown);
+      List<Row> rows = loop.rows();
       if (reading == MOST_READINGS
           || settings.cadvisor.isEmpty()
           || rows.stream().allMatch(row -> row.measured() >= row.running())) {

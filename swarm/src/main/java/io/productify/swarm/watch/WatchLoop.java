@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -91,6 +92,18 @@ public final class WatchLoop {
    * Runs a cycle, and returns the swarm as it was at its beginning. Fails if Docker cannot be read.
    */
   public Cluster cycle() {
+    return run(any -> true);
+  }
+
+  /**
+   * Runs a cycle for some services, and waits until each has its row, however long the cycle is.
+   */
+  public void examine(Predicate<Service> wanted) {
+    run(wanted);
+    watched.values().forEach(one -> one.work.join());
+  }
+
+  private Cluster run(Predicate<Service> wanted) {
     CompletableFuture<Void> measuring =
         CompletableFuture.runAsync(() -> measured = setup.metrics().get());
     // Noted before the swarm is read, so that no service is judged by a count from before its last
@@ -99,7 +112,8 @@ public final class WatchLoop {
     Cluster cluster = setup.docker().cluster();
     measuring.join();
     Instant now = setup.time().now();
-    List<Service> enabled = cluster.services().stream().filter(this::isEnabled).toList();
+    List<Service> enabled =
+        cluster.services().stream().filter(wanted).filter(this::isEnabled).toList();
     watched.keySet().retainAll(enabled.stream().map(Service::id).collect(Collectors.toSet()));
     List<CompletableFuture<Void>> begun = new ArrayList<>();
     for (Service service : enabled) {

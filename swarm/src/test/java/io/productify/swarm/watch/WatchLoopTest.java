@@ -73,6 +73,22 @@ class WatchLoopTest {
   }
 
   @Test
+  void anExaminationAsksOnlyForItsServicesAndWaitsForAnswersThatOutlastTheCycle() {
+    optimizer.statuses.put("/optimize", 500);
+    loop =
+        new WatchLoop(
+            new WatchLoop.Setup(
+                swarm, () -> Signals.NONE, optimizer.client(), Duration.ZERO, true, swarm),
+            optimizer.log);
+
+    loop.examine(any -> false);
+    assertThat(optimizer.sent("/optimize")).isEmpty();
+
+    loop.examine(any -> true);
+    assertThat(loop.rows()).extracting(Row::why).singleElement().asString().contains("500");
+  }
+
+  @Test
   void theCountStaysWhileTheOptimizerOrDockerFails() {
     assertThat(cycle("<html>")).isEqualTo(10);
     assertThat(cycle(0)).isEqualTo(10);
