@@ -80,6 +80,13 @@ final class PresentReader {
                     known.orElseGet(() -> sizesOf(query, own))));
   }
 
+  /** Returns what is known without a query. */
+  Present ofBatch(MetricsQuery query, FleetReader.Result batched) {
+    return new Present(
+        batched.outcomesOf(query).orElse(PrometheusAnswer.NONE),
+        pricedSizes(query).orElseGet(() -> sizesOf(query, PrometheusAnswer.NONE)));
+  }
+
   private Optional<ReplicaSizes> pricedSizes(MetricsQuery query) {
     return Optional.ofNullable(sizes.get(query.target()))
         .filter(

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jboss.logging.Logger;
 
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
@@ -58,6 +59,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final HistoryReader histories;
   private final DoubleScrapes doubleScrapes;
   private final Map<ScalingTarget, Load> loads;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /** Applications whose errors the store cannot select, until their next history is read. */
   private final Map<String, Boolean> withoutErrors;
@@ -169,7 +171,39 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
                 batched.filter(result -> result.serves(query)).isPresent()
                         && conventions.fresh(target.app(), query.now()).isPresent()
                     ? rest.get()
-                    : queue.run(rest));
+                    : queue.run(rest))
+        .onFailure()
+        .recoverWithUni(
+            failure ->
+                batch
+                    .flatMap(result -> result.getNow(Optional.empty()))
+                    .flatMap(batched -> ofBatchAlone(query, known.orElseThrow(), batched))
+                    .map(reading -> reading.invoke(() -> warnOfOwnQueries(failure)))
+                    .orElseGet(() -> Uni.createFrom().failure(failure)));
+  }
+
+  /**
+   * Returns the reading of an application whose own queries have failed; empty if it needs them.
+   */
+  private Optional<Uni<MetricsReading>> ofBatchAlone(
+      MetricsQuery query, Load load, FleetReader.Result batched) {
+    TimeGrid grid = settings.windowAt(query.now());
+    if (query.size() == Size.REQUIRED
+        || windows.toRead(load, grid).length() > batched.tail().length()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        windows
+            .read(load, grid, Optional.of(batched))
+            .map(scraped -> reading(query, scraped, presents.ofBatch(query, batched), load)));
+  }
+
+  private void warnOfOwnQueries(Throwable failure) {
+    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
+    log.warn(
+        "own " + why,
+        "A query for one application failed, so its plan has only what was read for many at once: "
+            + why);
   }
 
   private Load load(ScalingTarget target, SeriesSettings series) {

@@ -4,8 +4,10 @@ import io.productify.optimizer.metrics.BoundedMap;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps the last window of each application, so that usually only its end is read again, from a few
@@ -30,6 +32,10 @@ final class WindowCache {
 
   private final int fullRefreshSeconds;
   private final Map<String, Remembered> windows;
+
+  /** The applications whose older parts are being read, or wait for that. */
+  private final Set<String> filling = new HashSet<>();
+
   private long newestEpochSecond = Long.MIN_VALUE;
 
   /**
@@ -90,7 +96,8 @@ final class WindowCache {
     TimeGrid grid = known.window().grid();
     return grid.stepSeconds() == whole.stepSeconds()
         && grid.endEpochSecond() <= whole.endEpochSecond()
-        && whole.endEpochSecond() - known.wholeReadEpochSecond() < refreshSeconds(app, known);
+        && (filling.contains(app)
+            || whole.endEpochSecond() - known.wholeReadEpochSecond() < refreshSeconds(app, known));
   }
 
   /** Returns the age at which a window is read whole again. */
@@ -114,6 +121,15 @@ final class WindowCache {
     ScrapedLoad joined = older.with(part, whole, part.window().quality());
     keep(app, joined);
     return joined;
+  }
+
+  /** Returns false if the window is being filled already. Until that ends, no refresh is due. */
+  synchronized boolean startsFilling(String app) {
+    return filling.add(app);
+  }
+
+  synchronized void endFilling(String app) {
+    filling.remove(app);
   }
 
   /** Adds an older part, unless the store has answered it only in part. */

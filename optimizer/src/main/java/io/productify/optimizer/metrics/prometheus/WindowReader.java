@@ -11,8 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import org.jboss.logging.Logger;
 
@@ -42,7 +40,7 @@ final class WindowReader {
   private final Map<List<Object>, String> written =
       Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(KEPT_QUERIES));
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
-  private final Set<String> filling = ConcurrentHashMap.newKeySet();
+
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   WindowReader(
@@ -121,10 +119,10 @@ final class WindowReader {
   }
 
   private void fill(Load load, TimeGrid older) {
-    if (filling.add(load.app())) {
+    if (windows.startsFilling(load.app())) {
       background
           .run((slow, dialect) -> parts(slow, load, older, dialect))
-          .eventually(() -> filling.remove(load.app()))
+          .eventually(() -> windows.endFilling(load.app()))
           .subscribe()
           .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
     }

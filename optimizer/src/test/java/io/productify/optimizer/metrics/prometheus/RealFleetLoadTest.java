@@ -7,6 +7,7 @@ import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
+import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.Outcomes;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.TimeGrid;
@@ -49,6 +50,7 @@ class RealFleetLoadTest {
   private final List<String> queries = new ArrayList<>();
   private PrometheusMetricsSource source;
   private int batchMillis;
+  private boolean onlyBatches;
   private int second = -630;
 
   @BeforeAll
@@ -104,6 +106,9 @@ class RealFleetLoadTest {
           .item(
               () -> {
                 queries.add(query);
+                if (onlyBatches && !query.contains("|app")) {
+                  throw new MetricsUnavailableException("too slow", List.of("all series"));
+                }
                 return answer.await().atMost(Await.LIMIT);
               })
           .emitOn(
@@ -169,6 +174,14 @@ class RealFleetLoadTest {
     assertThat(step(app -> app < 20 ? 30 : 15)).hasSize(3);
     assertThat(step(app -> 15)).hasSize(3);
     assertThat(step(app -> 15)).hasSize(2);
+  }
+
+  @Test
+  void aSearchThatFailsCostsNoReadingWhichItsBatchServes() {
+    onlyBatches = true;
+
+    assertThat(IntStream.range(0, 40).mapToObj(i -> step(app -> 15)).flatMap(List::stream))
+        .anyMatch(query -> query.contains("convention 0"));
   }
 
   @Test

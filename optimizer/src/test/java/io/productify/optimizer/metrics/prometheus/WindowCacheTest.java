@@ -60,6 +60,20 @@ class WindowCacheTest {
         .containsExactly(NONE, NONE, 3, 4, 5, 6);
   }
 
+  @Test
+  void noRefreshIsDueWhileAWindowWaitsForItsOlderParts() {
+    memory.begin(
+        "shop", scraped(window(new TimeGrid(990, 10, 2), 5, 6)), new TimeGrid(10, 10, 100));
+    TimeGrid later = new TimeGrid(610, 10, 100);
+
+    assertThat(memory.startsFilling("shop")).isTrue();
+    assertThat(memory.startsFilling("shop")).isFalse();
+    assertThat(toRead("shop", later).startEpochSecond()).isEqualTo(980);
+
+    memory.endFilling("shop");
+    assertThat(toRead("shop", later)).isEqualTo(later);
+  }
+
   private static MetricsWindow window(TimeGrid grid, double... rate) {
     return new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rate));
   }
