@@ -12,6 +12,7 @@ import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -35,7 +37,14 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   /** A longer part of a window would make the answer of a batch too large. */
   private static final int MAX_POINTS = 32;
 
+  /**
+   * A batch takes a place in the queue for so many members. Otherwise those that a slow batch
+   * leaves to ask alone would slow down the next batch, and so on.
+   */
+  private static final int MEMBERS_PER_PLACE = 16;
+
   private final QueryApi client;
+  private final ReadingQueue queue;
   private final WindowReader windows;
   private final Scheduler scheduler;
 
@@ -43,6 +52,9 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
    * To ask alone costs a slow store ten times as much, so it begins as late as the request allows.
    */
   private final Duration patience;
+
+  /** Without a bound, a slow store would get ever more and smaller batches, which all time out. */
+  private final Semaphore underWay = new Semaphore(PrometheusMetricsSource.READINGS_AT_ONCE);
 
   private final Batches<Question, Result> batches;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
@@ -86,10 +98,11 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
       Optional<OptionalDouble> latency) {}
 
   FleetReader(
-      QueryApi client, WindowReader windows, PrometheusSettings settings, Scheduler scheduler) {
+      QueryApi client, WindowReader windows, PrometheusSettings settings, ReadingQueue queue) {
+    this.queue = queue;
     this.client = client;
     this.windows = windows;
-    this.scheduler = scheduler;
+    this.scheduler = queue.scheduler();
     this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).multipliedBy(3).dividedBy(4);
     this.batches = new Batches<>(settings.limits().applications(), this);
   }
@@ -145,15 +158,23 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   /** A store that names a part of PromQL which it lacks has not refused the batch. */
   @Override
   public CompletionStage<List<Optional<Result>>> read(List<Question> batch) {
+    if (!underWay.tryAcquire()) {
+      return CompletableFuture.completedStage(Collections.nCopies(batch.size(), Optional.empty()));
+    }
     Dialect assumed = client.dialect();
-    return ask(batch)
-        .onFailure(any -> !client.dialect().equals(assumed))
-        .recoverWithUni(() -> ask(batch))
-        .onFailure()
-        .transform(PrometheusClient::joined)
-        .onFailure()
-        .invoke(this::warn)
-        .subscribeAsCompletionStage();
+    return queue.occupy(
+        1 + (batch.size() - 1) / MEMBERS_PER_PLACE,
+        Uni.createFrom()
+            .deferred(() -> ask(batch))
+            .onFailure(any -> !client.dialect().equals(assumed))
+            .recoverWithUni(() -> ask(batch))
+            .onFailure()
+            .transform(PrometheusClient::joined)
+            .onFailure()
+            .invoke(this::warn)
+            .onTermination()
+            .invoke(() -> underWay.release())
+            .subscribeAsCompletionStage());
   }
 
   private Uni<List<Optional<Result>>> ask(List<Question> batch) {

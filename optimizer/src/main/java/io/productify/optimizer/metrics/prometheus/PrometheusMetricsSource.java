@@ -41,7 +41,7 @@ import org.jboss.logging.Logger;
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
 
   /** With two queries each they use the 20 queries that Prometheus runs at once. */
-  private static final int READINGS_AT_ONCE = 10;
+  static final int READINGS_AT_ONCE = 10;
 
   private static final String JUMPING_REMEDY =
       "its counters keep going back, as if each scrape reached another worker: export their sum (in Python, with PROMETHEUS_MULTIPROC_DIR), or name the load of a proxy";
@@ -91,7 +91,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.conventions = new ConventionFinder(settings);
     this.windows = new WindowReader(client, background, settings, connector);
     this.signals = new SignalReader(settings, signalNames);
-    this.fleet = new FleetReader(client, windows, settings, connector.scheduler());
+    this.fleet = new FleetReader(client, windows, settings, queue);
     this.presents = new PresentReader(client, settings, signals, intervals);
     this.histories = new HistoryReader(background, settings.series());
     this.withoutErrors =

@@ -48,6 +48,10 @@ final class ReadingQueue {
     this.patienceMillis = patienceMillis;
   }
 
+  Scheduler scheduler() {
+    return scheduler;
+  }
+
   /** Starts the reading as soon as the limit allows, or fails if the wait is too long. */
   <T> Uni<T> run(Supplier<Uni<T>> reading) {
     return Uni.createFrom()
@@ -62,6 +66,30 @@ final class ReadingQueue {
                   .onTermination()
                   .invoke(() -> restAfter(start));
             });
+  }
+
+  /**
+   * Takes places for work that does not wait, even if none is free. They are given back after all
+   * that depends on the returned stage has run.
+   */
+  <T> CompletionStage<T> occupy(int places, CompletionStage<T> work) {
+    synchronized (this) {
+      running += places;
+    }
+    CompletableFuture<T> done = new CompletableFuture<>();
+    var unused =
+        work.whenComplete(
+            (result, failure) -> {
+              if (failure == null) {
+                done.complete(result);
+              } else {
+                done.completeExceptionally(failure);
+              }
+              for (int i = 0; i < places; i++) {
+                startNext();
+              }
+            });
+    return done;
   }
 
   private void restAfter(long startNanos) {
@@ -106,7 +134,7 @@ final class ReadingQueue {
     CompletableFuture<Void> first;
     do {
       synchronized (this) {
-        first = waiting.poll();
+        first = running > most ? null : waiting.poll();
         if (first == null) {
           running--;
           return;

@@ -44,6 +44,21 @@ class ReadingQueueTest {
   }
 
   @Test
+  void occupiedPlacesAreFreeOnlyAfterTheResultIsPassedOn() {
+    ReadingQueue queue = new ReadingQueue(2, 60_000, new VirtualScheduler(Instant.EPOCH));
+    var unused = List.of(read(queue), read(queue), read(queue), read(queue), read(queue));
+    CompletableFuture<String> batch = new CompletableFuture<>();
+    var begunByThen = queue.occupy(3, batch).thenApply(result -> begun.size());
+
+    begun.get(0).complete("a window");
+    begun.get(1).complete("a window");
+    batch.complete("many windows");
+
+    assertThat(begunByThen).isCompletedWithValue(2);
+    assertThat(begun).hasSize(4);
+  }
+
+  @Test
   void aReadingThatWaitsTooLongFails() {
     ReadingQueue queue = new ReadingQueue(1, 1, SystemScheduler.DEFAULT);
     CompletableFuture<String> first = read(queue);

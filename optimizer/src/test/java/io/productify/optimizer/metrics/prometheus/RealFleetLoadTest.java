@@ -50,6 +50,7 @@ class RealFleetLoadTest {
   private final List<String> queries = new ArrayList<>();
   private PrometheusMetricsSource source;
   private int batchMillis;
+  private int kinds = 1;
   private boolean onlyBatches;
   private int second = -630;
 
@@ -166,7 +167,13 @@ class RealFleetLoadTest {
         MetricsSource.Size.OPTIONAL,
         false,
         Optional.of(
-            new Outcomes.Query(seconds, OptionalDouble.empty(), 0, 0, 0, Optional.empty())));
+            new Outcomes.Query(
+                seconds,
+                kinds == 1 ? OptionalDouble.empty() : OptionalDouble.of(1 + app % kinds),
+                0,
+                0,
+                0,
+                Optional.empty())));
   }
 
   @Test
@@ -185,10 +192,18 @@ class RealFleetLoadTest {
   }
 
   @Test
-  void aLateBatchServesAllButTheTenReadingsThatHaveBegunAlone() {
+  void atMostTenBatchesAreUnderWay() {
+    kinds = APPLICATIONS / 2;
+    step(app -> 15);
+
+    assertThat(step(app -> 15)).filteredOn(query -> query.contains("|app")).hasSize(10 * 2);
+  }
+
+  @Test
+  void aLateBatchServesAllButTheEightReadingsThatHaveBegunAlone() {
     batchMillis = TIMEOUT_MS * 4 / 5;
 
-    assertThat(step(app -> 15)).hasSize(2 + 10 * 2);
+    assertThat(step(app -> 15)).hasSize(2 + 8 * 2);
   }
 
   @Test
