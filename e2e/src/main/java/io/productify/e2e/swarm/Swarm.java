@@ -246,9 +246,9 @@ final class Swarm {
     ChildProcess daemon =
         start(
             optimizer,
-            "watch --json --interval 1 --settle 1 --address 127.0.0.1 --port "
+            "watch --json --interval 1 --address 127.0.0.1 --port "
                 + port
-                + " "
+                + (options.contains("--settle") ? " " : " --settle 1 ")
                 + options);
     daemon.awaitLine(0, " watching ");
     return daemon;

@@ -45,8 +45,12 @@ final class Daemon {
   }
 
   void restart() {
+    restartWith("");
+  }
+
+  void restartWith(String furtherOptions) {
     process.kill();
-    process = swarm.watch(optimizer, options);
+    process = swarm.watch(optimizer, (options + " " + furtherOptions).strip());
   }
 
   /** Waits for a row of a service in a later cycle, and returns all its rows until then. */

@@ -278,6 +278,9 @@ class NodesTest {
   }
 
   private static void killAmidADrainOf(String node) {
+    // This drain cannot end before the kill.
+    daemon.restartWith("--settle 3600");
+    daemon.cycles("six", 3);
     new Thread(new FutureTask<>(() -> preTerminate(node))).start();
     Await.until("additional replicas", () -> swarm.service("six").replicas() == 8);
     daemon.restart();

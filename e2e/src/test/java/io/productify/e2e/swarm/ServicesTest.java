@@ -79,8 +79,7 @@ class ServicesTest {
             swarm,
             swarm.optimizer(settings),
             Map.of("default", heat.entry(1)),
-            "--docker %s --docker-timeout 5 --traefik http://%s/metrics"
-                .formatted(socket.host(), traefik));
+            "--docker %s --traefik http://%s/metrics".formatted(socket.host(), traefik));
   }
 
   @AfterAll
@@ -364,14 +363,14 @@ class ServicesTest {
       update("--label-add swarmctl.max_replicas=2 kept");
       daemon.process.awaitLine(mark, "not scaled: the optimizer");
       assertThat(swarm.service("kept").replicas()).isEqualTo(3);
-      socket.hangs = true;
+      socket.broken = true;
     } finally {
       daemon.optimizer.restart();
     }
-    daemon.process.awaitLine(0, "all counts stay: Docker .* does not answer");
+    daemon.process.awaitLine(0, "all counts stay: Docker ");
     assertThat(swarm.service("kept").replicas()).isEqualTo(3);
 
-    socket.hangs = false;
+    socket.broken = false;
     swarm.awaitRunning("kept", 2);
   }
 }

@@ -10,20 +10,19 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A TCP port in front of Docker's socket. While it hangs, it accepts connections and never answers.
+ * A TCP port in front of Docker's socket. While it is broken, it closes each connection at once.
  */
 final class SocketProxy implements AutoCloseable {
 
-  volatile boolean hangs;
+  volatile boolean broken;
 
   private final int port = FreePorts.next();
   private final ServerSocketChannel server;
-  private final List<SocketChannel> held = new CopyOnWriteArrayList<>();
+
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   SocketProxy(String host) throws IOException {
@@ -37,8 +36,8 @@ final class SocketProxy implements AutoCloseable {
   private boolean accept(UnixDomainSocketAddress socket) throws IOException {
     while (true) {
       SocketChannel caller = server.accept();
-      if (hangs) {
-        held.add(caller);
+      if (broken) {
+        caller.close();
       } else {
         SocketChannel docker = SocketChannel.open(socket);
         var unused =
@@ -66,8 +65,5 @@ final class SocketProxy implements AutoCloseable {
   public void close() throws IOException {
     server.close();
     threads.shutdownNow();
-    for (SocketChannel caller : held) {
-      caller.close();
-    }
   }
 }

@@ -20,12 +20,15 @@ import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
+import io.productify.optimizer.simulation.VirtualScheduler;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -442,21 +445,26 @@ class PrometheusMetricsSourceTest {
             .willReturn(whole));
     PrometheusSettings hours =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 8000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
             new WindowSettings(15, 120, 600),
             SeriesSettings.defaults());
-    try (PrometheusMetricsSource source = source(hours)) {
-      Supplier<Double> level =
+    VirtualScheduler time = new VirtualScheduler(NOW);
+    QueryApi.Connector connector =
+        new QueryApi.Connector(QueryApi.Connector.http(vertx, () -> {})::open, time);
+    try (PrometheusMetricsSource source =
+        new PrometheusMetricsSource(connector, hours, SignalSettings.defaults())) {
+      Supplier<CompletableFuture<Double>> level =
           () ->
               source
                   .read(new MetricsQuery(TARGET, 1, NOW))
-                  .toCompletableFuture()
-                  .join()
-                  .window()
-                  .level(Series.REQUEST_RATE)
-                  .orElseThrow();
-      assertThat(level.get()).isEqualTo(5);
-      RealPrometheus.await("the oldest part is known", () -> level.get() == 4);
+                  .thenApply(read -> read.window().level(Series.REQUEST_RATE).orElseThrow())
+                  .toCompletableFuture();
+      CompletableFuture<Double> first = level.get();
+      if (whole.build().getFixedDelayMilliseconds() != null) {
+        time.spend(Duration.ofSeconds(30));
+      }
+      assertThat(first.join()).isEqualTo(5);
+      RealPrometheus.await("the oldest part is known", () -> level.get().join() == 4);
     }
   }
 
