@@ -154,14 +154,10 @@ bench-headroom: ## measure the time and the memory that a service level and boos
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
 	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.HeadroomBench
 
-bench-sarimax: ## measure the SARIMAX kernel, beside statsmodels and JDemetra+
+bench-sarimax: ## measure the SARIMAX kernel
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@java -cp "bench/target/classes:bench/target/lib/*" org.openjdk.jmh.Main SarimaxBenchmark \
-		-rf json -rff bench/target/sarimax.json
-	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.JDemetraComparison
-	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.SarimaxCpuTimes bench/target/sarimax-cpu.json
-	@/usr/bin/python3 bench/statsmodels_timing.py bench/target/sarimax-cpu.json
+	@java -cp "bench/target/classes:bench/target/lib/*" org.openjdk.jmh.Main SarimaxBenchmark
 
 bench-forecast: ## compare forecasts on recorded traces (TRACES=dir, LIGHTGBM=file)
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true

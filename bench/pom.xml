@@ -15,7 +15,6 @@
   <properties>
     <jmh.version>1.37</jmh.version>
     <jackson.version>2.21.2</jackson.version>
-    <jdemetra.version>3.5.0</jdemetra.version>
     <!-- What JMH generates warns of itself. -->
     <warnings.argument>-nowarn</warnings.argument>
     <!-- Nothing of this module ships. -->
@@ -71,12 +70,6 @@
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>
-    </dependency>
-    <dependency>
-      <!-- An independent implementation to compare with. -->
-      <groupId>eu.europa.ec.joinup.sat</groupId>
-      <artifactId>jdplus-toolkit-base-core</artifactId>
-      <version>${jdemetra.version}</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
