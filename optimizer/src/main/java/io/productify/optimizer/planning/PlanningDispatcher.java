@@ -89,7 +89,8 @@ public final class PlanningDispatcher {
     PlanRequest key = request.withoutSamples();
     CompletableFuture<Decision> answer =
         underWay.computeIfAbsent(key, k -> begin(request, arrivedNanos));
-    return answer.whenComplete((plan, failure) -> underWay.remove(key, answer));
+    // A caller that hangs up cancels its stage, whose action then never runs. So it gets a copy.
+    return answer.whenComplete((plan, failure) -> underWay.remove(key, answer)).copy();
   }
 
   /** Returns the number of concurrent requests; equal ones count as one. */

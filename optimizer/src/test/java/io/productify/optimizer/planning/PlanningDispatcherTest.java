@@ -73,6 +73,31 @@ class PlanningDispatcherTest {
   }
 
   @Test
+  void theAnswerForACallerThatHungUpIsNotServedToALaterOne() throws Exception {
+    PlanningDispatcher dispatcher = dispatcher(10, LONG_ENOUGH_MILLIS);
+    dispatcher.answer(request(3)).toCompletableFuture().cancel(false);
+    answerReads();
+
+    CompletionStage<Decision> later = dispatcher.answer(request(3));
+    answerReads();
+
+    assertThat(reads).hasSize(2);
+    assertThat(id(later)).isEqualTo("decision 1");
+  }
+
+  @Test
+  void aCallerThatHangsUpLeavesTheAnswerToThoseWhoShareIt() throws Exception {
+    PlanningDispatcher dispatcher = dispatcher(10, LONG_ENOUGH_MILLIS);
+    CompletionStage<Decision> gone = dispatcher.answer(request(3));
+    CompletionStage<Decision> waiting = dispatcher.answer(request(3));
+
+    gone.toCompletableFuture().cancel(false);
+    answerReads();
+
+    assertThat(id(waiting)).isEqualTo("decision 0");
+  }
+
+  @Test
   void oneRequestMoreThanAllowedIsRefusedAndItsPlaceIsFreeAgainAfterwards() throws Exception {
     PlanningDispatcher dispatcher = dispatcher(2, LONG_ENOUGH_MILLIS);
     dispatcher.answer(request(1));
