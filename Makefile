@@ -127,7 +127,7 @@ docs: ## generate the settings pages and the examples in docs/contract from the 
 format: ## format the sources
 	@$(MVN) -q spotless:apply
 
-bench: ## measure start, memory and request times of optimizer and plugin: twelve minutes
+bench: ## measure start, memory and request times of optimizer and plugin: over ten minutes
 	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Bench
 
@@ -140,7 +140,7 @@ bench-against: ## compare the time of a request with that of another built check
 	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Bench --against "$(OTHER)"
 
-bench-full: ## measure 10,000 applications that all have boosted trees and a service level: an hour
+bench-full: ## measure 10,000 applications that all have boosted trees and a service level: over half an hour
 	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.FullLoad 10000 736m
 
