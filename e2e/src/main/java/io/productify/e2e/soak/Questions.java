@@ -1,4 +1,5 @@
 package io.productify.e2e.soak;
+import java.util.HashMap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -173,10 +174,12 @@ final class Questions {
 
   /** Waits until every answered decision is in the log; the others are failures. */
   void lookForRows(Duration limit) {
+// Answers keep coming, and the newest are never in the log yet.
+Map<String, Asked> missing = new HashMap<>(promised);
     try {
-      Await.until("that all decisions are in the log", limit, this::areAllLogged);
+      Await.until("that all decisions are in the log", limit, () -> areAllLogged(missing));
     } catch (NotInTimeException e) {
-      promised.forEach(
+      missing.forEach(
           (id, row) ->
               journal.fail(
                   "row lost",
@@ -185,14 +188,14 @@ final class Questions {
     }
   }
 
-  private boolean areAllLogged() {
+  private boolean areAllLogged(Map<String, Asked> missing) {
     String next = "";
     do {
       JsonNode page = log("limit=1000" + next);
-      page.findValuesAsText("decision_id").forEach(promised::remove);
+      page.findValuesAsText("decision_id").forEach(missing::remove);
       next = page.path("next").asText();
       next = next.isEmpty() ? next : "&after=" + next;
-    } while (!next.isEmpty() && !promised.isEmpty());
-    return promised.isEmpty();
+    } while (!next.isEmpty() && !missing.isEmpty());
+    return missing.isEmpty();
   }
 }
