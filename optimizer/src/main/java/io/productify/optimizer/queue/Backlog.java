@@ -18,6 +18,9 @@ public final class Backlog {
   /** The arrivals of a step are judged in so many parts. */
   private static final int PARTS = 16;
 
+  /** A mean over so many steps has a third of the noise of one sample. */
+  private static final int MEAN_STEPS = 8;
+
   private static final double ROUNDING = 1e-6;
 
   private final long endEpochSecond;
@@ -134,6 +137,25 @@ public final class Backlog {
             .max()
             .orElseThrow()
         - at(seen, 0);
+  }
+
+  /**
+   * Returns the mean time from the arrival of an item until it was done, by Little's law, in the
+   * steps in which that was shortest; infinity if none was done.
+   */
+  double shortestResponseSeconds() {
+    double shortest = Double.POSITIVE_INFINITY;
+    for (int end = times.length - 1; end >= MEAN_STEPS; end -= MEAN_STEPS) {
+      int start = end - MEAN_STEPS;
+      double items =
+          IntStream.rangeClosed(start, end)
+              .mapToDouble(i -> itemsAt(times[i]))
+              .average()
+              .orElseThrow();
+      double throughput = (done[end] - done[start]) / (times[end] - times[start]);
+      shortest = throughput > 0 ? Math.min(shortest, items / throughput) : shortest;
+    }
+    return shortest;
   }
 
   public double done(double from, double until) {

@@ -48,16 +48,17 @@ public record QueueState(
 
   /**
    * Returns the workers that are busy: those that the newest items have kept so, or that the
-   * backlog fills until the next sample. Prefetch hides who holds an item, so this follows from
-   * their capacity.
+   * unfinished ones fill. Prefetch hides who holds an item, so the items that a worker has in
+   * progress follow from its capacity and their recent time. A few long items among many short ones
+   * thus count too.
    */
   public int busy(int running) {
     int step = backlog.stepSeconds();
     double byRate =
         Math.min(backlog.arrived(-2 * step, 0), backlog.done(-2 * step, 0)) / (2 * step * capacity);
+    double seconds = Math.max(itemSeconds, Math.min(step, backlog.shortestResponseSeconds()));
     double byBacklog =
-        (backlog.items() + backlog.taken(maxWaitSeconds))
-            / Math.max(1, capacity * Math.max(step, itemSeconds));
+        (backlog.items() + backlog.taken(maxWaitSeconds)) / Math.max(1, capacity * seconds);
     return (int)
         Math.min(
             running, Math.round(Math.max(Math.max(byRate, byBacklog), withLongItems(running))));

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.metrics.QueueReading;
 import io.productify.optimizer.metrics.TimeGrid;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,5 +68,25 @@ class BacklogTest {
     assertThat(
             new QueueState(held, BROKER, 600, 16, Capacity.Basis.LIMIT, 0.25, 100, false).busy(10))
         .isEqualTo(busy);
+  }
+
+  /** Items of 0.1 s come at 60 a second, and a worker has one at a time. */
+  @ParameterizedTest
+  @CsvSource({"0, 6", "1, 7", "3, 9", "30, 12"})
+  void aFewLongItemsAmongManyShortOnesKeepTheirWorkers(int longItems, int busy) {
+    assertThat(busyOfTwelve(step -> step < 30 ? 6 : 6 + longItems)).isEqualTo(busy);
+  }
+
+  /** A worker has four items at a time, which once took 0.1 s and now take 0.4 s. */
+  @Test
+  void itemsThatHaveAllBecomeSlowerKeepNoIdleWorker() {
+    assertThat(busyOfTwelve(step -> 24)).isEqualTo(6);
+  }
+
+  private static int busyOfTwelve(IntToDoubleFunction unfinished) {
+    double[] done = new double[60];
+    Arrays.fill(done, 600);
+    Backlog backlog = of(done, IntStream.range(0, done.length).mapToDouble(unfinished).toArray());
+    return new QueueState(backlog, BROKER, 600, 10, Capacity.Basis.LIMIT, 0.1, 100, false).busy(12);
   }
 }
