@@ -1,6 +1,7 @@
 package io.productify.optimizer.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.engine.policy.Limits;
@@ -143,6 +144,18 @@ class RealFaultsTest {
     assertThat(whole).last().isEqualTo(5);
     assertThat(counts.indexOf(5)).isBetween(whole.indexOf(5) - 1, whole.indexOf(5) + 1);
     assertThat(flaky.decisions).allMatch(decision -> decision.served().doubt().isEmpty());
+  }
+
+  @Test
+  void aFleetThatAlwaysLacksSomeScrapeIsReadWithItsWholeLoadAfterARise() throws Exception {
+    SimulatedService flaky = service(second -> second < 30 ? 570 : 870, 10);
+    flaky.damage =
+        (replica, sample) -> Optional.of(sample).filter(s -> (s.second() / 15 + replica) % 7 != 0);
+
+    assertThat(flaky.playUntil(450)).last().isEqualTo(15);
+    assertThat(flaky.newest().load().orElseThrow().collected().load().latest())
+        .isCloseTo(870, within(9.0));
+    assertThat(flaky.newest().served().doubt()).isEmpty();
   }
 
   @ParameterizedTest(name = "{0} replicas are {1} s late")

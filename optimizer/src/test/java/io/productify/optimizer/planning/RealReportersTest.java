@@ -102,6 +102,21 @@ class RealReportersTest {
     }
     series.without(ago -> ago < 120).counter("pfy_total_requests{app=blue}", 70);
     series.without(ago -> ago > 90).counter("pfy_total_requests{app=green}", 140);
+    for (int i = 0; i < 5; i++) {
+      // The fifth replica takes its share, and its first rate comes while two others are late.
+      for (int ago = i < 4 ? 900 : 30; ago >= (i < 2 ? 30 : 0); ago -= 15) {
+        series.sample(
+            "http_requests_total{app=joined,instance=i" + i + "}",
+            -ago - 1,
+            1e6 - 8 * ago - 2 * Math.max(0, ago - 45));
+      }
+      long age = i < 4 ? 1800 : 150;
+      series
+          .without(ago -> ago > age || (ago > 0 && ago < 90))
+          .counter("http_requests_total{app=outage,instance=i" + i + "}", 10);
+    }
+    series.without(ago -> false).counter("http_requests_total{app=mixed,instance=a}", 10);
+    series.scrapedEvery(60).counter("http_requests_total{app=mixed,instance=b}", 10);
     series.to(prometheus);
     vertx = Vertx.vertx();
   }
@@ -118,13 +133,17 @@ class RealReportersTest {
     prometheus.close();
   }
 
-  private MetricsWindow read(String load, int replicas, int secondsAgo) {
+  private MetricsReading reading(String load, int replicas, int secondsAgo) {
     Identity identity =
         new Identity("shop", "", "", Optional.of(NamedLoad.parse(load, "")), List.of());
     MetricsQuery query =
         new MetricsQuery(
             ScalingTarget.of("web", identity, ""), replicas, NOW.minusSeconds(secondsAgo));
-    MetricsReading reading = source.read(query).toCompletableFuture().join();
+    return source.read(query).toCompletableFuture().join();
+  }
+
+  private MetricsWindow read(String load, int replicas, int secondsAgo) {
+    MetricsReading reading = reading(load, replicas, secondsAgo);
     LoadImputation.Imputed imputed =
         known
             .getOrDefault(load, LoadImputation.NEW)
@@ -201,6 +220,27 @@ class RealReportersTest {
 
     assertThat(window.quality().doubt()).isEmpty();
     assertThat(newest(window)).isCloseTo(70, within(1e-4));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {15, 60})
+  void aNewReplicaBesideLateOnesDoesNotMakeAPartOfTheLoadTheWhole(int secondsBetweenPlans) {
+    for (int ago = 120; ago >= 0; ago -= secondsBetweenPlans) {
+      assertThat(newest(read("http:joined", ago > 45 ? 4 : 5, ago)))
+          .as("%d s ago", ago)
+          .isCloseTo(40, within(1e-4));
+    }
+  }
+
+  @Test
+  void theGapOfAnOutageInAYoungSeriesIsNoScrapeInterval() {
+    assertThat(reading("http:outage", 5, 0).reporters().orElseThrow().memorySteps())
+        .isLessThanOrEqualTo(5);
+  }
+
+  @Test
+  void theReplicaThatIsScrapedLeastOftenSetsTheInterval() {
+    assertThat(reading("http:mixed", 2, 0).reporters().orElseThrow().memorySteps()).isEqualTo(14);
   }
 
   @Test

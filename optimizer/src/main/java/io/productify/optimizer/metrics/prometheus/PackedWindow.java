@@ -69,15 +69,15 @@ final class PackedWindow {
         .map(rates -> grid.epochSecondAt(rates.values().length - 1));
   }
 
-  /** Returns the last request rate before a time; {@code NaN} if there is none. */
-  double rateBefore(long epochSecond) {
+  /** Returns the last request rate before a time. */
+  ScrapedLoad.Point pointBefore(long epochSecond) {
     Column rates = columns.get(Series.REQUEST_RATE);
     float[] values = rates == null ? new float[0] : rates.values();
     int i = Math.min(values.length, grid.nearestIndex(epochSecond)) - 1;
     while (i >= 0 && Float.isNaN(values[i])) {
       i--;
     }
-    return i < 0 ? Double.NaN : values[i];
+    return i < 0 ? ScrapedLoad.Point.UNKNOWN : new ScrapedLoad.Point(values[i], reporters[i]);
   }
 
   /** Returns the last time, within some points before another, that had more reporters than it. */

@@ -31,8 +31,15 @@ final class ScrapeIntervalQueries {
                     seconds,
                     "%2$s / (max(count_over_time(%1$s[%2$ss]) > 1) - 1)"
                         .formatted(PromQl.selector(counter), seconds)));
-    return "max(idelta(%1$s) / irate(%1$s) > 0 <= 750 / count_over_time(%1$s)) or min(%2$s)"
-            .formatted(range, PromQl.together(ranges))
+    String last = "idelta(%1$s) / irate(%1$s) > 0".formatted(range);
+    String ofOld =
+        "%s <= 750 / count_over_time(%s) and %s offset 10m"
+            .formatted(last, range, PromQl.selector(counter));
+    // A young series has too few samples to show a loss, so those of its job count.
+    String ofYoung =
+        "%s <= on (job) group_left () 750 / max by (job) (count_over_time(%s))"
+            .formatted(last, range);
+    return "max(%s or %s) or min(%s)".formatted(ofOld, ofYoung, PromQl.together(ranges))
         + PromQl.nativeHistogram(counter).map(series -> " or " + byCount.apply(series)).orElse("");
   }
 

@@ -14,9 +14,11 @@ import java.util.Map;
  * reporter whose scrape is lost or late. The ceiling has the last rate of such a reporter, but also
  * that of one that has just ended; it lacks every counter that went back, because {@code rate}
  * takes that for a restart. The load is the value between the two that is nearest to the load
- * before.
+ * before. A ceiling that outlasts the rate of an ended reporter was true, so a fleet that always
+ * lacks some scrape is not read too low.
  *
- * @param reporters at each point, the replicas or proxies whose rates are in the ceiling
+ * @param reporters at each point, the replicas or proxies whose rates are in the ceiling. Added
+ *     ones count only as far as the load has their share, because the load before lacked them
  */
 record ScrapedLoad(MetricsWindow window, int[] reporters) {
 
@@ -25,6 +27,21 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
 
   /** The usual longest time between two plans. */
   private static final int RECENT_POINTS = 4;
+
+  /** A request rate, and the reporters that it stands for. */
+  record Point(double rate, int reporters) {
+    static final Point UNKNOWN = new Point(Double.NaN, 0);
+
+    /** Returns the point after this one. */
+    private Point next(double floor, Point ceiling) {
+      double nearest = Math.max(floor, rate);
+      if (!(nearest < ceiling.rate)) {
+        return ceiling;
+      }
+      int included = (int) Math.round(ceiling.reporters * nearest / ceiling.rate);
+      return new Point(nearest, Math.min(ceiling.reporters, Math.max(reporters, included)));
+    }
+  }
 
   /** Returns the queries that go with the request rate, by their names. */
   static Map<String, String> queries(LoadQueries load, RateSpans spans) {
@@ -43,10 +60,10 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
   /**
    * Reads the answer to the joined queries.
    *
-   * @param rateBefore the load before the grid; {@code NaN} if it is not known
+   * @param before the last load before the grid
    */
   static ScrapedLoad of(
-      PrometheusAnswer answer, SeriesSettings names, TimeGrid grid, double rateBefore) {
+      PrometheusAnswer answer, SeriesSettings names, TimeGrid grid, RateSpans spans, Point before) {
     MetricsWindow window = answer.window(names, grid);
     double[] rates = SampleSeries.sum(answer.series(names.requestCounter()), grid);
     int[] reporters = new int[rates.length];
@@ -61,23 +78,38 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
             answer, grid, window.column(Series.RESPONSE_TIME).orElse(new double[rates.length]));
     // In a sum of aliases, a missing value is a gap of one of them.
     boolean alone = answer.series(CEILING).size() <= 1;
-    double last = rateBefore;
+    Point[] highest = new Point[rates.length];
     for (int i = 0; i < rates.length; i++) {
-      reporters[i] = (int) counts[i];
-      double nearest = Math.max(more[i] + (Double.isNaN(rates[i]) ? 0 : rates[i]), last);
       // Reporters without a series of the load have had only requests that are left out.
-
-      double ceiling =
-          reporters[i] == 0
-              ? Double.NaN
-              : more[i]
-                  + (Double.isNaN(ceilings[i]) && Double.isNaN(rates[i]) && alone
-                      ? 0
-                      : ceilings[i]);
-      rates[i] = Double.isNaN(last) ? ceiling : Math.min(ceiling, nearest);
-      last = Double.isNaN(rates[i]) ? last : rates[i];
+      double sum = Double.isNaN(ceilings[i]) && Double.isNaN(rates[i]) && alone ? 0 : ceilings[i];
+      highest[i] = counts[i] >= 1 ? new Point(more[i] + sum, (int) counts[i]) : Point.UNKNOWN;
+    }
+    int memorySteps = spans.memorySteps(grid.stepSeconds());
+    Point last = before;
+    for (int i = 0; i < rates.length; i++) {
+      double fresh = more[i] + (Double.isNaN(rates[i]) ? 0 : rates[i]);
+      Point point = last.next(Math.max(fresh, lasting(highest, i, i + memorySteps)), highest[i]);
+      rates[i] = point.rate();
+      reporters[i] = point.reporters();
+      last = Double.isNaN(point.rate()) ? last : point;
     }
     return new ScrapedLoad(window.with(Series.REQUEST_RATE, rates), reporters);
+  }
+
+  /**
+   * Returns the lowest of some ceilings; 0 unless all are known, and have equally many reporters.
+   */
+  private static double lasting(Point[] ceilings, int from, int until) {
+    double lowest = Double.POSITIVE_INFINITY;
+    for (int i = from; i < until; i++) {
+      if (i == ceilings.length
+          || Double.isNaN(ceilings[i].rate())
+          || ceilings[i].reporters() != ceilings[from].reporters()) {
+        return 0;
+      }
+      lowest = Math.min(lowest, ceilings[i].rate());
+    }
+    return lowest;
   }
 
   /**

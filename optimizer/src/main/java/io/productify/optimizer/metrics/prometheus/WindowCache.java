@@ -86,10 +86,12 @@ final class WindowCache {
     return first > 0 ? whole.part(first, whole.length()) : whole;
   }
 
-  /** Returns the last known request rate before a grid; {@code NaN} if there is none. */
-  synchronized double rateBefore(String app, TimeGrid grid) {
+  /** Returns the last known request rate before a grid. */
+  synchronized ScrapedLoad.Point pointBefore(String app, TimeGrid grid) {
     Remembered known = windows.get(app);
-    return known == null ? Double.NaN : known.window().rateBefore(grid.startEpochSecond());
+    return known == null
+        ? ScrapedLoad.Point.UNKNOWN
+        : known.window().pointBefore(grid.startEpochSecond());
   }
 
   private boolean continues(String app, Remembered known, TimeGrid whole) {
@@ -171,7 +173,7 @@ final class WindowCache {
   }
 
   private static boolean revises(PackedWindow known, MetricsWindow tail) {
-    double before = known.rateBefore(tail.grid().epochSecondAt(1));
+    double before = known.pointBefore(tail.grid().epochSecondAt(1)).rate();
     return tail.column(Series.REQUEST_RATE)
         .filter(rates -> Math.abs(rates[0] - before) > REVISION * before)
         .isPresent();

@@ -179,7 +179,8 @@ final class WindowReader {
 
   private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {
     ScrapedLoad read =
-        ScrapedLoad.of(answer, load.series(), grid, windows.rateBefore(load.app(), grid));
+        ScrapedLoad.of(
+            answer, load.series(), grid, load.spans(), windows.pointBefore(load.app(), grid));
     return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
         ? read.ofAccepted(answer, load.series())
         : read;

@@ -222,7 +222,13 @@ record QueryResults(Scrapes scrapes) {
             .orElse(Double.NaN);
     return scrapes
         .ofEachProxy(REQUESTS)
-        .filter(series -> series.lastInterval(at, 600) <= 750.0 / series.range(at, 600).count())
+        .filter(
+            series ->
+                series.lastInterval(at, 600)
+                    <= 750
+                        / (Double.isNaN(series.at(at - 600))
+                            ? samples.applyAsDouble(600)
+                            : series.range(at, 600).count()))
         .mapToDouble(series -> series.lastInterval(at, 600))
         .max()
         .orElse(byCount);
