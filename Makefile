@@ -1,5 +1,5 @@
 .DEFAULT_GOAL := help
-.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-queues bench-nomad bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-full bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-plugin-start bench-decisions replay e2e soak clean
+.PHONY: help help-all demo demo-swarm test-swarm bench-swarm test-nomad test-kubernetes test-pods bench-hpa bench-controller test-stores bench-stores bench-report bench-report-savings bench-queues bench-nomad bench-capacity bench-simulation simulate picture check test bundle sbom release docs format bench bench-files bench-against bench-plan bench-headroom bench-sarimax bench-forecast bench-decisions replay e2e soak clean
 
 MVN := $(if $(shell command -v mvn),mvn,./mvnw) -B -ntp
 comma := ,
@@ -140,10 +140,6 @@ bench-against: ## compare the time of a request with that of another built check
 	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
 	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.Bench --against "$(OTHER)"
 
-bench-full: ## measure 10,000 applications that all have boosted trees and a service level: over half an hour
-	@$(MVN) -q package -DskipTests -Dspotless.check.skip=true
-	@java -cp "e2e/target/classes:e2e/target/lib/*" io.productify.e2e.bench.FullLoad 10000 736m
-
 bench-plan: ## measure plans by exact and by milp, and the memory of 100,000 of them
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
 	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
@@ -162,11 +158,6 @@ bench-sarimax: ## measure the SARIMAX kernel
 bench-forecast: ## compare forecasts on recorded traces (TRACES=dir, LIGHTGBM=file)
 	@$(MVN) -q -Pbench -pl optimizer,bench package -DskipTests -Dquarkus.build.skip=true -Dspotless.check.skip=true
 	@java -cp "bench/target/classes:bench/target/lib/*" io.productify.bench.quality.ForecastBench $(TRACES) $(LIGHTGBM:%=--lightgbm=%)
-
-bench-plugin-start: ## measure the plugin's start and memory, with and without its own Java
-	@$(MVN) -q -Pbundle -pl strategy-plugin package -DskipTests -Dspotless.check.skip=true
-	@grep -m1 'model name' /proc/cpuinfo; echo "cores: $$(nproc)"; java -version 2>&1 | head -1
-	@python3 bench/plugin_start.py strategy-plugin/target
 
 bench-decisions: ## write 1000 decisions per second for a minute (STORE=jdbc:...), and measure the cost for a request
 	@$(MVN) -q -Pbench package -DskipTests -Dspotless.check.skip=true

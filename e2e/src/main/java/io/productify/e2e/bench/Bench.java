@@ -110,11 +110,11 @@ public final class Bench {
         print("POST /optimize, " + group + ", the other build", both[0]);
         print("POST /optimize, " + group + ", this build", both[1]);
       }
-      requireTrees(http, optimizer);
+      requireTrees(optimizer);
     }
   }
 
-  static void requireTrees(HttpClient http, OptimizerService optimizer) throws Exception {
+  private void requireTrees(OptimizerService optimizer) throws Exception {
     HttpRequest models =
         HttpRequest.newBuilder(URI.create(optimizer.address() + "/models"))
             .header("Authorization", "Bearer " + TOKEN)
