@@ -1,5 +1,4 @@
 package io.productify.e2e.soak;
-import java.util.HashMap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -174,8 +174,8 @@ final class Questions {
 
   /** Waits until every answered decision is in the log; the others are failures. */
   void lookForRows(Duration limit) {
-// Answers keep coming, and the newest are never in the log yet.
-Map<String, Asked> missing = new HashMap<>(promised);
+    // Answers keep coming, and the newest are never in the log yet.
+    Map<String, Asked> missing = new HashMap<>(promised);
     try {
       Await.until("that all decisions are in the log", limit, () -> areAllLogged(missing));
     } catch (NotInTimeException e) {
