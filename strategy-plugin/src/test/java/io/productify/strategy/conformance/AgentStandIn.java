@@ -202,15 +202,16 @@ final class AgentStandIn implements AutoCloseable {
 
   /** Waits for both pipes to be closed by all who held them, as the agent does. */
   void awaitClosedPipes() throws Exception {
-    CompletableFuture<List<String>> rest =
-        CompletableFuture.supplyAsync(this::restOfStdout, task -> new Thread(task).start());
-    rest.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
+    restOfStdout();
     stderr.get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Returns what the ended plugin wrote to stdout after the handshake. */
   List<String> restOfStdout() {
-    return stdout.lines().toList();
+    return CompletableFuture.supplyAsync(
+            () -> stdout.lines().toList(), task -> new Thread(task).start())
+        .orTimeout(Await.LIMIT_SECONDS, TimeUnit.SECONDS)
+        .join();
   }
 
   /** Ends the plugin in order, so that it leaves no socket behind. */

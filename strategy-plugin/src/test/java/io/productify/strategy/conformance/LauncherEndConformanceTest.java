@@ -146,4 +146,15 @@ class LauncherEndConformanceTest {
       return Stream.concat(Stream.of(launcher, jvm), children).toList();
     }
   }
+
+  @Test
+  void endsOnATermSignalThatComesInTheMiddleOfALine() throws Exception {
+    try (AgentStandIn agent = AgentStandIn.start()) {
+      // More than the pipe holds, so that the launcher is still reading.
+      Files.writeString(Path.of("/proc/" + agent.process().pid() + "/fd/9"), "x".repeat(1 << 17));
+      agent.terminate();
+
+      assertThat(agent.exitCode()).isZero();
+    }
+  }
 }
