@@ -1,6 +1,10 @@
 package io.productify.optimizer.metrics.prometheus;
 
+import io.productify.optimizer.metrics.load.Endings;
+import io.productify.optimizer.metrics.load.LabelMatcher;
+import io.productify.optimizer.metrics.load.LoadSource.Convention;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The parts of PromQL that a store understands, of those that only newer ones have.
@@ -21,6 +25,19 @@ public record Dialect(boolean nativeHistograms, boolean dottedLabels) {
       Pattern.compile(
           "unexpected string.{0,300}in label matching, expected identifier"
               + "|labelFilterExpr: unexpected token");
+
+  /** Tells whether a convention declares errors, in labels that the store can select. */
+  boolean selectsErrors(Convention convention) {
+    Endings endings = convention.endings();
+    return !endings.errors().isEmpty()
+        && (dottedLabels
+            || Stream.concat(
+                    endings.statusLabels(convention.requests()).stream(),
+                    endings.errors().stream()
+                        .flatMap(each -> each.matchers().stream())
+                        .map(LabelMatcher::label))
+                .noneMatch(label -> label.contains(".")));
+  }
 
   /** Returns this dialect without native histograms. */
   Dialect classic() {

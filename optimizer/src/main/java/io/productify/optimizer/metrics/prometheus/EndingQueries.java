@@ -127,7 +127,7 @@ record EndingQueries(SourceQueries load, String prefix) {
   }
 
   /** Returns the series that an answer has counted; empty if it has no requests. */
-  Optional<SourceSeries> answering(PrometheusAnswer answer) {
+  private Optional<SourceSeries> answering(PrometheusAnswer answer) {
     List<SourceSeries> candidates = load.candidates();
     return IntStream.range(0, candidates.size())
         .filter(

@@ -154,14 +154,6 @@ record OutcomeQueries(
     return 1 + asked.orderSeconds() / ORDER_POINTS;
   }
 
-  /** Tells whether an answer has requests, and no way to count their errors. */
-  boolean lacksErrors(PrometheusAnswer answer) {
-    return new EndingQueries(load, NEWEST)
-        .answering(answer)
-        .filter(series -> !series.countsErrors())
-        .isPresent();
-  }
-
   /** Returns the outcomes of an answer; empty if it lacks some requests, or cannot be true. */
   Optional<Outcomes> read(PrometheusAnswer answer) {
     Outcomes.Replicas replicas =

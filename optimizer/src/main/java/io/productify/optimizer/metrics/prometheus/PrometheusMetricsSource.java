@@ -14,7 +14,6 @@ import io.productify.optimizer.metrics.Reporters;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.metrics.load.NamedLoad;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
@@ -61,9 +60,6 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final Map<ScalingTarget, Load> loads;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
-  /** Applications whose errors the store cannot select, until their next history is read. */
-  private final Map<String, Boolean> withoutErrors;
-
   /** Creates a source for signals with their default names. */
   public PrometheusMetricsSource(Vertx vertx, PrometheusSettings settings, Runnable onAnswer) {
     this(vertx, settings, SignalSettings.defaults(), onAnswer);
@@ -94,8 +90,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.fleet = new FleetReader(client, windows, settings, queue);
     this.presents = new PresentReader(client, settings, signals, intervals);
     this.histories = new HistoryReader(background, settings.series());
-    this.withoutErrors =
-        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+
     this.loads =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
     this.doubleScrapes = new DoubleScrapes(client, settings, connector.scheduler());
@@ -110,16 +105,20 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .subscribeAsCompletionStage();
   }
 
+  /** Any convention of the source will do until those of the load are found; then all must. */
   @Override
   public boolean countsErrors(ScalingTarget target) {
-    Optional<NamedLoad> load = target.identity().load();
-    return !withoutErrors.containsKey(target.app())
-        && load.flatMap(named -> settings.series().sources().named(named.source()))
-            .filter(
-                source ->
-                    source.conventions().stream()
-                        .anyMatch(each -> !each.endings().errors().isEmpty()))
-            .isPresent();
+    Optional<SeriesSettings> found = conventions.last(target.app());
+    List<Boolean> counting =
+        target
+            .identity()
+            .load()
+            .flatMap(named -> found.orElse(settings.series()).sources().named(named.source()))
+            .stream()
+            .flatMap(source -> source.conventions().stream())
+            .map(client.dialect()::selectsErrors)
+            .toList();
+    return counting.contains(true) && (found.isEmpty() || !counting.contains(false));
   }
 
   @Override
@@ -265,9 +264,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
       conventions.doubt(target.app());
     }
     Optional<OutcomeQueries> outcomes = presents.outcomes(query, read, client.dialect());
-    if (outcomes.filter(asked -> asked.lacksErrors(present.answer())).isPresent()) {
-      withoutErrors.put(target.app(), true);
-    }
+
     int memorySteps = read.spans().memorySteps(window.grid().stepSeconds());
     return new MetricsReading(
         query.size() == Size.REQUIRED ? window.with(present.answer().quality()) : window,
@@ -284,7 +281,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
-    withoutErrors.remove(target.app());
+
     return histories
         .read(target, grid, intervals.spans(target.app()))
         .invoke(

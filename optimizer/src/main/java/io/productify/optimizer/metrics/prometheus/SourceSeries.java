@@ -49,16 +49,8 @@ record SourceSeries(
     return endings().statusLabels(convention.requests());
   }
 
-  /** Tells whether errors are declared, in labels that the store can select. */
   boolean countsErrors() {
-    return !endings().errors().isEmpty()
-        && (dialect.dottedLabels()
-            || Stream.concat(
-                    statusLabels().stream(),
-                    endings().errors().stream()
-                        .flatMap(each -> each.matchers().stream())
-                        .map(LabelMatcher::label))
-                .noneMatch(label -> label.contains(".")));
+    return dialect.selectsErrors(convention);
   }
 
   private List<LabelMatcher> readable(List<LabelMatcher> statuses) {
