@@ -93,6 +93,9 @@ public final class Decisions extends Tool {
   public Integer call() {
     ZoneId shown = checked(this::zone);
     DecisionQuery query = checked(() -> query(new TypedTime(clock.instant(), shown)));
+    if (url != null) {
+      RemoteLog.warning(url).ifPresent(text -> tell("warning: " + text));
+    }
     try {
       DecisionsResponse found =
           url == null

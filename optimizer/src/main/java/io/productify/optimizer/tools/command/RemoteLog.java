@@ -18,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Reads the decision log of a running optimizer by HTTP, with the configured token. */
@@ -25,7 +27,16 @@ final class RemoteLog {
 
   private static final Duration PATIENCE = Duration.ofSeconds(15);
 
+  private static final Pattern PLAIN_TO_ANOTHER_MACHINE =
+      Pattern.compile("(?i)http://(?!(localhost|\\[::1]|127(\\.\\d+){3})(:\\d+)?(/|$))");
+
   private RemoteLog() {}
+
+  /** Returns a warning if the token would cross the network unencrypted. */
+  static Optional<String> warning(String url) {
+    return Optional.of("the token goes to " + url + " unencrypted: use https, or a tunnel")
+        .filter(any -> PLAIN_TO_ANOTHER_MACHINE.matcher(url).lookingAt());
+  }
 
   /**
    * Returns the first page of the decisions found.

@@ -203,6 +203,18 @@ class DecisionsTest {
             "optimizer decisions: http://127.0.0.1:1 cannot be reached" + System.lineSeparator());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "http://optimizer:8080, true",
+    "HTTP://localhost.example/, true",
+    "https://optimizer, false",
+    "http://localhost, false",
+    "http://[::1]:8080/, false"
+  })
+  void plainHttpToAnotherMachineGetsAWarning(String url, boolean warns) {
+    assertThat(RemoteLog.warning(url).isPresent()).isEqualTo(warns);
+  }
+
   private static HttpServer answering(int status, String body) throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
