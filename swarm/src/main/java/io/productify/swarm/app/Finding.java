@@ -62,6 +62,23 @@ record Finding(String part, String state, String text) {
     return all;
   }
 
+  /** Names the optimizers of a stack that was deployed without a time zone. */
+  static List<Finding> ofTimeZone(List<Service> services) {
+    return services.stream()
+        .filter(
+            service ->
+                service.spec().list("TaskTemplate/ContainerSpec/Env").stream()
+                    .anyMatch(variable -> variable.text().equals("OPTIMIZER_TIMEZONE=")))
+        .map(
+            optimizer ->
+                new Finding(
+                    "time zone",
+                    HINT,
+                    optimizer.name()
+                        + " has none, so daily patterns are an hour off after the clocks change: deploy its stack with TIMEZONE, such as Europe/Berlin or UTC"))
+        .toList();
+  }
+
   static Finding ofIgnored(String label, String cause) {
     return new Finding("labels", HINT, label + " is ignored: it " + cause);
   }

@@ -40,7 +40,7 @@ public final class Main {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
   /** A rate takes two samples, and cAdvisor makes one every few seconds. */
-  private static final int MOST_READINGS = 15;
+  private static final int MAX_READINGS = 15;
 
   private final Log log = new Log(System.err::println);
 
@@ -98,11 +98,13 @@ public final class Main {
       @Mixin Settings settings,
       @Parameters(paramLabel = "SERVICE", description = "Its name or id.") String name,
       @Option(names = "--json", description = "Print JSON.") boolean json) {
-    Service service = settings.setup(INTERVAL, log).docker().cluster().requireService(name);
+    Cluster cluster = settings.setup(INTERVAL, log).docker().cluster();
+    Service service = cluster.requireService(name);
     WatchLoop loop = measured(settings, each -> each.id().equals(service.id()));
     List<Finding> findings = new ArrayList<>(Finding.of(service, loop.rows().stream().findAny()));
     loop.ignoredLabels(service)
         .forEach((label, cause) -> findings.add(Finding.ofIgnored(label, cause)));
+    findings.addAll(Finding.ofTimeZone(cluster.services()));
     System.out.println(
         json
             ? Json.of(findings)
@@ -116,13 +118,13 @@ public final class Main {
     for (int reading = 1; ; reading++) {
       loop.examine(shown);
       List<Row> rows = loop.rows();
-      if (reading == MOST_READINGS
+      if (reading == MAX_READINGS
           || settings.cadvisor.isEmpty()
           || rows.stream().allMatch(row -> row.measured() >= row.running())) {
         return loop;
       }
       if (reading == 1) {
-        log.info("measuring, for up to " + MOST_READINGS + " s ...");
+        log.info("measuring, for up to " + MAX_READINGS + " s ...");
       }
       LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
     }

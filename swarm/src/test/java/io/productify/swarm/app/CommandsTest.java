@@ -8,6 +8,7 @@ import io.productify.swarm.Made;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.labels.Labels;
 import io.productify.swarm.watch.Row;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,33 @@ class CommandsTest {
   void theDaemonListensOnTheGivenAddressOrElseOnAll() {
     assertThat(watch("watch", "--address", "127.0.0.1").socket()).hasToString("/127.0.0.1:8889");
     assertThat(watch("watch").socket().getAddress().isAnyLocalAddress()).isTrue();
+  }
+
+  private static Service withVariable(String name, String variable) {
+    Json spec =
+        Json.of(
+            Map.of(
+                "Name",
+                name,
+                "TaskTemplate",
+                Map.of("ContainerSpec", Map.of("Env", List.of(variable)))));
+    return new Service(name, 1, spec, spec, "", Instant.EPOCH);
+  }
+
+  @Test
+  void doctorNamesAnOptimizerWithoutATimeZone() {
+    List<Service> services =
+        List.of(
+            withVariable("shop", "PORT=80"),
+            withVariable("unset", "OPTIMIZER_TIMEZONE="),
+            withVariable("set", "OPTIMIZER_TIMEZONE=UTC"));
+
+    assertThat(Finding.ofTimeZone(services))
+        .extracting(Finding::line)
+        .singleElement()
+        .asString()
+        .startsWith("hint")
+        .contains("unset has none", "TIMEZONE");
   }
 
   private static List<Finding> doctor(Map<String, String> labels, String rules) {
