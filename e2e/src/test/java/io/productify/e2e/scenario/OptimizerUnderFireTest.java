@@ -16,7 +16,9 @@ import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -134,17 +136,35 @@ class OptimizerUnderFireTest {
     try (ServerSocket silent = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
       OptimizerService optimizer = reading(silent, Duration.ofSeconds(60), "");
       // The first request takes longer than those after it. It counts for as long as its read.
-      plan(optimizer, "first");
-      List<CompletableFuture<HttpResponse<String>>> underWay = begin(optimizer, 8);
+      planOnceAccepted(optimizer, "first");
+      List<CompletableFuture<String>> underWay =
+          IntStream.range(0, 8)
+              .mapToObj(
+                  i ->
+                      CompletableFuture.supplyAsync(
+                          () -> planOnceAccepted(optimizer, "app-" + i), threads))
+              .toList();
       Await.until("nine requests under way", () -> nineAreUnderWay(optimizer));
       optimizer.process().signal("TERM");
       Await.until(
           "that it is not ready", () -> !Http.answers(optimizer.address() + "/health/ready"));
-      for (CompletableFuture<HttpResponse<String>> answer : underWay) {
-        assertThat(answer.get(Await.LIMIT.toSeconds(), SECONDS).body()).contains("\"desired\":[5");
+      for (CompletableFuture<String> answer : underWay) {
+        assertThat(answer.get(Await.LIMIT.toSeconds(), SECONDS)).contains("\"desired\":[5");
       }
       assertThat(optimizer.process().awaitExit()).isPresent();
     }
+  }
+
+  /** A body that is not read within the time limit is refused, and the refusal asks for a retry. */
+  private String planOnceAccepted(OptimizerService optimizer, String app) {
+    Deque<String> bodies = new ArrayDeque<>();
+    Await.until(
+        "a body that is read in time",
+        () -> {
+          bodies.add(plan(optimizer, app).body());
+          return !bodies.getLast().contains("\"overloaded\"");
+        });
+    return bodies.getLast();
   }
 
   private OptimizerService reading(

@@ -52,6 +52,20 @@ class BrokersTest {
   }
 
   @Test
+  void aBacklogOnRabbitMqIsReadAndWorkedOff() {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "rabbitmq-backlog")) {
+      Broker broker = new RabbitMq(scene);
+      BiConsumer<String, BooleanSupplier> followUntil = start(scene, broker);
+      burst.set(100);
+      followUntil.accept("the plan sees all items", () -> plan.at("/queue/backlog").asInt() == 100);
+      startWorkers(broker);
+      followUntil.accept("the plan sees them done", () -> plan.at("/queue/backlog").asInt() == 0);
+      assertThat(waited).hasSize(100);
+    }
+  }
+
+  @Test
+  @Tag("nightly")
   void onRabbitMq() {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "rabbitmq")) {
       play(scene, new RabbitMq(scene));
@@ -66,22 +80,31 @@ class BrokersTest {
     }
   }
 
-  private void play(Scene scene, Broker broker) {
+  /** Starts optimizer and sender, and returns a wait during which the plans are followed. */
+  private BiConsumer<String, BooleanSupplier> start(Scene scene, Broker broker) {
     OptimizerService optimizer =
         OptimizerService.reading(
             scene,
             TOKEN,
             PrometheusServer.start(scene, "prometheus", broker.metricsPort()),
             Map.of());
-    BiConsumer<String, BooleanSupplier> followUntil =
-        (what, condition) ->
-            Await.until(what, () -> follow(optimizer, broker) && condition.getAsBoolean());
+
     scene.own(() -> ended = true);
     keepRunning(broker, () -> true, this::send);
+    return (what, condition) ->
+        Await.until(what, () -> follow(optimizer, broker) && condition.getAsBoolean());
+  }
+
+  private void startWorkers(Broker broker) {
     IntStream.range(0, MAX_WORKERS)
         .forEach(
             number ->
                 keepRunning(broker, () -> number < workers, client -> client.take(this::work)));
+  }
+
+  private void play(Scene scene, Broker broker) {
+    BiConsumer<String, BooleanSupplier> followUntil = start(scene, broker);
+    startWorkers(broker);
 
     followUntil.accept("there is a plan", () -> true);
     paced.set(50 * ITEMS_PER_SECOND);

@@ -8,6 +8,7 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -199,11 +200,16 @@ class HostileRequestsTest {
         socket.close();
       }
     }
-    String answer = "";
-    for (int i = 0; i < 1000 && !answer.startsWith("HTTP/1.1 422 "); i++) {
-      answer = request("POST /optimize", headers, "{\"token\": \"right\"}");
-    }
-    assertStatus(answer, 422);
+    Await.until(
+        "the memory is given back",
+        () -> {
+          try {
+            return request("POST /optimize", headers, "{\"token\": \"right\"}")
+                .startsWith("HTTP/1.1 422 ");
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   /** Returns the answer to a request whose body has not come, or nothing while it is awaited. */
@@ -235,10 +241,10 @@ class HostileRequestsTest {
     assertThat(slowBody.orElseThrow().join()).isTrue();
   }
 
-  /** One byte a second, far below the sum that was announced, for up to 90 seconds. */
+  /** One byte a second, far below the sum that was announced, until the connection ends. */
   private static boolean endsWhileDripping(Socket socket) {
     try (socket) {
-      for (int second = 0; second < 90; second++) {
+      for (int second = 0; second < Await.LIMIT.toSeconds(); second++) {
         socket.getOutputStream().write(' ');
         try {
           if (socket.getInputStream().read() < 0) {

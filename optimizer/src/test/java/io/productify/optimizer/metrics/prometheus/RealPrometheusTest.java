@@ -156,10 +156,14 @@ class RealPrometheusTest {
             return Math.abs(level(window, Series.QUEUE_ARRIVAL_RATE) - 3) < 0.6
                 && Math.abs(level(window, Series.QUEUE_PROCESSED_RATE) - 2) < 0.4;
           });
-      MetricsReading reading = read(source, DEMO);
-      assertThat(level(reading.window(), Series.QUEUE_WAITING)).isEqualTo(7);
-      assertThat(level(reading.window(), Series.AUTHENTICATION_AWAITING_USERS)).isEqualTo(4);
-      assertThat(level(reading.window(), Series.ACTIVATOR_PENDING_REQUESTS)).isEqualTo(5);
+      RealPrometheus.await(
+          "the gauges are 7, 4 and 5",
+          () -> {
+            MetricsWindow window = read(source, DEMO).window();
+            return level(window, Series.QUEUE_WAITING) == 7
+                && level(window, Series.AUTHENTICATION_AWAITING_USERS) == 4
+                && level(window, Series.ACTIVATOR_PENDING_REQUESTS) == 5;
+          });
       Optional<Allocation> allocation = Optional.of(new Allocation(500, 256 * 1024 * 1024));
       for (ScalingTarget target : List.of(DEMO, new ScalingTarget("", "demo", "server"))) {
         RealPrometheus.await(
