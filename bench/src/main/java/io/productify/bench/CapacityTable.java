@@ -48,7 +48,7 @@ import org.apache.commons.math3.stat.descriptive.rank.Percentile;
  */
 public final class CapacityTable {
 
-  private static final int MOST_STEPS = 25_000;
+  private static final int MAX_STEPS = 25_000;
   private static final double THROUGHPUT = 100;
   private static final double LEVEL = 99.9;
   private static final int BISECTIONS = 6;
@@ -99,7 +99,7 @@ public final class CapacityTable {
   private static PlayedTrace read(Path file) throws UnreadableTraceException {
     Trace all = new TraceFile(file).read(OptionalInt.empty());
     TimeGrid grid =
-        all.grid().part(Math.max(0, all.grid().length() - MOST_STEPS), all.grid().length());
+        all.grid().part(Math.max(0, all.grid().length() - MAX_STEPS), all.grid().length());
     double[] rates =
         Arrays.copyOfRange(
             all.requestsPerSecond(), all.grid().length() - grid.length(), all.grid().length());

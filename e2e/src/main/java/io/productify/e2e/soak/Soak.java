@@ -23,8 +23,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public record Soak(Duration length, Duration interval, int applications, long seed) {
   private static final int USAGE_ERROR = 2;
-  private static final int MOST_MINUTES = 24 * 60;
-  private static final int MOST_SEED = 100_000;
+  private static final int MAX_MINUTES = 24 * 60;
+  private static final int MAX_SEED = 100_000;
   private static final int RECOVERY_SECONDS = 30;
 
   /** One fault in four lasts longer than any plan that was made before it. */
@@ -39,11 +39,11 @@ public record Soak(Duration length, Duration interval, int applications, long se
     int minutes;
     int seed;
     try {
-      minutes = number("MINUTES", arguments[0], MOST_MINUTES);
+      minutes = number("MINUTES", arguments[0], MAX_MINUTES);
       seed =
           arguments.length > 1
-              ? number("SEED", arguments[1], MOST_SEED)
-              : 1 + new Random().nextInt(MOST_SEED);
+              ? number("SEED", arguments[1], MAX_SEED)
+              : 1 + new Random().nextInt(MAX_SEED);
     } catch (IllegalArgumentException e) {
       System.err.println("soak: " + e.getMessage());
       System.exit(USAGE_ERROR);

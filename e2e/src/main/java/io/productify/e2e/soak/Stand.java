@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 
 /** All parts of the soak test. Each is a process, except the simulated Nomad and its load. */
 final class Stand implements AutoCloseable {
-  static final int MOST_REPLICAS = 20;
+  static final int MAX_REPLICAS = 20;
 
   /** Seconds between two scrapes, and so the step of a plan. */
   private static final int STEP_SECONDS = 5;
@@ -68,7 +68,7 @@ final class Stand implements AutoCloseable {
       workload = scene.own(new Workload(soak.applications(), new Random(soak.seed()), cluster));
       for (Application app : workload.applications()) {
         long count = Application.needed(app.load(0)) + 1;
-        cluster.add(app.group(), new CountLimits(1, MOST_REPLICAS), count);
+        cluster.add(app.group(), new CountLimits(1, MAX_REPLICAS), count);
       }
       journal = new Journal(out, workload, scene.directory().toString());
       prometheus =
@@ -172,7 +172,7 @@ final class Stand implements AutoCloseable {
                    "metric_app_name": "%1$s", "task": "server"},
          "current_replicas": %2$d, "min_replicas": 1, "max_replicas": %3$d, "cache_size": %4$d}
         """
-            .formatted(app.name(), cluster.desired(app.group()), MOST_REPLICAS, PLAN_SECONDS);
+            .formatted(app.name(), cluster.desired(app.group()), MAX_REPLICAS, PLAN_SECONDS);
     return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
         .header("Authorization", "Bearer " + token)
         .header("Content-Type", "application/json")

@@ -19,9 +19,9 @@ final class Watch {
   private static final double PLAN_IN_HAND_SECONDS = Stand.PLAN_SECONDS + 7;
 
   /** A heap of 300 MiB, and the memory of the JVM, its buffers and the solver. */
-  private static final long MOST_OPTIMIZER_MIB = 700;
+  private static final long MAX_OPTIMIZER_MIB = 700;
 
-  private static final long MOST_PLUGIN_MIB = 256;
+  private static final long MAX_PLUGIN_MIB = 256;
 
   private final Stand stand;
   private final Journal journal;
@@ -79,10 +79,10 @@ final class Watch {
 
   /** The agent's memory is reported, but has no limit: it is not part of this project. */
   void lookAtMemory() {
-    note("optimizer", stand.optimizer.process().pid(), MOST_OPTIMIZER_MIB);
+    note("optimizer", stand.optimizer.process().pid(), MAX_OPTIMIZER_MIB);
     note("agent", stand.agent.process().pid(), Long.MAX_VALUE);
     PluginProcess.jvm(stand.agent.plugin())
-        .ifPresent(jvm -> note("plugin", jvm.pid(), MOST_PLUGIN_MIB));
+        .ifPresent(jvm -> note("plugin", jvm.pid(), MAX_PLUGIN_MIB));
   }
 
   private void note(String process, long pid, long most) {

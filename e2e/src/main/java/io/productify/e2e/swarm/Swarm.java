@@ -37,7 +37,7 @@ final class Swarm {
   static final String TOKEN = "a-token-for-the-swarm";
 
   /** The daemon is told the cAdvisors of so many nodes; those that are not there stay silent. */
-  private static final int MOST_NODES = 9;
+  private static final int MAX_NODES = 9;
 
   final Scene scene;
   private final int network;
@@ -231,7 +231,7 @@ final class Swarm {
             "OPTIMIZER_TOKEN",
             TOKEN,
             "SWARMCTL_CADVISOR",
-            cadvisors(MOST_NODES)),
+            cadvisors(MAX_NODES)),
         scene.path("swarmctl.log"));
   }
 

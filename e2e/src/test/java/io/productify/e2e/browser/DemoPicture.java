@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("real-chromium")
 class DemoPicture {
   private static final Pattern CONSOLE = Pattern.compile("console: (\\S+)");
-  private static final int MOST_BYTES = 150_000;
+  private static final int MAX_BYTES = 150_000;
 
   @Test
   void ofTheConsoleWhileTheLoadRises() throws IOException {
@@ -46,7 +46,7 @@ class DemoPicture {
       Path picture = parts.home().resolve("docs/images/console.png");
       Files.createDirectories(picture.getParent());
       Files.copy(browser.picture("console"), picture, StandardCopyOption.REPLACE_EXISTING);
-      assertThat(Files.size(picture)).as("bytes of " + picture).isLessThan(MOST_BYTES);
+      assertThat(Files.size(picture)).as("bytes of " + picture).isLessThan(MAX_BYTES);
     }
   }
 }

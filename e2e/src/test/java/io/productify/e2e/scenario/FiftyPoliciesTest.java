@@ -23,8 +23,8 @@ class FiftyPoliciesTest {
 
   private static final int EVALUATIONS = Integer.getInteger("productify.evaluations", 10);
   private static final CountLimits LIMITS = new CountLimits(1, 3);
-  private static final int MOST_THREADS = 64;
-  private static final int MOST_RESIDENT_KIB = 256 * 1024;
+  private static final int MAX_THREADS = 64;
+  private static final int MAX_RESIDENT_KIB = 256 * 1024;
 
   @Test
   void areAllEvaluatedAndScaledWhileOneOfThemHasAnOptimizerThatHangs() {
@@ -62,10 +62,10 @@ class FiftyPoliciesTest {
       assertThat(agent.pluginJvm().pid()).isEqualTo(jvm);
       assertThat(ProcessStatus.of(jvm, "Threads").orElseThrow())
           .as("threads")
-          .isLessThan(MOST_THREADS);
+          .isLessThan(MAX_THREADS);
       assertThat(ProcessStatus.of(jvm, "VmHWM").orElseThrow())
           .as("KiB resident, at most")
-          .isLessThan(MOST_RESIDENT_KIB);
+          .isLessThan(MAX_RESIDENT_KIB);
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 class ForecastWiring {
 
   /** Largest number of states. The duration of a fit grows with its square. */
-  private static final int MOST_STATES = 100;
+  private static final int MAX_STATES = 100;
 
   /** Trees take at most a fifth of a core, and of one connection to Prometheus. */
   private static final int REST_PER_TREE_FIT = 4;
@@ -94,10 +94,10 @@ class ForecastWiring {
   private static SarimaxOrder order(String notation) {
     try {
       SarimaxOrder order = SarimaxOrder.parse(notation);
-      if (order.states() > MOST_STATES) {
+      if (order.states() > MAX_STATES) {
         throw new IllegalArgumentException(
             "must have at most %d states, %s has %d: a season of s steps has about s of them"
-                .formatted(MOST_STATES, order, order.states()));
+                .formatted(MAX_STATES, order, order.states()));
       }
       return order;
     } catch (IllegalArgumentException e) {

@@ -149,14 +149,14 @@ public final class CapacityLearner {
         (!sure.equals(sample) && !knee.isHealthy(sample))
             || (turnover.started() > CapacityModel.STEP
                 && knee.stretch(sample) > 1 + CapacityModel.STEP);
-    if (knee.isHarmed(sure)) {
-      window = knee.isHarmed(window) ? window.plus(sample) : sample;
+    if (knee.isDegraded(sure)) {
+      window = knee.isDegraded(window) ? window.plus(sample) : sample;
       return suffer(sample, knee.lost(sample), conditions);
     }
     boolean anew =
-        knee.isHarmed(window) || (probe.replicas() > 0 && sample.replicas() < window.replicas());
+        knee.isDegraded(window) || (probe.replicas() > 0 && sample.replicas() < window.replicas());
     window = excused ? Sample.NONE : anew ? sample : window.plus(sample);
-    if (!excused && !knee.isHealthy(sample) && knee.isHarmed(window)) {
+    if (!excused && !knee.isHealthy(sample) && knee.isDegraded(window)) {
       return suffer(window, knee.lost(sample), conditions);
     }
     if (!excused) {

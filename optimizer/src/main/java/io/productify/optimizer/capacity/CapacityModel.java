@@ -206,7 +206,7 @@ final class CapacityModel {
         Math.min(
             Math.min(window.rate(), conditions.objective().ceiling()),
             limit.backoff().holds(now) ? limit.rate() / SAME : Double.POSITIVE_INFINITY);
-    if (rate > proven() && conditions.seesHarm()) {
+    if (rate > proven() && conditions.seesOverload()) {
       prove(rate, now);
     }
     if (conditions.mayProbe()) {
@@ -263,7 +263,7 @@ final class CapacityModel {
             .min(Comparator.comparingDouble(Sample::rate));
     double enough =
         harms.stream()
-            .filter(harm -> conditions.seesHarm() && !wasShort(harm, relief, objective))
+            .filter(harm -> conditions.seesOverload() && !wasShort(harm, relief, objective))
             .mapToDouble(Sample::rate)
             .reduce(relief.rate(), Math::max);
     if (Math.min(before, enough) > proven()) {

@@ -6,7 +6,7 @@ package io.productify.optimizer.capacity;
  * @param usualSeconds the usual response time of the last days
  * @param waitingSeconds the response time now, without those that no queue explains
  * @param patienceSeconds time in which new replicas become warm, and end a shortage
- * @param seesHarm whether too high a rate would show
+ * @param seesOverload whether too high a rate would show
  * @param budgetLeft whether the lack of replicas has left some of the error budget
  * @param released whether the replicas were replaced shortly before
  */
@@ -15,7 +15,7 @@ public record Conditions(
     double usualSeconds,
     double waitingSeconds,
     int patienceSeconds,
-    boolean seesHarm,
+    boolean seesOverload,
     boolean budgetLeft,
     boolean released) {
 
@@ -23,7 +23,7 @@ public record Conditions(
   public static final int SETTLING_SECONDS = 60;
 
   boolean mayProbe() {
-    return seesHarm && budgetLeft;
+    return seesOverload && budgetLeft;
   }
 
   /**

@@ -85,7 +85,7 @@ record Knee(Sample unloaded, Objective objective) {
   }
 
   /** Tells whether a sample is so far or so long beyond the knee that something must be done. */
-  boolean isHarmed(Sample sample) {
+  boolean isDegraded(Sample sample) {
     return fails(sample, tolerated())
         || waits(
             sample, sample.seconds() < Trial.DEADLINE_SECONDS ? Slowness.FACTOR : Slowness.KNEE);

@@ -66,7 +66,7 @@ record Shortage(Trial trial, Sample first, Sample harm, Sample relief, double lo
       }
       // The first sample may have covered only the beginning of the harm.
       boolean worse =
-          sample.replicas() <= trial.from() && new Knee(harm, knee.objective()).isHarmed(sample);
+          sample.replicas() <= trial.from() && new Knee(harm, knee.objective()).isDegraded(sample);
       Trial next = trial.after(reading(pooled, remainder(pooled, knee)), 0, patienceSeconds);
       return worse
           ? new Shortage(
@@ -89,7 +89,7 @@ record Shortage(Trial trial, Sample first, Sample harm, Sample relief, double lo
     boolean lasts =
         !draining
             && 2 * sample.failedShare() >= relief.failedShare() - knee.objective().allowed()
-            && knee.isHarmed(sample);
+            && knee.isDegraded(sample);
     Trial next =
         trial.after(
             reading(pooled, remainder(pooled, knee)),

@@ -120,7 +120,7 @@ public final class HistoryMemory {
      * Points of one application: 9 kB, which ten thousand applications can have, and below the
      * 11,000 that Prometheus answers. A day and its harmonics need no finer grid.
      */
-    static final int MOST_POINTS = 4320;
+    static final int MAX_POINTS = 4320;
 
     private static final int SECONDS_PER_DAY = 86_400;
 
@@ -148,8 +148,7 @@ public final class HistoryMemory {
      * same points.
      */
     public int stepSeconds() {
-      int step =
-          Math.max(leastStepSeconds, (days * SECONDS_PER_DAY + MOST_POINTS - 1) / MOST_POINTS);
+      int step = Math.max(leastStepSeconds, (days * SECONDS_PER_DAY + MAX_POINTS - 1) / MAX_POINTS);
       while (SECONDS_PER_DAY % step != 0) {
         step++;
       }

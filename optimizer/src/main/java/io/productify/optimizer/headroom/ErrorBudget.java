@@ -12,11 +12,11 @@ public final class ErrorBudget {
 
   private static final int SLOT_SECONDS = 6 * 3600;
   private static final int SLOTS_PER_DAY = 4;
-  private static final int MOST_DAYS = 30;
+  private static final int MAX_DAYS = 30;
 
-  private static final int COUNTED_NUMBERS = 2 * MOST_DAYS * SLOTS_PER_DAY;
+  private static final int COUNTED_NUMBERS = 2 * MAX_DAYS * SLOTS_PER_DAY;
 
-  private final float[] load = new float[MOST_DAYS * SLOTS_PER_DAY];
+  private final float[] load = new float[MAX_DAYS * SLOTS_PER_DAY];
   private final float[] unserved = new float[load.length];
 
   /** The part of the unserved requests that more headroom would have served. */

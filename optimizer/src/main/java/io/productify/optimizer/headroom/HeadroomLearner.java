@@ -23,7 +23,7 @@ final class HeadroomLearner {
   private static final int LEARNED_DAYS = 2;
 
   /** Steps of an answer that are played; a longer answer repeats the last one. */
-  private static final int MOST_PLAYED = 16;
+  private static final int MAX_PLAYED = 16;
 
   /** The share of the error budget that the choice of a rule leaves. */
   private static final double RESERVE = 0.25;
@@ -225,7 +225,7 @@ final class HeadroomLearner {
     double[] rates = window.requestsPerSecond();
     double usual = ReferenceLoads.usual(window);
     scores.fade(end);
-    boolean followed = passed <= task.answerSteps() + MOST_PLAYED;
+    boolean followed = passed <= task.answerSteps() + MAX_PLAYED;
     for (int i = (int) Math.max(0, rates.length - passed); i < rates.length; i++) {
       long at = window.grid().epochSecondAt(i);
       if (Double.isFinite(rates[i])) {
@@ -239,7 +239,7 @@ final class HeadroomLearner {
     }
     newestEpochSecond = end;
     residuals.remember(Math.floorDiv(end, stepSeconds) + 1, task.medians());
-    int steps = task.startupSteps() + Math.min(MOST_PLAYED, task.answerSteps());
+    int steps = task.startupSteps() + Math.min(MAX_PLAYED, task.answerSteps());
     ReferenceLoads references = references(task, steps);
     stabilization.holdAtLeast(task.pace().returnSteps());
     for (int row = 0; row < ReferenceLoads.ROWS; row++) {
@@ -285,7 +285,7 @@ final class HeadroomLearner {
     Headroom headroom = preview(task, teamLeft, booked);
     served.planned(
         Arrays.stream(headroom.requestsPerSecond())
-            .limit(Math.max(MOST_PLAYED, task.answerSteps()))
+            .limit(Math.max(MAX_PLAYED, task.answerSteps()))
             .mapToInt(task::countFor)
             .toArray());
     return headroom;

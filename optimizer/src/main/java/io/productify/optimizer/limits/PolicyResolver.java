@@ -35,7 +35,7 @@ public record PolicyResolver(Supplier<PolicyCatalog> catalog, Consumer<String> w
     Limits limits =
         policy.min() < 1 || policy.min() > policy.max()
             ? new Limits(counts.limits().min(), counts.limits().clamp(highest))
-            : new Limits(policy.min(), policy.max() == Limits.MOST_REPLICAS ? 0 : policy.max());
+            : new Limits(policy.min(), policy.max() == Limits.MAX_REPLICAS ? 0 : policy.max());
     return new PlanRequest(
         request.target(),
         request.check(),

@@ -22,7 +22,7 @@ public final class RefreshingCache<K, V> {
   public static final int RETRY_SECONDS = 60;
 
   /** Maximum number of concurrent reads in the background, so that they do not delay requests. */
-  public static final int MOST_REFRESHES = 16;
+  public static final int MAX_REFRESHES = 16;
 
   /** The patience of a request that waits until its read has ended. */
   public static final Executor ENDLESS_PATIENCE = task -> {};
@@ -107,7 +107,7 @@ public final class RefreshingCache<K, V> {
     long second = now.getEpochSecond();
     // A last read in the future means that the clock was set back: read again.
     boolean due = second >= entry.dueEpochSecond || second < entry.readEpochSecond - RETRY_SECONDS;
-    if (entry.reading || !due || refreshes >= MOST_REFRESHES) {
+    if (entry.reading || !due || refreshes >= MAX_REFRESHES) {
       return false;
     }
     entry.reading = true;

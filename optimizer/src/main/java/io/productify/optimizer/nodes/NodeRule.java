@@ -50,7 +50,7 @@ public sealed interface NodeRule {
   record Share(int percentage, OptionalInt minServers, OptionalInt maxServers) implements NodeRule {
 
     private static final int WHOLE_PERCENT = 100;
-    private static final int MOST_SERVERS = 499;
+    private static final int MAX_SERVERS = 499;
 
     public Share {
       if (percentage < 1 || percentage > WHOLE_PERCENT) {
@@ -68,9 +68,9 @@ public sealed interface NodeRule {
     }
 
     private static void requireServers(String name, OptionalInt servers) {
-      if (servers.stream().anyMatch(count -> count < 1 || count > MOST_SERVERS)) {
+      if (servers.stream().anyMatch(count -> count < 1 || count > MAX_SERVERS)) {
         throw new IllegalArgumentException(
-            "%s must be 1 to %d, was %d".formatted(name, MOST_SERVERS, servers.getAsInt()));
+            "%s must be 1 to %d, was %d".formatted(name, MAX_SERVERS, servers.getAsInt()));
       }
     }
 

@@ -31,10 +31,10 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
   public static final int STEP_SECONDS = 300;
 
   /** An hour of fast answers proves a rate. */
-  private static final int FEWEST_FAST = 12;
+  private static final int MIN_FAST = 12;
 
   /** A quarter of an hour of slow answers proves a limit. */
-  private static final int FEWEST_SLOW = 3;
+  private static final int MIN_SLOW = 3;
 
   /** Largest change from one estimate to the next, as a factor. */
   private static final double PACE = 1.1;
@@ -105,7 +105,7 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
             .toArray();
     return new Estimate(
         capacity,
-        open.length < FEWEST_SLOW ? Optional.empty() : answers.missingBound(open[open.length - 1]));
+        open.length < MIN_SLOW ? Optional.empty() : answers.missingBound(open[open.length - 1]));
   }
 
   /**
@@ -133,7 +133,7 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
                     .thenComparing(isBad::test))
             .toList();
     int surplus = 0;
-    int largest = FEWEST_SLOW - 1;
+    int largest = MIN_SLOW - 1;
     int aboveLimit = 0;
     for (int i = 0; i < descending.size(); i++) {
       surplus += isBad.test(descending.get(i)) ? 1 : -1;
@@ -144,9 +144,9 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
     }
     List<Integer> fast =
         descending.stream().skip(aboveLimit).filter(point -> !isBad.test(point)).toList();
-    return fast.size() < FEWEST_FAST
+    return fast.size() < MIN_FAST
         ? Optional.empty()
-        : Optional.of(new LatencyCapacity(rates[fast.get(FEWEST_FAST - 1)], aboveLimit > 0));
+        : Optional.of(new LatencyCapacity(rates[fast.get(MIN_FAST - 1)], aboveLimit > 0));
   }
 
   /**

@@ -27,10 +27,10 @@ import java.util.stream.IntStream;
 public record LatencyBaseline(Requests usual, Requests other, long epochSecond) {
 
   /** With fewer samples, no response time is called usual. */
-  private static final int FEWEST_SAMPLES = 5;
+  private static final int MIN_SAMPLES = 5;
 
   /** Failed requests are repeated less often; more of them are requests of another kind. */
-  private static final double MOST_REPEATED = 20;
+  private static final double MAX_REPEATED = 20;
 
   private static final double HOUR_SECONDS = 3600;
   private static final double DAY_SECONDS = 86_400;
@@ -70,7 +70,7 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
     private Requests withoutRepetitions(Requests usual) {
       double most = usual.count / usual.lastedSeconds * lastedSeconds;
       boolean fast = seconds < usual.seconds / Slowness.FACTOR;
-      return fast && count > most && count <= MOST_REPEATED * most
+      return fast && count > most && count <= MAX_REPEATED * most
           ? new Requests(seconds, most, lastedSeconds)
           : this;
     }
@@ -84,7 +84,7 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
    */
   public static Optional<LatencyBaseline> of(MetricsWindow window) {
     long samples = answered(window).getCount();
-    if (samples < FEWEST_SAMPLES) {
+    if (samples < MIN_SAMPLES) {
       return Optional.empty();
     }
     double lasted = (double) samples * window.grid().stepSeconds();

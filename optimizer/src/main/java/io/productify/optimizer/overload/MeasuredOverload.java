@@ -360,7 +360,7 @@ final class MeasuredOverload {
     boolean inVain =
         requests
             .newest()
-            .filter(symptoms::isHarmed)
+            .filter(symptoms::isDegraded)
             .filter(read -> learner.wasTriedInVain(end))
             .isPresent();
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Says in which way counted requests miss an objective. */
 record Symptoms(Objective objective, OverloadSignals signals) {
 
-  boolean isHarmed(Interval outcomes) {
+  boolean isDegraded(Interval outcomes) {
     return fails(outcomes)
         || isLate(outcomes)
         || signals.seconds() > Slowness.FACTOR * signals.baselineSeconds();
@@ -39,7 +39,7 @@ record Symptoms(Objective objective, OverloadSignals signals) {
                 outcomes
                     .filter(this::isLate)
                     .map(read -> percent(read.slowShare()) + " of the answers exceed latency_ms"))
-        .or(() -> outcomes.filter(this::isHarmed).map(read -> signals.comparison()))
+        .or(() -> outcomes.filter(this::isDegraded).map(read -> signals.comparison()))
         .orElse("replicas seemed short");
   }
 

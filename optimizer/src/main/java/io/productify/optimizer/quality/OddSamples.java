@@ -14,7 +14,7 @@ final class OddSamples {
   private static final int COMPARED = 20;
 
   /** With fewer samples before it, a sample is never odd. */
-  private static final int FEWEST_COMPARED = 8;
+  private static final int MIN_COMPARED = 8;
 
   private static final double LEAST_FALL = 0.1;
 
@@ -59,6 +59,6 @@ final class OddSamples {
       }
     }
     double fall = Math.max(LEAST_FALL * low, high - low);
-    return compared >= FEWEST_COMPARED && samples[index] < low - fall;
+    return compared >= MIN_COMPARED && samples[index] < low - fall;
   }
 }

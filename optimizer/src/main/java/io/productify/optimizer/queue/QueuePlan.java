@@ -68,7 +68,8 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
     }
     if (wanted > enough) {
       return new Need(
-          wanted, wanted > queue.busy(running) ? "a rebalance would not pay" : "so many are busy");
+          wanted,
+          wanted > queue.busy(running) ? "a rebalance would not pay" : "that many are busy");
     }
     return new Need(
         wanted,

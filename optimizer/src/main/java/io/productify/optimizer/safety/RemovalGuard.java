@@ -52,7 +52,7 @@ final class RemovalGuard {
   /** Raises every count to the last one that served well, as far as limits and budget allow. */
   SafePlan rolledBack(SafePlan safe, int count) {
     return atLeast(
-        count, safe, Correction.Kind.ROLLBACK, "requests failed, and so many last served well");
+        count, safe, Correction.Kind.ROLLBACK, "requests failed, and this count last served well");
   }
 
   private SafePlan atLeast(int count, SafePlan safe, Correction.Kind rule, String why) {

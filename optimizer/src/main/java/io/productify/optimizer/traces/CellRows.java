@@ -25,7 +25,7 @@ final class CellRows {
 
   private static final int BATCH_LINES = 4096;
   private static final int BATCH_CHARACTERS = 1 << 20;
-  private static final int MOST_COLUMNS = 5000;
+  private static final int MAX_COLUMNS = 5000;
 
   /** Not the column {@code #}, and not an error of a spreadsheet such as {@code #N/A}. */
   private static final Pattern COMMENT = Pattern.compile("```|#(?![,;\\t]|N/A|[A-Z/0]+[!?])");
@@ -78,8 +78,8 @@ final class CellRows {
   private static List<Row> split(List<String> lines, List<Integer> numbers, char mark) {
     int[] widths = lines.stream().mapToInt(each -> width(each, mark)).toArray();
     int widest = Arrays.stream(widths).max().orElseThrow();
-    if (widest > MOST_COLUMNS) {
-      throw new Mistake("has more than %d columns: export the sum of the series", MOST_COLUMNS);
+    if (widest > MAX_COLUMNS) {
+      throw new Mistake("has more than %d columns: export the sum of the series", MAX_COLUMNS);
     }
     StringBuilder filled = new StringBuilder();
     String separator = String.valueOf(mark);

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 record Doubts(Samples samples, int[] indexes, Spacing spacing) {
 
-  private static final int FEWEST_VALUES = 10;
+  private static final int MIN_VALUES = 10;
   private static final double LEAST_REGULAR_SHARE = 0.6;
 
   /** A counter is reset at most once in this many values. */
@@ -19,8 +19,7 @@ record Doubts(Samples samples, int[] indexes, Spacing spacing) {
   Optional<String> aboutGaps(Trace trace) {
     int points = trace.grid().length();
     boolean mostMissing = 2 * trace.missing() > points;
-    boolean uneven =
-        indexes.length >= FEWEST_VALUES && spacing.regularShare() < LEAST_REGULAR_SHARE;
+    boolean uneven = indexes.length >= MIN_VALUES && spacing.regularShare() < LEAST_REGULAR_SHARE;
     String missing =
         mostMissing
             ? "most points are missing (%d of %d): ".formatted(trace.missing(), points)
@@ -70,7 +69,7 @@ record Doubts(Samples samples, int[] indexes, Spacing spacing) {
       rises += value > before ? 1 : 0;
       resets += value < before ? 1 : 0;
     }
-    if (known.length < FEWEST_VALUES
+    if (known.length < MIN_VALUES
         || 2 * rises < known.length
         || resets * VALUES_PER_RESET > known.length) {
       return Optional.empty();

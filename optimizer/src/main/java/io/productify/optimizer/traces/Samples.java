@@ -14,7 +14,7 @@ import java.util.function.Function;
 final class Samples {
 
   /** More distinct labels are remarks or ids, and name no series. */
-  private static final int MOST_SERIES = 20_000;
+  private static final int MAX_SERIES = 20_000;
 
   /**
    * The name of a series.
@@ -68,9 +68,9 @@ final class Samples {
     return new Mistake(
         "has more than %d values, the limit %s: export a shorter time, a longer step, or the sum of the series",
         most,
-        most < TraceFile.MOST_POINTS
+        most < TraceFile.MAX_POINTS
             ? "with this heap (-Xmx600m in OPTIMIZER_JAVA_OPTS allows %d)"
-                .formatted(TraceFile.MOST_POINTS)
+                .formatted(TraceFile.MAX_POINTS)
             : "of a trace");
   }
 
@@ -86,7 +86,7 @@ final class Samples {
       series = Arrays.copyOf(series, room);
       places = Arrays.copyOf(places, room);
     }
-    boolean named = ids.size() < MOST_SERIES || ids.containsKey(name);
+    boolean named = ids.size() < MAX_SERIES || ids.containsKey(name);
     series[size] = ids.computeIfAbsent(named ? name : new Name(name.column(), List.of()), this::id);
     seconds[size] = second;
     values[size] = value;

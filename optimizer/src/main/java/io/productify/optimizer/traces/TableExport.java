@@ -19,7 +19,7 @@ final class TableExport {
   private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',', CellRows.BLANKS);
 
   private static final int ROWS_FOR_THE_LAYOUT = 400;
-  private static final int MOST_REMEMBERED_SERIES = 20_000;
+  private static final int MAX_REMEMBERED_SERIES = 20_000;
 
   private static final Pattern TOTAL =
       Pattern.compile("(?i)(grand )?(totals?|sum|summe|average|mean|min|max|count):?");
@@ -131,7 +131,7 @@ final class TableExport {
     List<String> series = labels.stream().map(row::cell).filter(cell -> !cell.isEmpty()).toList();
     lastSecond =
         times.read(layout.time(row), row.line(), lastSeconds.getOrDefault(series, lastSecond));
-    if (lastSeconds.size() < MOST_REMEMBERED_SERIES) {
+    if (lastSeconds.size() < MAX_REMEMBERED_SERIES) {
       lastSeconds.put(series, lastSecond);
     }
     for (int i = 0; i < values.size(); i++) {

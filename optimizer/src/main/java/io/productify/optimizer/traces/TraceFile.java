@@ -19,7 +19,7 @@ import java.util.OptionalInt;
 public final class TraceFile {
 
   /** Values that a file, and points that its grid may have: 2.3 years at a step of 15 seconds. */
-  public static final int MOST_POINTS = 5_000_000;
+  public static final int MAX_POINTS = 5_000_000;
 
   /** Heap that reading and replaying take for one value. */
   private static final int HEAP_BYTES_PER_POINT = 120;
@@ -112,7 +112,7 @@ public final class TraceFile {
   }
 
   private Samples samples(TraceOptions options) throws IOException {
-    int most = (int) Math.min(MOST_POINTS, heapBytes / HEAP_BYTES_PER_POINT);
+    int most = (int) Math.min(MAX_POINTS, heapBytes / HEAP_BYTES_PER_POINT);
     String head = head();
     boolean json = JsonExport.begins(head);
     int lines = lines(json, most);

@@ -240,7 +240,7 @@ class HistoryMemoryTest {
 
   @Test
   void refreshesOfManyApplicationsTakeTurns() {
-    int apps = RefreshingCache.MOST_REFRESHES + 1;
+    int apps = RefreshingCache.MAX_REFRESHES + 1;
     HistoryMemory many = memory(HistorySettings.defaults(), apps);
     for (int i = 0; i < apps; i++) {
       many.history(ScalingTarget.of("web", "app" + i, ""), NOW);

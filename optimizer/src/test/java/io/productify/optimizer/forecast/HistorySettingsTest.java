@@ -32,7 +32,7 @@ class HistorySettingsTest {
   void theStepKeepsTheBoundOnPointsAndDividesADay(int days, int least, int step) {
     HistorySettings settings = new HistorySettings(days, least, 3600);
     assertThat(settings.stepSeconds()).isEqualTo(step);
-    assertThat(days * 86_400 / step).isLessThanOrEqualTo(HistorySettings.MOST_POINTS);
+    assertThat(days * 86_400 / step).isLessThanOrEqualTo(HistorySettings.MAX_POINTS);
   }
 
   @Test

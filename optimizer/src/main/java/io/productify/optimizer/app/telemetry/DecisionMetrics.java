@@ -44,7 +44,7 @@ public final class DecisionMetrics implements DecisionListener {
   /** The other label of the stage {@code commit}, which dashboards may use. */
   private static final String RECORD = "record";
 
-  private static final int MOST_LOGGED = 1000;
+  private static final int MAX_LOGGED = 1000;
   private static final int LONGEST_WARNING = 300;
 
   private static final Duration[] BUCKETS = {
@@ -65,7 +65,7 @@ public final class DecisionMetrics implements DecisionListener {
   private final ServingStates book;
   private final Set<String> logged =
       Collections.synchronizedSet(
-          Collections.newSetFromMap(BoundedMap.leastRecentlyUsed(MOST_LOGGED)));
+          Collections.newSetFromMap(BoundedMap.leastRecentlyUsed(MAX_LOGGED)));
 
   DecisionMetrics(
       MeterRegistry meters, OptimizerConfig config, EngineRegistry engines, ServingStates book) {
@@ -108,7 +108,7 @@ public final class DecisionMetrics implements DecisionListener {
                 warn("%s in group '%s': %s".formatted(target.app(), target.group(), note.text())));
   }
 
-  /** Logs a warning once. After {@value #MOST_LOGGED} others it may be logged again. */
+  /** Logs a warning once. After {@value #MAX_LOGGED} others it may be logged again. */
   public void warn(String warning) {
     if (logged.add(warning)) {
       LOG.warn(

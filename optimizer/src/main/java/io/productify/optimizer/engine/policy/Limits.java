@@ -9,7 +9,7 @@ package io.productify.optimizer.engine.policy;
 public record Limits(int min, int max) {
 
   /** The highest count that a request can name. */
-  public static final int MOST_REPLICAS = 100_000;
+  public static final int MAX_REPLICAS = 100_000;
 
   /** Allows every count. */
   public static final Limits NONE = new Limits(0, 0);
@@ -24,7 +24,7 @@ public record Limits(int min, int max) {
 
   /** Returns the highest allowed count; without a limit, the highest that a request can name. */
   public int ceiling() {
-    return max == 0 ? Math.max(min, MOST_REPLICAS) : max;
+    return max == 0 ? Math.max(min, MAX_REPLICAS) : max;
   }
 
   /** Returns the allowed count nearest to {@code count}. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record TriggerReadings(Trial trial, boolean emergency, List<Double> since) {
 
   /** Changes of a lower request rate are noise, such as health checks. */
-  private static final double FEWEST_REQUESTS_PER_SECOND = 1;
+  private static final double MIN_REQUESTS_PER_SECOND = 1;
 
   public TriggerReadings {
     since = List.copyOf(since);
@@ -44,7 +44,7 @@ public record TriggerReadings(Trial trial, boolean emergency, List<Double> since
     double work =
         trigger == Trigger.AVERAGE_CPU || trigger == Trigger.MAX_CPU
             ? signals.of(Signal.AVERAGE_CPU).orElse(1) * replicas
-            : Math.max(FEWEST_REQUESTS_PER_SECOND, signals.of(Signal.REQUEST_RATE).orElse(0));
+            : Math.max(MIN_REQUESTS_PER_SECOND, signals.of(Signal.REQUEST_RATE).orElse(0));
     return new Trial.Reading(now, replicas, work, signal);
   }
 

@@ -18,7 +18,7 @@ import java.util.function.Function;
 public final class LoadForecaster implements Forecaster {
 
   /** A window with fewer observations is not modelled. */
-  private static final int FEWEST_OBSERVATIONS = 8;
+  private static final int MIN_OBSERVATIONS = 8;
 
   private static final double LARGEST_GAP_SHARE = 0.5;
 
@@ -63,7 +63,7 @@ public final class LoadForecaster implements Forecaster {
 
   private static Optional<Fallback> tooLittle(LoadWindow load) {
     int observations = load.observations();
-    if (observations < FEWEST_OBSERVATIONS) {
+    if (observations < MIN_OBSERVATIONS) {
       return Optional.of(Fallback.TOO_SHORT);
     }
     boolean gaps = observations < (1 - LARGEST_GAP_SHARE) * load.length();

@@ -34,7 +34,7 @@ public final class TreeCache {
 
   static final int RETRY_SECONDS = 900;
 
-  private static final int MOST_POINTS = 200_000;
+  private static final int MAX_POINTS = 200_000;
   private static final int LONGEST_SECONDS = 56 * LocalCalendar.DAY_SECONDS;
   private static final int SHORTEST_SECONDS = 36 * 3600;
 
@@ -81,9 +81,9 @@ public final class TreeCache {
    * @param capacity applications at most, at least 1
    */
   public TreeCache(HistorySource source, int points, Runner runner, int capacity) {
-    if (points < 0 || points > MOST_POINTS) {
+    if (points < 0 || points > MAX_POINTS) {
       throw new IllegalArgumentException(
-          "optimizer.tree-history-points must be 0 to " + MOST_POINTS + ", was " + points);
+          "optimizer.tree-history-points must be 0 to " + MAX_POINTS + ", was " + points);
     }
     this.source = source;
     this.points = points;

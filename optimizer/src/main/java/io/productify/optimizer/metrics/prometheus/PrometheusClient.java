@@ -44,7 +44,7 @@ final class PrometheusClient implements QueryApi {
   private static final int KEEP_ALIVE_SECONDS = 30;
 
   /** To compress a shorter answer costs Prometheus a third more time, and saves few bytes. */
-  private static final int FEWEST_COMPRESSED_POINTS = 100;
+  private static final int MIN_COMPRESSED_POINTS = 100;
 
   /**
    * Proxies refuse an address above 8 kB, and the rest of it needs room beside the escaped query.
@@ -138,7 +138,7 @@ final class PrometheusClient implements QueryApi {
             "end", Long.toString(grid.endEpochSecond()),
             "step", Integer.toString(grid.stepSeconds()));
     return Uni.createFrom()
-        .deferred(() -> ask(asked, true, grid.length() >= FEWEST_COMPRESSED_POINTS, parameters));
+        .deferred(() -> ask(asked, true, grid.length() >= MIN_COMPRESSED_POINTS, parameters));
   }
 
   @Override

@@ -103,7 +103,7 @@ final class ReadingQueue {
 
   /** More wait than the refreshes of a cache can explain, as after the start with a large fleet. */
   synchronized boolean hasBacklog() {
-    return waiting.size() > RefreshingCache.MOST_REFRESHES;
+    return waiting.size() > RefreshingCache.MAX_REFRESHES;
   }
 
   private synchronized CompletionStage<Void> permit() {

@@ -17,7 +17,7 @@ import java.util.Optional;
 public record WindowSettings(
     int scrapeIntervalSeconds, int stepSeconds, int points, int fullRefreshSeconds) {
 
-  private static final int MOST_POINTS = 10_000;
+  private static final int MAX_POINTS = 10_000;
 
   /**
    * Creates the configured window.
@@ -54,7 +54,7 @@ public record WindowSettings(
   private static int step(int scrapeIntervalSeconds, int trainingWindowMinutes) {
     requireWithin("training-window-minutes", trainingWindowMinutes, 1, 44_640);
     int windowSeconds = trainingWindowMinutes * 60;
-    return Math.max(scrapeIntervalSeconds, (windowSeconds + MOST_POINTS - 1) / MOST_POINTS);
+    return Math.max(scrapeIntervalSeconds, (windowSeconds + MAX_POINTS - 1) / MAX_POINTS);
   }
 
   /** Returns the time range of a rate, seconds, which must hold two scrapes. */

@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
 final class BacktestConditions {
 
   /** A replica may use several times the processor that is allocated to it. */
-  private static final double MOST_CPU_PERCENT = 1000;
+  private static final double MAX_CPU_PERCENT = 1000;
 
   /** Upper limit of {@code startup_delay}. */
   private static final int LONGEST_STARTUP_STEPS = 120;
@@ -195,9 +195,9 @@ final class BacktestConditions {
         cacheSeconds >= 1 && cacheSeconds <= 3600,
         "--cache-size must be 1 to 3600 s, was " + cacheSeconds);
     require(
-        cpuPercentAtCapacity > 0 && cpuPercentAtCapacity <= MOST_CPU_PERCENT,
+        cpuPercentAtCapacity > 0 && cpuPercentAtCapacity <= MAX_CPU_PERCENT,
         "--cpu-at-capacity must be above 0 and at most %.0f %%, was %s"
-            .formatted(MOST_CPU_PERCENT, cpuPercentAtCapacity));
+            .formatted(MAX_CPU_PERCENT, cpuPercentAtCapacity));
     require(
         Stream.of(engines, parameters, file)
             .noneMatch(set -> set.toString().contains(Parameter.MAX_WAIT.key())),

@@ -234,7 +234,7 @@ record ReportWords(FleetReport report) {
                 .formatted(
                     rate(past.provenRate()),
                     past.capacityReached()
-                        ? "higher rates did harm"
+                        ? "higher rates overloaded a replica"
                         : "its limit was never approached"));
     if (past.slowdown() > 1) {
       facts.put(
