@@ -124,6 +124,10 @@ public record Follower(
     }
     Plan plan = step.get().plan();
     int count = plan.noChange() ? workload.current() : step.get().count();
+    // The optimizer's fallback includes the minimum, and does not know whose zero it raises.
+    if (plan.isBlind() && count > 0 && isZeroOfOthers(seen, workload)) {
+      return blind(held(seen, workload, "the optimizer has no plan", now), workload, now);
+    }
     // These answers repeat the running count, which would cancel the replicas that start.
     if (plan.isBlind() || (plan.origin().engine().equals("hold") && !plan.noChange())) {
       count = Math.max(count, standing(seen, workload));
@@ -166,7 +170,7 @@ public record Follower(
       action =
           "holding the %d asked for %d s ago, of which %d run"
               .formatted(count, seconds, workload.running());
-    } else if (count == 0 && workload.is(Condition.HAS_DEMAND) && mayRaise(state, workload)) {
+    } else if (count == 0 && workload.is(Condition.HAS_DEMAND) && mayStart(state, workload)) {
       count = 1;
       action = "starting 1 for the demand seen";
     }
@@ -182,7 +186,8 @@ public record Follower(
   /** Without a plan no count falls, so the maximum only caps a rise. */
   private Result blind(Result held, Workload workload, Moment now) {
     State state = held.next();
-    int min = mayRaise(state, workload) ? limits.min() : 0;
+    boolean staysAtZero = held.count() == 0 && isZeroOfOthers(state, workload);
+    int min = mayRaise(state, workload) && !staysAtZero ? limits.min() : 0;
     Result result =
         floored(held.atLeast(min, Rule.MIN, "raised to min "), workload, now)
             .atMost(Math.max(limits.max(), workload.current()), Rule.MAX, "capped by max at ");
@@ -203,6 +208,11 @@ public record Follower(
     return mayRaise(state, workload) && !isZeroOfOthers(state, workload)
         ? state.floor(FLOOR_PATIENCE, now)
         : 0;
+  }
+
+  /** Demand ends no zero that others were seen to set. If it was a crash, the platform ends it. */
+  private boolean mayStart(State state, Workload workload) {
+    return mayRaise(state, workload) && state.desired().orElse(0) == 0;
   }
 
   /** "No change" keeps whatever runs, even outside the limits. */
