@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"log"
 	"net"
 	"net/http"
@@ -21,35 +22,31 @@ func used() time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
-// stopAfterARequest lets a server that is told to stop answer once more, so that it cuts off no request.
-func stopAfterARequest(server *http.Server) {
+// stopWithARequest lets a server that is told to stop close its port while it answers its last request. So it cuts
+// off no request of a client that sends one at a time. It keeps no idle connection, because a proxy may take one just
+// as it closes, and Traefik does not retry a request that it has sent.
+func stopWithARequest(server *http.Server, port net.Listener) {
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, syscall.SIGTERM)
-	answered := make(chan struct{})
-	server.ConnState = func(_ net.Conn, state http.ConnState) {
-		if state == http.StateIdle {
-			select {
-			case answered <- struct{}{}:
-			default:
-			}
+	server.SetKeepAlivesEnabled(false)
+	answer := server.Handler
+	server.Handler = http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
+		if len(stop) > 0 {
+			port.Close()
 		}
-	}
-	go func() {
-		<-stop
-		select {
-		case <-answered:
-		case <-time.After(2 * time.Second):
-		}
-		server.Shutdown(context.Background())
-		os.Exit(0)
-	}()
+		answer.ServeHTTP(response, request)
+	})
 }
 
 func main() {
 	if os.Getenv("BROKEN") != "" {
 		log.Fatal("this version does not start")
 	}
-	server := &http.Server{Addr: ":80", Handler: http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) {
+	port, err := net.Listen("tcp", ":80")
+	if err != nil {
+		log.Fatal(err)
+	}
+	server := &http.Server{Handler: http.HandlerFunc(func(_ http.ResponseWriter, request *http.Request) {
 		if request.URL.Path != "/work" {
 			return
 		}
@@ -59,10 +56,10 @@ func main() {
 		}
 	})}
 	if os.Getenv("GRACEFUL") != "" {
-		stopAfterARequest(server)
+		stopWithARequest(server, port)
 	}
-	if err := server.ListenAndServe(); err != http.ErrServerClosed {
+	if err := server.Serve(port); !errors.Is(err, net.ErrClosed) {
 		log.Fatal(err)
 	}
-	select {}
+	server.Shutdown(context.Background())
 }

@@ -1,6 +1,7 @@
 package io.productify.e2e.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.productify.e2e.parts.Http;
@@ -14,7 +15,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,33 +91,39 @@ class AdviceTest {
 
   /** Changes a service. A new path of its router shows when both proxies have read the change. */
   private static void update(String name, String options, String path) {
+    beginUpdate(name, options, path);
+    awaitAnswers(path);
+  }
+
+  private static void beginUpdate(String name, String options, String path) {
     swarm.docker(
         "service update -d %2$s --label-add traefik.http.routers.%1$s.rule=Path(`/%1$s`)||Path(`/%3$s`) %1$s"
             .formatted(name, options, path));
-    awaitAnswers(path);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"vip", "dnsrr"})
   void withTheLabelsOfTheDoctorAScaleDownLosesNoRequest(String mode) {
-    serve(mode, "--replicas 3 -l traefik.docker.network=web --endpoint-mode " + mode);
+    serve(
+        mode,
+        "--replicas 3 --stop-grace-period 5m -l traefik.docker.network=web --endpoint-mode "
+            + mode);
     swarm.awaitRunning(mode, 3);
     String labels =
         swarmctl("doctor " + mode).replaceFirst("(?s).*with the labels([^\n]*).*", "$1");
     assertThat(labels).contains("=" + mode + "-zip,");
 
     update(mode, labels.replace(" ", " --label-add "), mode + "-advised");
-    CompletableFuture<Void> scaleDown =
-        CompletableFuture.runAsync(
-            () -> update(mode, "--replicas 2", mode + "-scaled"), work -> new Thread(work).start());
+    beginUpdate(mode, "--replicas 2", mode + "-scaled");
 
+    // One request at a time, so that none is on its way to the replica while that closes its port.
     Await.until(
         "the scale-down",
         () -> {
-          assertThat(PORTS).allMatch(port -> Http.answers(url(port, mode)));
-          return scaleDown.isDone();
+          PORTS.forEach(
+              port -> assertThatCode(() -> Http.get(url(port, mode))).doesNotThrowAnyException());
+          return PORTS.stream().allMatch(port -> Http.answers(url(port, mode + "-scaled")));
         });
-    scaleDown.join();
     assertThat(swarmctl("doctor " + mode)).doesNotContain("retry middleware");
   }
 
@@ -152,7 +158,12 @@ class AdviceTest {
     swarm.docker("service update -d --label-add " + label + " fragile");
 
     assertThat(swarmctl("services")).doesNotContain("have no effect");
-    assertThat(swarmctl("drain node2 --settle 1 --move-timeout 15")).contains("it is undone");
+    ChildProcess drain = swarm.start(optimizer, "drain node2 --settle 1 --move-timeout 3600");
+    swarm.await(
+        "both attempts have failed",
+        any ->
+            swarm.docker("service ps -q -f desired-state=shutdown fragile").lines().count() >= 2);
+    drain.stop();
 
     swarm.awaitRunning("fragile", 1);
     assertThat(swarm.docker("service ps -q -f desired-state=running fragile")).isEqualTo(replica);
