@@ -200,6 +200,12 @@
           <version>${surefire.version}</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
+            <environmentVariables>
+              <PRODUCTIFY_TEST_TIMEOUT_SECONDS>300</PRODUCTIFY_TEST_TIMEOUT_SECONDS>
+            </environmentVariables>
+            <systemPropertyVariables>
+              <sun.tools.attach.attachTimeout>300000</sun.tools.attach.attachTimeout>
+            </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <failIfNoTests>false</failIfNoTests>
           </configuration>

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Rehearsal {
 
-  private static final int SECONDS = 30;
+  private static final int SECONDS = 300;
 
   public static void main(String[] arguments) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(arguments[0]);

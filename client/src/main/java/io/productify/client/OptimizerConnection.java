@@ -68,12 +68,13 @@ public record OptimizerConnection(
 
   /** Creates a connection on the machine's clock. */
   public OptimizerConnection(Supplier<HttpClient> http, Timeouts timeouts) {
-    this(
-        http,
-        timeouts,
-        time ->
-            new CompletableFuture<Duration>()
-                .completeOnTimeout(time, time.toMillis(), TimeUnit.MILLISECONDS));
+    this(http, timeouts, OptimizerConnection::systemTimer);
+  }
+
+  /** Starts a timer on the machine's clock. */
+  public static CompletableFuture<Duration> systemTimer(Duration time) {
+    return new CompletableFuture<Duration>()
+        .completeOnTimeout(time, time.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** Returns the name by which a load balancer keeps an application on one optimizer. */

@@ -12,6 +12,8 @@ public final class Await {
 
   public static final Duration LIMIT = Duration.ofSeconds(LIMIT_SECONDS);
 
+  public static final int LIMIT_MILLIS = (int) LIMIT.toMillis();
+
   private Await() {}
 
   /** Returns when the condition holds, and fails after the limit. */

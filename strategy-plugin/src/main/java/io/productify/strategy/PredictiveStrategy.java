@@ -1,6 +1,7 @@
 package io.productify.strategy;
 
 import io.productify.client.CallFailure.Kind;
+import io.productify.client.OptimizerConnection;
 import io.productify.control.Follower;
 import io.productify.control.Moment;
 import io.productify.control.Plan;
@@ -30,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -45,11 +46,24 @@ final class PredictiveStrategy {
   private final Supplier<Settings> settings;
   private final CheckStates states;
   private final EvaluationLog log;
+  private final Function<Duration, CompletableFuture<Duration>> timers;
 
   PredictiveStrategy(Supplier<Settings> settings, Supplier<Moment> clock, EvaluationLog log) {
+    this(settings, clock, log, OptimizerConnection::systemTimer);
+  }
+
+  /**
+   * @param timers starts a timer, which ends when it is completed
+   */
+  PredictiveStrategy(
+      Supplier<Settings> settings,
+      Supplier<Moment> clock,
+      EvaluationLog log,
+      Function<Duration, CompletableFuture<Duration>> timers) {
     this.settings = settings;
     this.states = new CheckStates(clock);
     this.log = log;
+    this.timers = timers;
   }
 
   /** Returns the present on the machine's clocks. */
@@ -116,9 +130,10 @@ final class PredictiveStrategy {
 
   private CompletableFuture<PlanReply> ask(OptimizeRequest request, Optimizer optimizer) {
     Duration deadline = request.config().planning().runDeadline();
-    return states
-        .ask(request, optimizer)
-        .completeOnTimeout(LATE, deadline.toMillis(), TimeUnit.MILLISECONDS);
+    CompletableFuture<PlanReply> reply = states.ask(request, optimizer);
+    CompletableFuture<Duration> timer = timers.apply(deadline);
+    var unused = timer.thenRun(() -> reply.complete(LATE));
+    return reply.whenComplete((given, failure) -> timer.complete(deadline));
   }
 
   /**

@@ -51,6 +51,7 @@ class HangingOptimizerTest {
 
   private final ExecutorService httpThreads = Executors.newFixedThreadPool(2);
   private final Set<CompletableFuture<Duration>> limits = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Duration> shortDeadline = new CompletableFuture<>();
   private final Settings settings = settings();
   private final PredictiveStrategy strategy =
       new PredictiveStrategy(
@@ -60,7 +61,8 @@ class HangingOptimizerTest {
               new AgentLog(
                   new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),
                   () -> Instant.EPOCH),
-              () -> Meter.NONE));
+              () -> Meter.NONE),
+          time -> time.equals(Await.LIMIT) ? new CompletableFuture<>() : shortDeadline);
 
   private Settings settings() {
     RenewedHttpClient http =
@@ -101,9 +103,11 @@ class HangingOptimizerTest {
     try (RawServer server = new RawServer(manner)) {
       String url = scheme + "://127.0.0.1:" + server.port();
 
-      Answer answer =
-          evaluate("load", block(url, "run_deadline", "100ms"))
-              .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
+      CompletableFuture<Answer> asked = evaluate("load", block(url, "run_deadline", "100ms"));
+      server.accepted().acquire();
+      assertThat(asked).isNotDone();
+      shortDeadline.complete(Duration.ZERO);
+      Answer answer = asked.get();
 
       assertThat(answer.count()).isEqualTo(3);
       assertThat(answer.reason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
@@ -111,7 +115,8 @@ class HangingOptimizerTest {
   }
 
   private static Map<String, String> patient(String scheme, RawServer server) {
-    return block(scheme + "://127.0.0.1:" + server.port(), "run_deadline", "60s");
+    return block(
+        scheme + "://127.0.0.1:" + server.port(), "run_deadline", Await.LIMIT_SECONDS + "s");
   }
 
   @ParameterizedTest
@@ -136,11 +141,15 @@ class HangingOptimizerTest {
   void anAnswerAfterTheDeadlineOfItsRunServesTheNextOne() throws Exception {
     try (StubOptimizer optimizer =
         StubOptimizer.waiting(200, "{\"desired\":[5],\"step_seconds\":3600}")) {
+      shortDeadline.complete(Duration.ZERO);
       assertThat(evaluate("load", block(optimizer.url(), "run_deadline", "100ms")).get().count())
           .isEqualTo(3);
       optimizer.open();
 
-      assertThat(evaluate("load", block(optimizer.url(), "run_deadline", "60s")).get().count())
+      assertThat(
+              evaluate("load", block(optimizer.url(), "run_deadline", Await.LIMIT_SECONDS + "s"))
+                  .get()
+                  .count())
           .isEqualTo(5);
       assertThat(optimizer.requests()).hasSize(1);
     }
@@ -181,12 +190,15 @@ class HangingOptimizerTest {
       String dead = "http://127.0.0.1:" + hanging.port();
       List<CompletableFuture<Answer>> held = new ArrayList<>();
       for (int i = 0; i < 1_000; i++) {
-        held.add(evaluate("dead-" + i, block(dead, "run_deadline", "60s")));
+        held.add(evaluate("dead-" + i, block(dead, "run_deadline", Await.LIMIT_SECONDS + "s")));
       }
       List<CompletableFuture<Answer>> planned = new ArrayList<>();
       for (int i = 0; i < 1_000; i++) {
         planned.add(
-            evaluate("live-" + i, block(working.url(), "cache_size", "45", "run_deadline", "60s")));
+            evaluate(
+                "live-" + i,
+                block(
+                    working.url(), "cache_size", "45", "run_deadline", Await.LIMIT_SECONDS + "s")));
       }
 
       for (CompletableFuture<Answer> answer : planned) {

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PredictiveStrategyTest {
 
   private static final Map<String, String> BLOCK =
-      block("http://127.0.0.1", "run_deadline", "60s", "group", "web");
+      block("http://127.0.0.1", "run_deadline", Await.LIMIT_SECONDS + "s", "group", "web");
 
   private final AtomicLong now = new AtomicLong();
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();

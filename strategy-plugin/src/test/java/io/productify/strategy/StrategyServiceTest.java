@@ -92,7 +92,7 @@ class StrategyServiceTest {
         .startsWith("check \"load\": the check's strategy block has 5 mistakes: ")
         .contains("min = \"xxx", " must be a whole number from 0 to 100000")
         .contains("cache_size = \"xxx", " must be a whole number from 1 to 3600")
-        .contains("run_deadline = \"xxx", "from 100ms to 60s")
+        .contains("run_deadline = \"xxx", "from 100ms to 300s")
         .contains("scale_up_stabilization = \"xxx", "from 0ms to 86400s")
         .contains("optimizer_url = ", "optimizer_allow_insecure = true")
         .doesNotContain("s3cret-token", "\n");

@@ -9,6 +9,8 @@ import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.WatchedCluster;
 import io.productify.kubernetes.reconcile.Controller;
 import io.productify.kubernetes.reconcile.Planner;
+import io.productify.timeout.FixedTimeout;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +27,7 @@ import picocli.CommandLine.Mixin;
         "Scales the workloads that ProductifyAutoscalers name. It reaches the cluster as the service account of its pod, or by KUBECONFIG.")
 public final class Main implements Runnable {
 
-  private static final int API_LIMIT_MILLIS = 10_000;
+  private static final Duration API_LIMIT = FixedTimeout.ofSeconds(10);
 
   @Mixin Settings settings = new Settings();
 
@@ -91,7 +93,7 @@ public final class Main implements Runnable {
       throw new Failure(
           "there is no cluster: run in a pod, or name a file with a current context in KUBECONFIG");
     }
-    config.setRequestTimeout(API_LIMIT_MILLIS);
+    config.setRequestTimeout((int) API_LIMIT.toMillis());
     config.setRequestRetryBackoffLimit(0);
     return new KubernetesClientBuilder().withConfig(config).build();
   }

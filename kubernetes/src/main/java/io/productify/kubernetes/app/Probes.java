@@ -3,6 +3,7 @@ package io.productify.kubernetes.app;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.client.Failure;
+import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,8 @@ final class Probes {
 
   static void listen(InetSocketAddress socket, Supplier<String> metrics) {
     // A client that stops sending must not keep the probes waiting.
-    System.setProperty("sun.net.httpserver.maxReqTime", "5");
+    System.setProperty(
+        "sun.net.httpserver.maxReqTime", Long.toString(FixedTimeout.ofSeconds(5).toSeconds()));
     try {
       HttpServer server = HttpServer.create(socket, 0);
       server.createContext("/healthz", exchange -> answer(exchange, "ok\n"));

@@ -5,6 +5,7 @@ import io.productify.client.Log;
 import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
+import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 public final class Controller {
 
   private static final int THREADS = 8;
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(6);
+  private static final Duration STOP_LIMIT = FixedTimeout.ofSeconds(6);
 
   private final Setup setup;
   private final Counters counters = new Counters();

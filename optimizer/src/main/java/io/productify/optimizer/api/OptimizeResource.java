@@ -5,7 +5,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.engine.policy.NearestName;
 import io.productify.optimizer.nodes.NodeDemand;
 import io.productify.optimizer.planning.Decision;
-import io.productify.optimizer.planning.OverloadedException;
 import io.productify.optimizer.request.PlanRequest;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -103,7 +102,7 @@ public final class OptimizeResource {
       content = @Content(schema = @Schema(implementation = OptimizeResponse.class)))
   public Uni<RestResponse<OptimizeResponse>> optimize(
       byte[] body, @Context UriInfo asked, @Context HttpHeaders headers) {
-    long arrivedNanos = System.nanoTime();
+    long arrivedNanos = planner.nanoTime();
     boolean tokenInHeader = headers.getHeaderString(HttpHeaders.AUTHORIZATION) != null;
     MultivaluedMap<String, String> parameters = asked.getQueryParameters();
     List<Violation> violations = new ArrayList<>();
@@ -120,11 +119,8 @@ public final class OptimizeResource {
     if (!violations.isEmpty()) {
       throw ApiException.validationFailed(violations);
     }
-    return reader
-        .planRequest(body, tokenInHeader)
-        .ifNoItem()
-        .after(planner.timeLimit())
-        .failWith(() -> new OverloadedException("too many bodies wait to be read"))
+    return planner
+        .inTime(reader.planRequest(body, tokenInHeader))
         .map(request -> dryRun ? request.asDryRun() : request)
         .chain(request -> plan(request, arrivedNanos))
         .map(

@@ -1,10 +1,12 @@
 package io.productify.optimizer.api;
 
 import io.productify.optimizer.planning.Decision;
+import io.productify.optimizer.planning.OverloadedException;
 import io.productify.optimizer.planning.PlanningDispatcher;
 import io.productify.optimizer.request.PlanRequest;
+import io.productify.optimizer.time.Scheduler;
+import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -17,11 +19,13 @@ import java.util.function.Function;
 public final class Planner {
 
   private final PlanningDispatcher dispatcher;
+  private final Scheduler scheduler;
   private volatile Optional<Function<PlanRequest, CompletionStage<Decision>>> simulated =
       Optional.empty();
 
-  Planner(PlanningDispatcher dispatcher) {
+  Planner(PlanningDispatcher dispatcher, Scheduler scheduler) {
     this.dispatcher = dispatcher;
+    this.scheduler = scheduler;
   }
 
   /** Sends all further requests to another optimizer. */
@@ -35,7 +39,21 @@ public final class Planner {
         .orElseGet(() -> dispatcher.answer(request, arrivedNanos));
   }
 
-  Duration timeLimit() {
-    return dispatcher.timeLimit();
+  /** Returns the clock on which the time limit of a request runs. */
+  long nanoTime() {
+    return scheduler.nanoTime();
+  }
+
+  /** Gives up the reading of a request when its time limit has passed. */
+  Uni<PlanRequest> inTime(Uni<PlanRequest> reading) {
+    Uni<PlanRequest> overdue =
+        Uni.createFrom()
+            .emitter(
+                limit -> {
+                  Runnable refuse =
+                      () -> limit.fail(new OverloadedException("too many bodies wait to be read"));
+                  limit.onTermination(scheduler.schedule(dispatcher.timeLimit(), refuse)::cancel);
+                });
+    return Uni.join().first(overdue, reading).toTerminate();
   }
 }

@@ -2,6 +2,8 @@ package io.productify.optimizer.api;
 
 import io.productify.optimizer.api.OptimizeResource.Outcomes;
 import io.productify.optimizer.planning.ErrorCode;
+import io.productify.optimizer.time.Scheduler;
+import io.productify.timeout.FixedTimeout;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -12,6 +14,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,11 +51,11 @@ public class RequestGuard {
           Math.min(
               Integer.MAX_VALUE, Math.max(BODY_LIMIT_BYTES, Runtime.getRuntime().maxMemory() / 12));
 
-  /** Milliseconds until a request must have arrived completely. */
-  private static final long ARRIVAL_MILLIS = 30_000;
+  /** Time until a request must have arrived completely. */
+  static final Duration ARRIVAL = FixedTimeout.ofSeconds(30);
 
-  /** Milliseconds between the answer to an unread request and the end of its connection. */
-  private static final long LINGER_MILLIS = 2000;
+  /** Time between the answer to an unread request and the end of its connection. */
+  static final Duration LINGER = FixedTimeout.ofSeconds(2);
 
   private static final int BEFORE_ALL_ROUTES = 1000;
   private static final String ADMITTED = RequestGuard.class.getName();
@@ -76,12 +79,14 @@ public class RequestGuard {
 
   private final Tokens tokens;
   private final Outcomes outcomes;
+  private final Scheduler scheduler;
   private final Semaphore unknownSenders = new Semaphore(UNKNOWN_SENDERS_BYTES);
   private final Semaphore knownSenders = new Semaphore(KNOWN_SENDERS_BYTES);
 
-  RequestGuard(Tokens tokens, Outcomes outcomes) {
+  RequestGuard(Tokens tokens, Outcomes outcomes, Scheduler scheduler) {
     this.tokens = tokens;
     this.outcomes = outcomes;
+    this.scheduler = scheduler;
   }
 
   /**
@@ -173,19 +178,17 @@ public class RequestGuard {
   }
 
   /** Closes the connection of a request that has not arrived completely in time. */
-  private static void endSlowSenders(RoutingContext routing) {
+  private void endSlowSenders(RoutingContext routing) {
     HttpServerRequest request = routing.request();
-    long timer =
-        routing
-            .vertx()
-            .setTimer(
-                ARRIVAL_MILLIS,
-                late -> {
-                  if (!request.isEnded()) {
-                    request.connection().close();
-                  }
-                });
-    routing.addEndHandler(ended -> routing.vertx().cancelTimer(timer));
+    Scheduler.Timer timer =
+        scheduler.schedule(
+            ARRIVAL,
+            () -> {
+              if (!request.isEnded()) {
+                request.connection().close();
+              }
+            });
+    routing.addEndHandler(ended -> timer.cancel());
   }
 
   private static void identify(HttpServerRequest request, HttpServerResponse response) {
@@ -242,7 +245,7 @@ public class RequestGuard {
     response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
     response.end(error.json());
     if (!routing.request().isEnded()) {
-      routing.vertx().setTimer(LINGER_MILLIS, late -> routing.request().connection().close());
+      scheduler.schedule(LINGER, routing.request().connection()::close);
     }
   }
 }

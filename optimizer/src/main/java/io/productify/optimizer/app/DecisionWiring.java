@@ -18,6 +18,7 @@ import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateStore;
 import io.productify.optimizer.time.Scheduler;
+import io.productify.timeout.FixedTimeout;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
@@ -47,7 +48,7 @@ class DecisionWiring {
   private static final int LAST = 1_000_000;
 
   /** Longest delay of a stop by rows that are not written yet. */
-  private static final Duration FLUSH = Duration.ofSeconds(5);
+  private static final Duration FLUSH = FixedTimeout.ofSeconds(5);
 
   private final OptimizerConfig config;
 
@@ -180,11 +181,12 @@ class DecisionWiring {
 
   @Produces
   @Singleton
-  StateStore stateStore(Store store, Wiring.Threads threads) {
+  StateStore stateStore(Store store, Wiring.Threads threads, Scheduler scheduler) {
     return store
         .writer()
         .<StateStore>map(
-            writer -> new SqlStateStore(writer, threads.late(), config.requestTimeoutMs()))
+            writer ->
+                new SqlStateStore(writer, threads.late(), config.requestTimeoutMs(), scheduler))
         .orElse(StateStore.NONE);
   }
 

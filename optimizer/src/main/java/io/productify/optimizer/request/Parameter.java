@@ -89,7 +89,7 @@ public enum Parameter {
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */
-  MILP_TIME_LIMIT_MS(whole(10, 10_000).in(MILLIS), 1000);
+  MILP_TIME_LIMIT_MS(whole(10, 300_000).in(MILLIS), 1000);
 
   private final SettingType type;
   private final Optional<Object> standard;

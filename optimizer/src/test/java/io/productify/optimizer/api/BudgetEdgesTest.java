@@ -10,6 +10,7 @@ import io.quarkus.test.junit.TestProfile;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the last step needs. So the cheapest plan has 39 replica-steps. A replica costs 1.125 an hour.
  */
 @QuarkusTest
+@ExtendWith(StoppedClock.class)
 @WithTestResource(StubbedPrometheus.class)
 @TestProfile(ReactiveHttpTest.Patient.class)
 class BudgetEdgesTest {

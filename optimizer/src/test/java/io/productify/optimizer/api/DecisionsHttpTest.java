@@ -229,6 +229,14 @@ class DecisionsHttpTest {
   void theMetricsTellOfTheLog() throws InterruptedException {
     optimize("log-metrics", 3);
     awaited("?group=log-metrics", 1);
+    Await.until(
+        "the row is counted",
+        () ->
+            given()
+                .get("/metrics")
+                .asString()
+                .lines()
+                .anyMatch(line -> line.matches("pfy_decisions_written_total\\S* [1-9].*")));
     String metrics = given().get("/metrics").then().statusCode(200).extract().asString();
     assertThat(metrics)
         .containsPattern("pfy_decisions_written_total\\S* [1-9]")

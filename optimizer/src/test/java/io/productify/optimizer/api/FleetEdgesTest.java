@@ -9,6 +9,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * demand of 10, and one replica serves 1, so ten are needed. The ramp is 5 up and 2 down.
  */
 @QuarkusTest
+@ExtendWith(StoppedClock.class)
 @WithTestResource(StubbedPrometheus.class)
 @TestProfile(ReactiveHttpTest.Patient.class)
 class FleetEdgesTest {

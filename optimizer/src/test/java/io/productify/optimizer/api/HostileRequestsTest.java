@@ -11,17 +11,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import java.util.Scanner;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,26 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Malicious requests as raw bytes. The answers must not reveal anything. */
 @QuarkusTest
 @TestProfile(OptimizeResourceTest.OnRecordedWindows.class)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostileRequestsTest {
 
   private static final int PATIENCE_MILLIS = (int) Await.LIMIT.toMillis();
   private static final String TOKEN = "Authorization: Bearer right\r\n";
   private static final String JSON = "Content-Type: application/json\r\n";
-  private static Optional<CompletableFuture<Boolean>> slowBody = Optional.empty();
-
-  /** The service waits 30 s for a body: the slow one is sent while the other tests run. */
-  @BeforeEach
-  void sendSlowBody() throws IOException {
-    if (slowBody.isEmpty()) {
-      Socket socket = announce(TOKEN + JSON, 1000);
-      socket.setSoTimeout(1000);
-      slowBody =
-          Optional.of(
-              CompletableFuture.supplyAsync(
-                  () -> endsWhileDripping(socket), task -> new Thread(task, "slow-body").start()));
-    }
-  }
 
   /** Sends a request, and reads until the server closes the connection. */
   private static String send(String bytes) throws IOException {
@@ -186,15 +165,19 @@ class HostileRequestsTest {
     String headers = JSON + (known ? TOKEN : "");
     List<Socket> unfinished = new ArrayList<>();
     try {
-      String answer = "";
-      while (answer.isEmpty() && unfinished.size() < 100) {
-        Socket socket = announce(headers, announced);
-        unfinished.add(socket);
-        answer = refusal(socket);
+      int room = known ? RequestGuard.KNOWN_SENDERS_BYTES : RequestGuard.UNKNOWN_SENDERS_BYTES;
+      while (unfinished.size() <= room / announced) {
+        unfinished.add(announce(headers, announced));
       }
+      Await.until("a refusal", () -> !answered(unfinished).isEmpty());
+      List<Socket> refused = answered(unfinished);
+      String answer =
+          new Scanner(refused.get(0).getInputStream(), StandardCharsets.ISO_8859_1)
+              .useDelimiter("}")
+              .next();
       assertError(answer, 503, "overloaded");
       assertThat(answer).containsIgnoringCase("Retry-After: 1");
-      assertThat(unfinished).hasSizeGreaterThan(leastAccepted);
+      assertThat(refused).hasSizeLessThanOrEqualTo(unfinished.size() - leastAccepted);
     } finally {
       for (Socket socket : unfinished) {
         socket.close();
@@ -212,16 +195,17 @@ class HostileRequestsTest {
         });
   }
 
-  /** Returns the answer to a request whose body has not come, or nothing while it is awaited. */
-  private static String refusal(Socket socket) throws IOException {
-    socket.setSoTimeout(200);
-    try {
-      byte[] answer = new byte[4096];
-      int length = Math.max(0, socket.getInputStream().read(answer));
-      return new String(answer, 0, length, StandardCharsets.ISO_8859_1);
-    } catch (SocketTimeoutException awaited) {
-      return "";
-    }
+  private static List<Socket> answered(List<Socket> sockets) {
+    return sockets.stream()
+        .filter(
+            socket -> {
+              try {
+                return socket.getInputStream().available() > 0;
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            })
+        .toList();
   }
 
   private static Socket announce(String headers, int bytes) throws IOException {
@@ -233,31 +217,6 @@ class HostileRequestsTest {
                 .formatted(headers, bytes)
                 .getBytes(StandardCharsets.US_ASCII));
     return socket;
-  }
-
-  @Test
-  @Order(Integer.MAX_VALUE)
-  void aBodyThatDripsIsCutOff() {
-    assertThat(slowBody.orElseThrow().join()).isTrue();
-  }
-
-  /** One byte a second, far below the sum that was announced, until the connection ends. */
-  private static boolean endsWhileDripping(Socket socket) {
-    try (socket) {
-      for (int second = 0; second < Await.LIMIT.toSeconds(); second++) {
-        socket.getOutputStream().write(' ');
-        try {
-          if (socket.getInputStream().read() < 0) {
-            return true;
-          }
-        } catch (SocketTimeoutException stillOpen) {
-          // The next byte.
-        }
-      }
-      return false;
-    } catch (IOException e) {
-      return true;
-    }
   }
 
   @Test

@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests that name their load, namespace or job. The load is 400 requests a second. */
 @QuarkusTest
+@ExtendWith(StoppedClock.class)
 @TestProfile(ReactiveHttpTest.Patient.class)
 @WithTestResource(StubbedPrometheus.class)
 class NamedLoadHttpTest {

@@ -77,7 +77,7 @@ class OverrideFaultsTest {
     "cost_budget_per_hour, 1e-9, 1e12, 0, 1.1e12",
     "capacity_per_replica, 1e-9, 1e9, 0, 1.1e9",
     "requests_per_second_per_replica, 1e-9, 1e9, 0, 1.1e9",
-    "milp_time_limit_ms, 10, 10000, 9, 10001"
+    "milp_time_limit_ms, 10, 300000, 9, 300001"
   })
   void aNumberIsTakenToBothItsEdgesAndNoFurther(
       String key, String lowest, String highest, String below, String above) {

@@ -11,6 +11,7 @@ import io.quarkus.test.junit.TestProfile;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * of 10. One replica serves 1 and costs 1.125 a step. The ramp is 5 up and 2 down.
  */
 @QuarkusTest
+@ExtendWith(StoppedClock.class)
 @WithTestResource(StubbedPrometheus.class)
 @TestProfile(ReactiveHttpTest.Patient.class)
 class ParameterEdgesTest {

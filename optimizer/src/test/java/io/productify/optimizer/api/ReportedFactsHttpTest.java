@@ -11,8 +11,8 @@ import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import java.io.File;
 import java.io.IOException;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * at 80 % CPU.
  */
 @QuarkusTest
+@ExtendWith(StoppedClock.class)
 @TestProfile(OptimizeResourceTest.OnRecordedWindows.class)
 class ReportedFactsHttpTest {
 
@@ -49,7 +50,7 @@ class ReportedFactsHttpTest {
     ObjectNode request = request(group);
     request
         .withObject("/signals")
-        .put("measured_at", Instant.now().plusSeconds(seconds).toString());
+        .put("measured_at", StoppedClock.now().plusSeconds(seconds).toString());
 
     assertThat(count(request)).isEqualTo(count);
   }

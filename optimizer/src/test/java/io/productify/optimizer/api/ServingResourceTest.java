@@ -2,6 +2,7 @@ package io.productify.optimizer.api;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.empty;
@@ -23,12 +24,15 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import io.restassured.response.ValidatableResponse;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** {@code GET /serving} shows the plans that are served. */
 @QuarkusTest
+@ExtendWith(StoppedClock.class)
 @TestProfile(EngineRoutesTest.WithCanaryAndShadow.class)
 class ServingResourceTest {
 
@@ -58,7 +62,9 @@ class ServingResourceTest {
     List<Integer> desired = answer.getList("desired", Integer.class);
     assertThat(shown.getList("last_plan.desired", Integer.class)).isEqualTo(desired);
     assertThat(shown.getList("last_plan.planned", Integer.class)).isEqualTo(desired);
-    assertThat(desired).contains(shown.getInt("count_now"));
+    assertThat(desired).startsWith(shown.getInt("count_now"));
+    assertThat(Instant.parse(shown.getString("last_plan.decided_at")))
+        .isCloseTo(StoppedClock.now(), within(1, ChronoUnit.MILLIS));
     assertThat(shown.getString("regime")).isEqualTo(answer.getString("regime"));
     assertThat(shown.getDouble("replica.requests_per_second"))
         .isEqualTo(answer.getDouble("explanation.replica.requests_per_second"));

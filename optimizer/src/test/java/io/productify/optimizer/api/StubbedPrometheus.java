@@ -16,7 +16,6 @@ import io.productify.optimizer.Await;
 import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +136,7 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
 
   /** An additional series of the application. */
   static void serve(String metric, LongToDoubleFunction value) {
-    long newest = Math.floorDiv(Instant.now().getEpochSecond(), STEP_SECONDS) * STEP_SECONDS;
+    long newest = Math.floorDiv(StoppedClock.now().getEpochSecond(), STEP_SECONDS) * STEP_SECONDS;
     String values =
         LongStream.range(0, POINTS)
             .mapToObj(
@@ -165,6 +164,6 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
 
   static String sample(String metric, double value) {
     return "{\"metric\":{\"series\":\"%s\"},\"value\":[%d,\"%s\"]}"
-        .formatted(metric, Instant.now().getEpochSecond(), value);
+        .formatted(metric, StoppedClock.now().getEpochSecond(), value);
   }
 }

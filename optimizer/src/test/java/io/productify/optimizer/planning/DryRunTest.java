@@ -11,7 +11,7 @@ import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.request.PlanRequest;
-import io.productify.optimizer.time.SystemScheduler;
+import io.productify.optimizer.simulation.VirtualScheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -76,7 +76,7 @@ class DryRunTest {
             Pipelines.pipeline(source, deciders, Runnable::run),
             new PlanningDispatcher.Bounds(10, 60_000),
             new PlanningDispatcher.Clocks(
-                () -> new DecisionStamp("id", Pipelines.NOW), SystemScheduler.DEFAULT),
+                () -> new DecisionStamp("id", Pipelines.NOW), new VirtualScheduler(Pipelines.NOW)),
             Runnable::run);
     return dispatcher.answer(request).toCompletableFuture().get();
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.demand.DemandModel;
 import io.productify.optimizer.demand.ReplicaProfile.CostModel;
 import io.productify.optimizer.engine.Engine;
@@ -149,7 +150,9 @@ final class Pipelines {
       Executor compute) {
     return new PlanningPipeline(
         new PlanningSettings(
-            deciders.engines(), Map.of(Parameter.MILP_TIME_LIMIT_MS, 10_000), STEP_SECONDS),
+            deciders.engines(),
+            Map.of(Parameter.MILP_TIME_LIMIT_MS, Await.LIMIT_MILLIS),
+            STEP_SECONDS),
         collector(sources),
         new LimitsResolver(sources.calendars(), sources.signals().policies()),
         new TrackingForecaster(forecaster, 0.5, true),

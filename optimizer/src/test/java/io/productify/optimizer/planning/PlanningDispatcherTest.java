@@ -1,10 +1,8 @@
 package io.productify.optimizer.planning;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.optimizer.Await;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.engine.policy.Limits;
@@ -15,7 +13,6 @@ import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
 import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.simulation.VirtualScheduler;
-import io.productify.optimizer.time.SystemScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +38,7 @@ class PlanningDispatcherTest {
         return read;
       };
 
+  private final VirtualScheduler clock = new VirtualScheduler(Pipelines.NOW);
   private int decisions;
 
   @Test
@@ -130,14 +128,13 @@ class PlanningDispatcherTest {
   }
 
   @Test
-  void theTimeLimitBeginsWhenARequestArrives() throws Exception {
-    long twoMinutesAgo = System.nanoTime() - 120_000_000_000L;
-    PlanningDispatcher dispatcher = dispatcher(10, LONG_ENOUGH_MILLIS);
+  void theTimeLimitBeginsWhenARequestArrives() {
+    long twoMinutesAgo = clock.nanoTime() - 120_000_000_000L;
+
     Decision answer =
-        dispatcher
-            .answer(request(5), twoMinutesAgo)
-            .toCompletableFuture()
-            .get(Await.LIMIT_SECONDS, SECONDS);
+        clock.await(dispatcher(10, LONG_ENOUGH_MILLIS).answer(request(5), twoMinutesAgo));
+
+    assertThat(clock.instant()).as("it waited no longer").isEqualTo(Pipelines.NOW);
     assertThat(answer.desired()).containsExactly(5, 5, 5, 5);
     assertThat(answer.fallback()).isTrue();
   }
@@ -185,7 +182,7 @@ class PlanningDispatcherTest {
             Pipelines.pipeline(source, deciders, Runnable::run),
             new PlanningDispatcher.Bounds(10, LONG_ENOUGH_MILLIS),
             new PlanningDispatcher.Clocks(
-                () -> new DecisionStamp("id", Pipelines.NOW), SystemScheduler.DEFAULT),
+                () -> new DecisionStamp("id", Pipelines.NOW), new VirtualScheduler(Pipelines.NOW)),
             Runnable::run);
     dispatcher.answer(request(3));
     dispatcher.answer(request(3));
@@ -211,8 +208,7 @@ class PlanningDispatcherTest {
         Pipelines.pipeline(source),
         new PlanningDispatcher.Bounds(maxUnderWay, timeLimitMillis),
         new PlanningDispatcher.Clocks(
-            () -> new DecisionStamp("decision " + decisions++, Pipelines.NOW),
-            SystemScheduler.DEFAULT),
+            () -> new DecisionStamp("decision " + decisions++, Pipelines.NOW), clock),
         Runnable::run);
   }
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.planning;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.forecast.HistoryMemory;
@@ -122,7 +123,8 @@ final class SimulatedService implements AutoCloseable {
   }
 
   static PrometheusMetricsSource source(RealPrometheus store, Vertx vertx, SeriesSettings series) {
-    Endpoint endpoint = new Endpoint(store.url(), 60_000, Optional.empty(), Access.open());
+    Endpoint endpoint =
+        new Endpoint(store.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open());
     return new PrometheusMetricsSource(
         vertx,
         new PrometheusSettings(endpoint, new WindowSettings(STEP, 60, 600), series),

@@ -34,7 +34,7 @@ class ParameterTest {
     "plan_lookahead_seconds, 0, 7200, 600",
     "time_discount, 0.5, 1, 1",
     "forecast_quantile, 0.5, 0.999, 0.9",
-    "milp_time_limit_ms, 10, 10000, 1000"
+    "milp_time_limit_ms, 10, 300000, 1000"
   })
   void acceptsItsRangeToTheEdgesAndNothingBeyond(
       String key, double lowest, double highest, Double standard) {

@@ -11,9 +11,11 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class PluginServer {
 
   private static final int LARGEST_MESSAGE_BYTES = 8 * 1024 * 1024;
-  private static final long GRACE_MILLIS = 250;
+  private static final long GRACE_MILLIS = FixedTimeout.of(Duration.ofMillis(250)).toMillis();
   private static final long CUT_OFF_MILLIS = 500;
 
   private final PluginSocket socket;

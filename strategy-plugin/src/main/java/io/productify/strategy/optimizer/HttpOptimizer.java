@@ -28,7 +28,7 @@ public record HttpOptimizer(
     implements Optimizer {
 
   /** That of the longest run_deadline. A shorter attempt closes its connection itself. */
-  public static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(30);
+  public static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(150);
 
   /**
    * Returns limits in which two attempts fit into a run_deadline. One below the default shortens

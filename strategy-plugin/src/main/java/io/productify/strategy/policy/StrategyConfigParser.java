@@ -136,7 +136,7 @@ public final class StrategyConfigParser {
                 Planning.MAX_CACHE_SECONDS)
             .orElse(10),
         block
-            .duration("run_deadline", Duration.ofMillis(100), Duration.ofSeconds(60))
+            .duration("run_deadline", Duration.ofMillis(100), Duration.ofMinutes(5))
             .orElse(Duration.ofMillis(4500)),
         block.matching("engine", NAME, NAME_RULE),
         overrides(block));

@@ -4,6 +4,7 @@ import io.productify.client.BoundedBody;
 import io.productify.client.HostNames;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.SourceConfig;
+import io.productify.timeout.FixedTimeout;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
@@ -32,9 +33,9 @@ import javax.net.ssl.SSLException;
  */
 record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
 
-  static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+  static final Duration CONNECT_LIMIT = FixedTimeout.ofSeconds(2);
 
-  private static final int TIMEOUT_SECONDS = 10;
+  private static final Duration TIMEOUT = FixedTimeout.ofSeconds(10);
   private static final Pattern CONSTANT = Pattern.compile("vector\\((\\d{1,9}(?:\\.\\d+)?)\\)");
 
   /**
@@ -61,7 +62,7 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
         http.get().sendAsync(request(address, query, from, to), info -> new BoundedBody());
     return exchange
         .copy()
-        .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+        .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .exceptionally(
             fault -> {
               exchange.cancel(true);

@@ -171,7 +171,7 @@ final class AgentStandIn implements AutoCloseable {
                     .setStrategy(
                         ScalingPolicyStrategy.newBuilder()
                             .setName("predictive")
-                            .putConfig("run_deadline", "60s")
+                            .putConfig("run_deadline", Await.LIMIT_SECONDS + "s")
                             .putAllConfig(block)));
     for (double sample : samples) {
       request.addTimestampedMetric(TimestampedMetric.newBuilder().setValue(sample));

@@ -35,7 +35,7 @@ class LauncherHangConformanceTest {
         directory,
         Map.of(
             "^stopped_rounds=\\d+",
-            "stopped_rounds=99",
+            "stopped_rounds=99 PRODUCTIFY_TEST_TIMEOUT_SECONDS=",
             "nap_for \"\\$round_seconds\"",
             "nap_for 0.02",
             "^ +watch_pulse$",

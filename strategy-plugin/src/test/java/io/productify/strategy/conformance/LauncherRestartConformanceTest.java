@@ -13,11 +13,11 @@ import io.productify.strategy.wire.StrategyPluginServiceGrpc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -190,20 +190,29 @@ class LauncherRestartConformanceTest {
 
   @Test
   void forgetsTheDeathsBeforeAQuietTime(@TempDir Path copy) throws Exception {
-    Path launcher = Launched.changedCopy(copy, Map.of("^quiet_seconds=60 ", "quiet_seconds=2 "));
+    Path uptime = Files.writeString(copy.resolve("uptime"), "1.00 0\n");
+    Path launcher = Launched.changedCopy(copy, Map.of("/proc/uptime", "'" + uptime + "'"));
     try (AgentStandIn agent = AgentStandIn.start(launcher, Map.of())) {
       for (int death = 1; death <= 2; death++) {
         ProcessHandle old = Launched.jvm(agent);
         old.destroyForcibly();
         Launched.nextJvm(Launched.launcher(agent), old);
       }
-      Instant quiet = Launched.jvm(agent).info().startInstant().orElseThrow().plusSeconds(4);
-      Await.until("a quiet time", () -> Instant.now().isAfter(quiet));
+      Launched.awaitServing(agent);
+      Files.writeString(uptime, "1000.00 0\n");
       Launched.killJvm(agent);
 
-      assertThat(
-              Launched.lastOf(agent, "the plugin's JVM ended").get("delay_seconds").getAsString())
-          .isEqualTo("0");
+      Supplier<List<String>> deaths =
+          () ->
+              agent.stderrSoFar().stream()
+                  .filter(line -> line.contains("the plugin's JVM ended"))
+                  .toList();
+      Await.until("the third death", () -> deaths.get().size() == 3);
+      assertThat(deaths.get())
+          .extracting(
+              line ->
+                  JsonParser.parseString(line).getAsJsonObject().get("delay_seconds").getAsString())
+          .containsExactly("0", "1", "0");
     }
   }
 

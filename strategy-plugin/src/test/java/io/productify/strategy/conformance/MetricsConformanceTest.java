@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusRuntimeException;
 import io.productify.strategy.Await;
+import io.productify.strategy.ReservedPorts;
 import io.productify.strategy.testing.StubOptimizer;
 import io.productify.strategy.wire.SetConfigRequest;
 import java.io.IOException;
@@ -38,12 +39,6 @@ class MetricsConformanceTest {
       "{\"desired\":[25],\"step_seconds\":3600,\"engine\":\"milp\",\"reason\":\"demand is 4.2\"}";
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
   private static void configure(AgentStandIn agent, Map<String, String> config) {
     SetConfigRequest request = SetConfigRequest.newBuilder().putAllConfig(config).build();
     assertThat(agent.base().setConfig(request)).isNotNull();
@@ -65,7 +60,7 @@ class MetricsConformanceTest {
   @BeforeAll
   static void causeEachEvent() throws Exception {
     try (AgentStandIn agent = AgentStandIn.start()) {
-      shown = shownAfterOneOfEach(agent, freePort());
+      shown = shownAfterOneOfEach(agent, ReservedPorts.next());
     }
   }
 
@@ -82,7 +77,7 @@ class MetricsConformanceTest {
       assertThat(agent.run(held, 25, 42).getCount()).isEqualTo(25);
       assertThat(agent.run(held, 20, 42).getCount()).isEqualTo(20);
     }
-    String nobody = "http://127.0.0.1:" + freePort();
+    String nobody = "http://127.0.0.1:" + ReservedPorts.next();
     assertThat(agent.run(block(nobody, "task", "server"), 3, 42).getCount()).isEqualTo(3);
     assertThatThrownBy(() -> agent.run(Map.of(), 3, 42)).isInstanceOf(StatusRuntimeException.class);
     assertThatThrownBy(() -> configure(agent, Map.of("log_level", "loud")))
@@ -147,9 +142,9 @@ class MetricsConformanceTest {
   @Test
   void movesAndGoesAwayAsItIsToldAndKeepsItsCounts() throws Exception {
     try (AgentStandIn agent = AgentStandIn.start()) {
-      int first = freePort();
+      int first = ReservedPorts.next();
       String before = shownAfterOneOfEach(agent, first);
-      int second = freePort();
+      int second = ReservedPorts.next();
 
       configure(agent, Map.of("metrics_addr", "127.0.0.1:" + second));
       assertThatThrownBy(() -> scrape(first)).isInstanceOf(ConnectException.class);

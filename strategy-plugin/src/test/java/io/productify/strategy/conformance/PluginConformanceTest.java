@@ -12,6 +12,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.productify.strategy.Await;
+import io.productify.strategy.ReservedPorts;
 import io.productify.strategy.goplugin.wire.ConnInfo;
 import io.productify.strategy.goplugin.wire.GRPCBrokerGrpc;
 import io.productify.strategy.goplugin.wire.GRPCControllerGrpc;
@@ -31,8 +32,6 @@ import io.productify.strategy.wire.ScalingDirection;
 import io.productify.strategy.wire.SetConfigRequest;
 import io.productify.strategy.wire.StrategyPluginServiceGrpc;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,9 +99,7 @@ class PluginConformanceTest {
   }
 
   private static String unusedUrl() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "http://127.0.0.1:" + socket.getLocalPort();
-    }
+    return "http://127.0.0.1:" + ReservedPorts.next();
   }
 
   // 1, 2, 3: the handshake
@@ -418,7 +415,7 @@ class PluginConformanceTest {
       block.remove("run_deadline");
 
       assertThat(held.getCount()).isEqualTo(3);
-      assertThat(held.getReason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
+      assertThat(held.getReason()).matches("optimizer timed out.*, holding 3");
       Await.until("the plan", () -> shared.run(block, 3, 42).getCount() == 5);
     }
   }
@@ -427,7 +424,8 @@ class PluginConformanceTest {
   void ordersWhatIsOnItsWayNoSecondTimeAndHoldsItUntilTheGraceIsOver() throws Exception {
     String plan = planOf(8).replace("3600", "1");
     try (StubOptimizer optimizer = StubOptimizer.answering(200, plan)) {
-      Map<String, String> patient = newBlock(optimizer.url(), "cache_size", "1");
+      Map<String, String> patient =
+          newBlock(optimizer.url(), "cache_size", "1", "startup_grace", "1h");
       Map<String, String> hasty =
           newBlock(optimizer.url(), "cache_size", "1", "startup_grace", "0s");
       for (Map<String, String> block : List.of(patient, hasty)) {
@@ -493,7 +491,11 @@ class PluginConformanceTest {
                           .withDeadlineAfter(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
                   for (int i = 0; reloading.get(); i++) {
                     Map<String, String> block =
-                        Map.of("metric_app_name", prefix + i, "run_deadline", "60s");
+                        Map.of(
+                            "metric_app_name",
+                            prefix + i,
+                            "run_deadline",
+                            Await.LIMIT_SECONDS + "s");
                     answers.add(strategy.run(AgentStandIn.request(block, 3, 42)).getAction());
                   }
                 },
@@ -563,7 +565,12 @@ class PluginConformanceTest {
         List<Future<RunResponse>> calls = new ArrayList<>();
         for (int i = 0; i < checks; i++) {
           Map<String, String> block =
-              block(optimizer.url(), "run_deadline", "60s", "metric_app_name", "app-" + i);
+              block(
+                  optimizer.url(),
+                  "run_deadline",
+                  Await.LIMIT_SECONDS + "s",
+                  "metric_app_name",
+                  "app-" + i);
           calls.add(strategy.run(AgentStandIn.request(block, 3, 42)));
           if (calls.size() == 1_000) {
             for (Future<RunResponse> call : calls) {

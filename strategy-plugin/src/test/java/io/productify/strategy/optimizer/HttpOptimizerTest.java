@@ -9,14 +9,13 @@ import com.google.gson.JsonObject;
 import io.productify.client.CallFailure.Kind;
 import io.productify.control.Plan;
 import io.productify.strategy.Await;
+import io.productify.strategy.ReservedPorts;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.testing.Checks;
 import io.productify.strategy.testing.Contract;
 import io.productify.strategy.testing.Pipes;
 import io.productify.strategy.testing.StubOptimizer;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -299,10 +298,7 @@ class HttpOptimizerTest {
 
   @Test
   void saysThatNobodyListens() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
+    int port = ReservedPorts.next();
     PlanReply reply = ask(request("load", block("http://127.0.0.1:" + port)));
 
     assertThat(reply).isEqualTo(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));

@@ -10,6 +10,7 @@ import io.productify.swarm.drain.Move;
 import io.productify.swarm.pools.Machines;
 import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
+import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -84,7 +85,8 @@ final class Hooks {
 
   HttpServer listen(InetSocketAddress socket, Duration interval) {
     // Callers that send slowly or never can hold neither many threads nor much memory.
-    System.setProperty("sun.net.httpserver.maxReqTime", "5");
+    System.setProperty(
+        "sun.net.httpserver.maxReqTime", Long.toString(FixedTimeout.ofSeconds(5).toSeconds()));
     System.setProperty("jdk.httpserver.maxConnections", "64");
     try {
       HttpServer server = HttpServer.create(socket, 0);

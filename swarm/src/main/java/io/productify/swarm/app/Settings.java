@@ -12,6 +12,7 @@ import io.productify.swarm.metrics.Scraper;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Optimizer;
 import io.productify.swarm.watch.WatchLoop;
+import io.productify.timeout.FixedTimeout;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,9 +96,10 @@ final class Settings {
   WatchLoop.Setup setup(Duration interval, Log log) {
     Scraper containers = new Scraper(urls("--cadvisor", cadvisor), log);
     Scraper proxies = new Scraper(urls("--traefik", traefik), log);
+    Duration maxAge = FixedTimeout.of(interval.multipliedBy(2));
     return new WatchLoop.Setup(
         new EngineApi(host, Duration.ofSeconds(within("--docker-timeout", dockerSeconds, 3600))),
-        () -> Signals.read(containers, Instant.now().minus(interval.multipliedBy(2)), proxies),
+        () -> Signals.read(containers, Instant.now().minus(maxAge), proxies),
         new Optimizer(optimizer.client(log), log),
         interval,
         dryRun,

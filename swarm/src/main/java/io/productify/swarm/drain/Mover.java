@@ -7,6 +7,7 @@ import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
 import io.productify.swarm.optimizer.Event;
+import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,7 @@ import java.util.function.Consumer;
 public final class Mover {
 
   /** The stack gives a process a minute to stop. */
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(55);
+  private static final Duration STOP_LIMIT = FixedTimeout.ofSeconds(55);
 
   /** A move whose counts cannot go back ends after this time. Its alert comes after half of it. */
   private static final Duration STUCK_LIMIT = Duration.ofHours(1);

@@ -3,6 +3,7 @@ package io.productify.swarm.metrics;
 import io.productify.client.Failure;
 import io.productify.client.Http;
 import io.productify.client.Log;
+import io.productify.timeout.FixedTimeout;
 import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  */
 public final class Scraper {
 
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration LIMIT = FixedTimeout.ofSeconds(5);
   private static final int LONGEST_LINE_BYTES = 1 << 20;
 
   private final List<URI> urls;

@@ -5,6 +5,7 @@ import io.productify.client.Http;
 import io.productify.client.Json;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Node;
+import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  */
 public record Pool(String name, URI scaleOut, Optional<URI> scaleIn, Duration cooldown) {
 
-  private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration LIMIT = FixedTimeout.ofSeconds(10);
   private static final Duration USUAL_COOLDOWN = Duration.ofMinutes(10);
   private static final Set<String> KEYS =
       Set.of("scale_out_url", "scale_in_url", "cooldown_seconds");

@@ -16,6 +16,7 @@ import io.productify.swarm.execute.ServiceFollower;
 import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Optimizer;
+import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ public final class WatchLoop {
   private static final int THREADS = 8;
 
   /** A service that has waited this long beyond its cycle is not judged by its old numbers. */
-  private static final Duration QUEUED = Duration.ofSeconds(5);
+  private static final Duration QUEUED = FixedTimeout.ofSeconds(5);
 
   /** The optimizer's built-in warm-up holds until it has named that of a service. */
   private static final Duration USUAL_WARM_UP = Duration.ofSeconds(60);

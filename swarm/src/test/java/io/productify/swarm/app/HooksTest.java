@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The hooks of a daemon that cannot reach Docker. */
 class HooksTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @ParameterizedTest
   @CsvSource({

@@ -69,7 +69,7 @@ class SigtermTest {
             Main.class.getName(),
             "drain",
             "a");
-    command.environment().clear();
+    command.environment().keySet().retainAll(List.of("PRODUCTIFY_TEST_TIMEOUT_SECONDS"));
     command.environment().put("DOCKER_HOST", "tcp://127.0.0.1:" + port);
     command.environment().put("OPTIMIZER_URL", optimizer.url("").toString());
     command.environment().put("OPTIMIZER_TOKEN", "token");

@@ -2,6 +2,7 @@ package io.productify.optimizer.app.tls;
 
 import io.productify.optimizer.app.ReloadedFiles;
 import io.productify.optimizer.app.config.OptimizerConfig;
+import io.productify.timeout.FixedTimeout;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.tls.CertificateUpdatedEvent;
 import io.quarkus.tls.TlsConfiguration;
@@ -66,6 +67,7 @@ class TlsWiring implements KeyStoreProvider, TrustStoreProvider, HttpServerOptio
 
   @Override
   public void customizeHttpsServer(HttpServerOptions options) {
+    options.setSslHandshakeTimeout(FixedTimeout.ofSeconds(10).toSeconds());
     if (files.flatMap(TlsFiles::clientCa).isPresent()) {
       options.setClientAuth(ClientAuth.REQUIRED);
     }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.decisions.sql;
 
 import io.productify.optimizer.decisions.LogUnavailableException;
+import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,12 +34,14 @@ public record Database(String url, Optional<Credentials> credentials) {
       Pattern.compile("//[^/]*@|[?&](user|password|sslpassword|sslkey)=");
 
   /** Time that one instance waits while another writes to the same SQLite file. */
-  private static final int BUSY_MILLIS = 5_000;
+  private static final int BUSY_MILLIS = (int) FixedTimeout.ofSeconds(5).toMillis();
 
   /** Timeouts of PostgreSQL. */
-  private static final String CONNECT_SECONDS = "5";
+  private static final String CONNECT_SECONDS =
+      Long.toString(FixedTimeout.ofSeconds(5).toSeconds());
 
-  private static final String ANSWER_SECONDS = "20";
+  private static final String ANSWER_SECONDS =
+      Long.toString(FixedTimeout.ofSeconds(20).toSeconds());
 
   /** Error codes of SQLite: value too large, constraint violated, wrong type. */
   private static final Set<Integer> SQLITE_DATA = Set.of(18, 19, 20);

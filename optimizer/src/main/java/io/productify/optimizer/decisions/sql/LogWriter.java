@@ -208,8 +208,15 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    status.drop(WriterStatus.Drop.SHUTDOWN, depth());
+    dropWaitingRows();
     store.close();
+  }
+
+  /** The thread may still end after {@link #close} has given it up; the rows count once. */
+  private synchronized void dropWaitingRows() {
+    status.drop(
+        WriterStatus.Drop.SHUTDOWN,
+        Math.max(0, depth() - (int) status.dropped(WriterStatus.Drop.SHUTDOWN)));
   }
 
   private void writeUntilStopped() throws InterruptedException {
@@ -249,8 +256,8 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   private void restore() {
     if (!isRestored()) {
       facts.later(store.facts(settings.facts())).forEach(restore);
-      restored.countDown();
       status.succeeded(depth());
+      restored.countDown();
     }
   }
 
@@ -266,9 +273,9 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     store.takeConflicts().forEach(restore);
     batch.forEach(row -> rows.remove());
     factsDueNanos = allFacts ? now + FACTS_NANOS : factsDueNanos;
-    status.written(batch.size() - refused);
     status.drop(WriterStatus.Drop.REFUSED, refused);
     status.succeeded(depth());
+    status.written(batch.size() - refused);
   }
 
   private void deleteOldRows() {
@@ -292,7 +299,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
         thread.join(LAST_TRIES_MILLIS);
       }
       if (thread.isAlive()) {
-        status.drop(WriterStatus.Drop.SHUTDOWN, depth());
+        dropWaitingRows();
       }
     } catch (InterruptedException e) {
       thread.interrupt();

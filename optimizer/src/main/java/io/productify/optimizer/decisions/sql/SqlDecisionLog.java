@@ -5,10 +5,12 @@ import io.productify.optimizer.decisions.DecisionQuery;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ShadowPlan;
+import io.productify.timeout.FixedTimeout;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,7 +25,7 @@ import java.util.Optional;
  */
 public final class SqlDecisionLog implements DecisionLog {
 
-  private static final int TIMEOUT_SECONDS = 10;
+  private static final Duration TIMEOUT = FixedTimeout.ofSeconds(10);
 
   private final Database database;
 
@@ -112,7 +114,7 @@ public final class SqlDecisionLog implements DecisionLog {
   private static PreparedStatement prepared(Connection connection, String sql, List<?> values)
       throws SQLException {
     PreparedStatement statement = connection.prepareStatement(sql);
-    statement.setQueryTimeout(TIMEOUT_SECONDS);
+    statement.setQueryTimeout((int) TIMEOUT.toSeconds());
     for (int i = 0; i < values.size(); i++) {
       statement.setObject(i + 1, values.get(i));
     }

@@ -3,6 +3,8 @@ package io.productify.optimizer.decisions.sql;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.state.StateStore;
+import io.productify.optimizer.time.Scheduler;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Queue;
@@ -39,6 +41,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
   private final long recallMillis;
 
   private final Executor late;
+  private final Scheduler scheduler;
 
   private final Queue<Store> idle = new ConcurrentLinkedQueue<>();
   private final ExecutorService readers =
@@ -56,11 +59,12 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
    * @param late continues requests for which the store was too slow
    * @param requestMillis the time limit of a request
    */
-  public SqlStateStore(LogWriter writer, Executor late, long requestMillis) {
+  public SqlStateStore(LogWriter writer, Executor late, long requestMillis, Scheduler scheduler) {
     this.recallMillis = requestMillis / PARTS_OF_A_REQUEST;
     this.writer = writer;
 
     this.late = late;
+    this.scheduler = scheduler;
 
     this.askAgainNanos = writer.now();
   }
@@ -77,8 +81,10 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
       return CompletableFuture.completedStage(sqlite && writer.isRestored());
     }
     long deadline = writer.now() + TimeUnit.MILLISECONDS.toNanos(recallMillis);
-    return CompletableFuture.runAsync(() -> read(target, deadline, restore), readers)
-        .orTimeout(recallMillis, TimeUnit.MILLISECONDS)
+    return scheduler
+        .within(
+            Duration.ofMillis(recallMillis),
+            CompletableFuture.runAsync(() -> read(target, deadline, restore), readers))
         .thenApply(done -> true)
         .exceptionallyAsync(failure -> unknown(), late);
   }
@@ -107,8 +113,8 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     CompletableFuture<Void> written = writer.written(StateRecord.Acted.keyOf(target));
     return written.isDone() || !writer.status().isUp()
         ? CompletableFuture.completedStage(null)
-        : written
-            .orTimeout(recallMillis / 2, TimeUnit.MILLISECONDS)
+        : scheduler
+            .within(Duration.ofMillis(recallMillis / 2), written)
             .exceptionallyAsync(tooLate -> null, late);
   }
 

@@ -48,18 +48,18 @@ public final class MilpEngine implements Engine {
    * @param nanoTime a monotonic clock, nanoseconds; the time limit includes the starting plan
    */
   public MilpEngine(Engine starter, LongSupplier nanoTime) {
-    this(Optional.of(starter), new Scip(), nanoTime);
+    this(Optional.of(starter), new Watchdog(new Scip()), nanoTime);
   }
 
-  MilpEngine(Optional<Engine> starter, Solver solver, LongSupplier nanoTime) {
+  MilpEngine(Optional<Engine> starter, Watchdog solver, LongSupplier nanoTime) {
     this.starter = starter;
-    this.solver = new Watchdog(solver);
+    this.solver = solver;
     this.nanoTime = nanoTime;
   }
 
   /** Returns an engine that lets SCIP search without a starting plan. */
   public static MilpEngine unaided(LongSupplier nanoTime) {
-    return new MilpEngine(Optional.empty(), new Scip(), nanoTime);
+    return new MilpEngine(Optional.empty(), new Watchdog(new Scip()), nanoTime);
   }
 
   /**

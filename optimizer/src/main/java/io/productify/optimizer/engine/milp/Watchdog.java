@@ -3,6 +3,8 @@ package io.productify.optimizer.engine.milp;
 import com.google.ortools.linearsolver.MPModelProto;
 import com.google.ortools.linearsolver.MPSolutionResponse;
 import io.productify.optimizer.engine.NoPlanException;
+import io.productify.optimizer.time.Scheduler;
+import io.productify.optimizer.time.SystemScheduler;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class Watchdog {
   private static final int MOST_LEFT_BEHIND = 2;
 
   private final Solver solver;
+  private final Scheduler scheduler;
   private final Set<CompletableFuture<?>> leftBehind = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads =
       Executors.newCachedThreadPool(
@@ -37,7 +39,12 @@ final class Watchdog {
           });
 
   Watchdog(Solver solver) {
+    this(solver, SystemScheduler.DEFAULT);
+  }
+
+  Watchdog(Solver solver, Scheduler scheduler) {
     this.solver = solver;
+    this.scheduler = scheduler;
   }
 
   /** Loads the solver, without a time limit. */
@@ -59,13 +66,13 @@ final class Watchdog {
     }
     CompletableFuture<MPSolutionResponse> solved =
         CompletableFuture.supplyAsync(() -> solver.solve(model, limit, isIntegral), threads);
-    long limitMillis = limit.toMillis();
     try {
-      return solved.get(limitMillis + GRACE_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      leftBehind.add(solved);
-      throw new NoPlanException("SCIP did not return within %d ms".formatted(limitMillis));
+      return scheduler.within(limit.plusMillis(GRACE_MILLIS), solved.copy()).get();
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof TimeoutException) {
+        leftBehind.add(solved);
+        throw new NoPlanException("SCIP did not return within %d ms".formatted(limit.toMillis()));
+      }
       throw new NoPlanException("SCIP failed (%s)".formatted(nameOf(e.getCause())));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -1,5 +1,7 @@
 package io.productify.optimizer.metrics.http;
 
+import io.productify.optimizer.time.Scheduler;
+import io.productify.optimizer.time.SystemScheduler;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -17,7 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +70,12 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
    *
    * @param limit time limit up to the last byte of the answer
    * @param reader converts the answer while its memory is still reserved
-   * @return fails with {@link TooLargeException}, {@link java.util.concurrent.TimeoutException}, an
-   *     exception of the reader, or a connection error of the client
+   * @return fails with {@link TooLargeException}, {@link TimeoutException}, an exception of the
+   *     reader, or a connection error of the client
    */
   public static <T> Future<T> read(
       HttpRequest<?> request, Duration limit, Function<HttpResponse<Buffer>, T> reader) {
-    return read(body -> request.as(body).send(), limit, reader);
+    return read(body -> request.as(body).send(), limit, SystemScheduler.DEFAULT, reader);
   }
 
   /**
@@ -84,6 +86,7 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
   public static <T> Future<T> read(
       Function<BodyCodec<Buffer>, Future<HttpResponse<Buffer>>> sending,
       Duration limit,
+      Scheduler scheduler,
       Function<HttpResponse<Buffer>, T> reader) {
     BoundedBody body = new BoundedBody();
     Future<HttpResponse<Buffer>> answer =
@@ -94,11 +97,18 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
                     isClosed(cause) && body.isAwaited()
                         ? sending.apply(body)
                         : Future.failedFuture(cause));
-    return Future.all(answer, body.whole.future())
-        .map(both -> answer.result())
-        .timeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+    Promise<HttpResponse<Buffer>> inTime = Promise.promise();
+    Scheduler.Timer timer = scheduler.schedule(limit, () -> inTime.tryFail(new TimeoutException()));
+    Future.all(answer, body.whole.future())
+        .onComplete(both -> inTime.tryComplete(answer.result()), inTime::tryFail);
+    return inTime
+        .future()
         .map(reader)
-        .onComplete(done -> body.stop());
+        .onComplete(
+            done -> {
+              timer.cancel();
+              body.stop();
+            });
   }
 
   /** A reset and a broken pipe are plain I/O errors; a failure to connect has a subclass. */

@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.nomad;
 
 import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.http.BoundedBody;
+import io.productify.timeout.FixedTimeout;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -27,9 +28,9 @@ final class NodeApi implements AutoCloseable {
   private static final Duration WAIT = Duration.ofMinutes(1);
 
   /** Nomad adds up to a sixteenth of the wait; the rest is for the network. */
-  private static final Duration PATIENCE = Duration.ofSeconds(75);
+  private static final Duration PATIENCE = FixedTimeout.ofSeconds(75);
 
-  private static final int CONNECT_MILLIS = 5000;
+  private static final int CONNECT_MILLIS = (int) FixedTimeout.ofSeconds(5).toMillis();
 
   private final NomadAccess access;
   private final WebClient web;

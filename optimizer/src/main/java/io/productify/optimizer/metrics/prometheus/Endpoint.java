@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The address of the Prometheus query API, with time limit and credentials.
  *
  * @param url base address, with the path prefix under which {@code /api/v1/query} lies, if any
- * @param timeoutMs time limit of one query, 1 to 60000 milliseconds
+ * @param timeoutMs time limit of one query, 1 to 300000 milliseconds
  * @param connection certificates and proxy
  * @param access credentials, read again for each query
  * @param parameters added to every query, as in {@code a=1&b=2}; may be empty
@@ -43,9 +43,9 @@ public record Endpoint(
 
   public Endpoint {
     url = checked(PAGE.matcher(url.strip()).replaceFirst(""));
-    if (timeoutMs < 1 || timeoutMs > 60_000) {
+    if (timeoutMs < 1 || timeoutMs > 300_000) {
       throw new IllegalArgumentException(
-          KEY + "timeout-ms must be 1 to 60000 milliseconds, was " + timeoutMs);
+          KEY + "timeout-ms must be 1 to 300000 milliseconds, was " + timeoutMs);
     }
     Optional<String> mistake = connection.mistake(KEY);
     if (mistake.isPresent()) {

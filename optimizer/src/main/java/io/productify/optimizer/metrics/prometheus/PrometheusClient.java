@@ -4,6 +4,8 @@ import io.netty.handler.codec.http.QueryStringEncoder;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.metrics.http.BoundedBody;
+import io.productify.optimizer.time.Scheduler;
+import io.productify.optimizer.time.SystemScheduler;
 import io.smallrye.mutiny.CompositeException;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.vertx.UniHelper;
@@ -68,7 +70,7 @@ final class PrometheusClient implements QueryApi {
   private static final int LONGEST_PAUSE_SECONDS = 60;
 
   private final AtomicInteger pauses = new AtomicInteger();
-  private final Vertx vertx;
+  private final Scheduler scheduler;
   private final AtomicReference<Dialect> dialect = new AtomicReference<>(Dialect.NEWEST);
   private final Endpoint endpoint;
   private final WebClient web;
@@ -76,7 +78,11 @@ final class PrometheusClient implements QueryApi {
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusClient.class));
 
   PrometheusClient(Vertx vertx, Endpoint endpoint, Runnable onAnswer) {
-    this.vertx = vertx;
+    this(vertx, endpoint, onAnswer, SystemScheduler.DEFAULT);
+  }
+
+  PrometheusClient(Vertx vertx, Endpoint endpoint, Runnable onAnswer, Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.endpoint = endpoint;
     this.onAnswer = onAnswer;
     WebClientOptions options =
@@ -124,7 +130,7 @@ final class PrometheusClient implements QueryApi {
   private void learnDialect(UnaryOperator<Dialect> lesson) {
     Dialect before = dialect.getAndUpdate(lesson);
     if (Dialect.NEWEST.equals(before) && !Dialect.NEWEST.equals(dialect())) {
-      vertx.setTimer(DIALECT_LIFETIME.toMillis(), timer -> dialect.set(Dialect.NEWEST));
+      scheduler.schedule(DIALECT_LIFETIME, () -> dialect.set(Dialect.NEWEST));
     }
   }
 
@@ -184,6 +190,7 @@ final class PrometheusClient implements QueryApi {
                         ? request.as(body).send()
                         : request.as(body).sendBuffer(Buffer.buffer(form)),
                 limit,
+                scheduler,
                 response -> answerOf(asked, range, response)))
         .onFailure(cause -> !(cause instanceof MetricsUnavailableException))
         .transform(cause -> unanswered(asked, cause));
@@ -235,7 +242,7 @@ final class PrometheusClient implements QueryApi {
     if (retryAfter.matches("0*[1-9][0-9]{0,8}")) {
       pauses.incrementAndGet();
       long seconds = Math.min(LONGEST_PAUSE_SECONDS, Long.parseLong(retryAfter));
-      vertx.setTimer(Duration.ofSeconds(seconds).toMillis(), timer -> pauses.decrementAndGet());
+      scheduler.schedule(Duration.ofSeconds(seconds), pauses::decrementAndGet);
     }
   }
 

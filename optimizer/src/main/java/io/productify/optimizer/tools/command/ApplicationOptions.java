@@ -9,6 +9,7 @@ import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.metrics.prometheus.Endpoint;
 import io.productify.optimizer.metrics.prometheus.PrometheusSettings;
 import io.productify.optimizer.tools.Tool;
+import io.productify.timeout.FixedTimeout;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Option;
 class ApplicationOptions {
 
   /** Queries over weeks, or over all applications, take longer than those of the service. */
-  private static final int TIMEOUT_MS = 60_000;
+  private static final int TIMEOUT_MS = (int) FixedTimeout.ofSeconds(60).toMillis();
 
   @Option(
       names = "--load",

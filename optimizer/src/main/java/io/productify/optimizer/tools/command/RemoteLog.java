@@ -7,6 +7,7 @@ import io.productify.optimizer.app.Secrets;
 import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.decisions.DecisionQuery;
 import io.productify.optimizer.decisions.LogUnavailableException;
+import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 /** Reads the decision log of a running optimizer by HTTP, with the configured token. */
 final class RemoteLog {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration PATIENCE = FixedTimeout.ofSeconds(15);
 
   private static final Pattern PLAIN_TO_ANOTHER_MACHINE =
       Pattern.compile("(?i)http://(?!(localhost|\\[::1]|127(\\.\\d+){3})(:\\d+)?(/|$))");

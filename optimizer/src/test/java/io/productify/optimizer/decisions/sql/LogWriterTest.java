@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -191,12 +192,17 @@ class LogWriterTest {
     Database readOnly =
         new Database(
             "jdbc:sqlite:file:" + folder.resolve("log/log.db") + "?mode=ro", Optional.empty());
+    AtomicLong anHourALook = new AtomicLong();
     LogWriter writer =
-        Writers.writer(
-            readOnly, new LogWriter.Settings(10, Writers.FOR_EVER, 100, Duration.ofMillis(300)));
+        new LogWriter(
+            readOnly,
+            new LogWriter.Settings(10, Writers.FOR_EVER, 100, Await.LIMIT),
+            InstantSource.system(),
+            () -> anHourALook.addAndGet(Duration.ofHours(1).toNanos()));
     start(writer);
     writer.add(Writers.made(1));
     writer.add(Writers.made(2));
+    Await.until("a write has failed", () -> wasUp(writer) && !writer.status().isUp());
     writer.close();
     assertThat(writer.status().dropped(WriterStatus.Drop.SHUTDOWN)).isEqualTo(2);
     assertThat(writer.status().isUp()).isFalse();

@@ -39,6 +39,7 @@ final class RealPostgresql {
         "-p %d -k %s -c listen_addresses=127.0.0.1 -c fsync=off".formatted(port, folder);
     run(
         "pg_ctl",
+        "--timeout=" + Await.LIMIT_SECONDS,
         "-D",
         data(),
         "-w",
@@ -51,7 +52,7 @@ final class RealPostgresql {
 
   /** Stops the server without a shutdown, like a power failure. */
   void kill() throws IOException, InterruptedException {
-    run("pg_ctl", "-D", data(), "-m", "immediate", "stop");
+    run("pg_ctl", "--timeout=" + Await.LIMIT_SECONDS, "-D", data(), "-m", "immediate", "stop");
   }
 
   Database database() {

@@ -3,6 +3,7 @@ package io.productify.optimizer.decisions.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.Await;
+import io.productify.optimizer.PlayedTimers;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.engine.reactive.ReactiveState;
 import io.productify.optimizer.engine.reactive.Trigger;
@@ -11,6 +12,7 @@ import io.productify.optimizer.state.StateRecord;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +44,9 @@ class RealPostgresqlMemoryTest {
   private static final class Instance implements AutoCloseable {
     private final LogWriter writer = Writers.writer(postgresql.database(), 10);
     private final List<StateRecord> told = new CopyOnWriteArrayList<>();
-    private final SqlStateStore memory = new SqlStateStore(writer, Runnable::run, 1800);
+    private final PlayedTimers timers = new PlayedTimers();
+    private final SqlStateStore memory =
+        new SqlStateStore(writer, Runnable::run, Duration.ofMinutes(90).toMillis(), timers);
 
     Instance() {
       writer.start(facts -> {});
@@ -77,10 +81,9 @@ class RealPostgresqlMemoryTest {
       one.writer.remember(acted(shop), Instant.now());
       Await.until("the change is kept", () -> one.writer.written(acted(shop).key()).isDone());
 
-      // The first connection may take longer than a request waits.
-      Await.until("the next is told", () -> recalled(next, shop));
+      assertThat(next.recall(shop)).isTrue();
       assertThat(next.told).containsOnly(acted(shop));
-      Await.until("the first has asked", () -> recalled(one, shop));
+      assertThat(one.recall(shop)).isTrue();
       assertThat(one.told).as("its own change is no news to it").isEmpty();
     }
   }
@@ -96,10 +99,13 @@ class RealPostgresqlMemoryTest {
       other.setAutoCommit(false);
       statement.execute("lock table last_known in access exclusive mode");
 
-      assertThat(one.recall(unknown)).isFalse();
+      assertThat(
+              one.timers.expireUntil(
+                  Duration.ofMinutes(10), one.memory.load(unknown, one.told::add)))
+          .isFalse();
 
       one.writer.remember(acted(unknown), Instant.now());
-      assertThat(ended(one.memory.flush(unknown))).isNull();
+      assertThat(one.timers.expireUntil(Duration.ofMinutes(5), one.memory.flush(unknown))).isNull();
 
       other.rollback();
       Await.until("the store is asked again", () -> recalled(one, unknown));

@@ -6,6 +6,7 @@ import com.google.ortools.linearsolver.MPModelProto;
 import com.google.ortools.linearsolver.MPSolutionResponse;
 import com.google.ortools.linearsolver.MPSolverResponseStatus;
 import io.productify.optimizer.Await;
+import io.productify.optimizer.PlayedTimers;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Plan;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,12 +46,13 @@ class WatchdogTest {
 
   private final PlanProblem patient = PlanProblems.serving(3, 300, 500, 700, 700);
   private final PlanProblem problem = impatient(patient);
+  private final PlayedTimers timers = new PlayedTimers();
   private final CountDownLatch stuck = new CountDownLatch(1);
   private final AtomicInteger asked = new AtomicInteger();
 
   @Test
   void theExactPlanAnswersIfTheSolverDoesNotReturn() {
-    Plan plan = engine(this::neverReturns).plan(problem);
+    Plan plan = planTooLate(engine(this::neverReturns));
     assertThat(plan.counts()).isEqualTo(exact.plan(problem).counts());
     assertThat(plan.notes())
         .extracting(Plan.Note::text)
@@ -63,8 +66,9 @@ class WatchdogTest {
   @Test
   void thePlainPlanAnswersWithoutAStartingEngine() {
     Plan plan =
-        new MilpEngine(Optional.empty(), this::neverReturns, WatchdogTest::standingStill)
-            .plan(problem);
+        planTooLate(
+            new MilpEngine(
+                Optional.empty(), watched(this::neverReturns), WatchdogTest::standingStill));
     assertThat(plan.counts()).containsExactly(3, 5, 7, 7);
     assertThat(plan.notes())
         .extracting(Plan.Note::text)
@@ -77,8 +81,8 @@ class WatchdogTest {
   @Test
   void theSolverIsNotCalledWhileTwoCallsAreStuck() throws InterruptedException {
     MilpEngine engine = engine(this::neverReturns);
-    engine.plan(problem);
-    engine.plan(problem);
+    planTooLate(engine);
+    planTooLate(engine);
     assertThat(engine.plan(problem).notes())
         .extracting(Plan.Note::text)
         .containsExactly(
@@ -123,7 +127,7 @@ class WatchdogTest {
     MilpEngine engine =
         new MilpEngine(
             Optional.of(exact),
-            this::neverReturns,
+            watched(this::neverReturns),
             () -> anHourACall.addAndGet(Duration.ofHours(1).toNanos()));
     Plan plan = engine.plan(patient);
     assertThat(asked).hasValue(0);
@@ -150,7 +154,7 @@ class WatchdogTest {
         };
     // Expensive stops make the starting plan cost more than the plan of the solver.
     Plan plan =
-        new MilpEngine(Optional.empty(), interrupted, WatchdogTest::standingStill)
+        new MilpEngine(Optional.empty(), watched(interrupted), WatchdogTest::standingStill)
             .plan(PlanProblems.serving(2, 200, 800, 100, 800, 100));
     assertThat(plan.solution().status()).isEqualTo("feasible");
     assertThat(plan.notes()).extracting(Plan.Note::text).containsExactly(text);
@@ -167,13 +171,23 @@ class WatchdogTest {
             });
     for (Engine broken : List.of(throwing, endless)) {
       MilpEngine engine =
-          new MilpEngine(Optional.of(broken), new Scip(), WatchdogTest::standingStill);
+          new MilpEngine(Optional.of(broken), watched(new Scip()), WatchdogTest::standingStill);
       assertThat(engine.plan(patient).counts()).isEqualTo(exact.plan(patient).counts());
     }
   }
 
+  private Watchdog watched(Solver solver) {
+    return new Watchdog(solver, timers);
+  }
+
+  /** Lets the limit of 200 ms and the grace of 100 ms pass. */
+  private Plan planTooLate(MilpEngine engine) {
+    return timers.expireUntil(
+        Duration.ofMillis(300), CompletableFuture.supplyAsync(() -> engine.plan(problem)));
+  }
+
   private MilpEngine engine(Solver solver) {
-    return new MilpEngine(Optional.of(exact), solver, WatchdogTest::standingStill);
+    return new MilpEngine(Optional.of(exact), watched(solver), WatchdogTest::standingStill);
   }
 
   private MPSolutionResponse neverReturns(MPModelProto model, Duration limit, boolean integral) {

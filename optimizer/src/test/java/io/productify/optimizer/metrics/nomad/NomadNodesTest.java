@@ -51,7 +51,7 @@ class NomadNodesTest {
   void start() {
     server.start();
     // A blocking query that nothing comes of.
-    server.stubFor(list().willReturn(okJson("[]").withFixedDelay(60_000)));
+    server.stubFor(list().willReturn(okJson("[]").withFixedDelay(2 * Await.LIMIT_MILLIS)));
   }
 
   @AfterEach

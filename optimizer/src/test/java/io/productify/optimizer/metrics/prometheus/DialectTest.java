@@ -6,6 +6,7 @@ import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -29,7 +30,7 @@ class DialectTest {
       new PrometheusMetricsSource(
           vertx,
           new PrometheusSettings(
-              new Endpoint(store.url(), 30_000, Optional.empty(), Access.open()),
+              new Endpoint(store.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
               WindowSettings.defaults(),
               SeriesSettings.defaults()),
           () -> {});

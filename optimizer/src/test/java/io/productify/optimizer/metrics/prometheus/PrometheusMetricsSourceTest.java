@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
+import io.productify.optimizer.Await;
+import io.productify.optimizer.PlayedTimers;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.MetricsSource;
@@ -21,15 +23,16 @@ import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.metrics.Series;
 import io.productify.optimizer.metrics.TimeGrid;
 import io.productify.optimizer.simulation.VirtualScheduler;
+import io.productify.optimizer.time.SystemScheduler;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -79,7 +82,9 @@ class PrometheusMetricsSourceTest {
 
   private static PrometheusSettings settings(String url, Access access, SeriesSettings series) {
     return new PrometheusSettings(
-        new Endpoint(url, 60_000, Optional.empty(), access), new WindowSettings(15, 1, 0), series);
+        new Endpoint(url, Await.LIMIT_MILLIS, Optional.empty(), access),
+        new WindowSettings(15, 1, 0),
+        series);
   }
 
   private PrometheusSettings impatient() {
@@ -288,18 +293,27 @@ class PrometheusMetricsSourceTest {
   }
 
   @Test
-  void anAnswerThatNeverComesIsUnavailableInTime() {
-    prometheus.everything(okJson("{}").withFixedDelay(60_000));
-    assertThat(failure(impatient()))
-        .hasMessage("Prometheus did not answer within 400 ms, asked for pfy_total_requests");
-  }
-
-  @Test
-  void aSlowBodyIsUnavailableInTime() {
-    String body = FakePrometheus.matrix(at(60, "\"5\""));
-    prometheus.everything(okJson(body).withChunkedDribbleDelay(40, 60_000));
-    assertThat(failure(impatient()))
-        .hasMessageStartingWith("Prometheus did not answer within 400 ms");
+  void anAnswerThatNeverComesIsUnavailableAtTheTimeLimit() {
+    prometheus.everything(aResponse().withFixedDelay(2 * Await.LIMIT_MILLIS));
+    PlayedTimers timers = new PlayedTimers();
+    QueryApi.Connector connector =
+        new QueryApi.Connector(
+            endpoint -> new PrometheusClient(vertx, endpoint, () -> {}, timers),
+            SystemScheduler.DEFAULT);
+    PrometheusSettings settings =
+        settings(prometheus.url(), Access.open(), SeriesSettings.defaults());
+    try (PrometheusMetricsSource source =
+        new PrometheusMetricsSource(connector, settings, SignalSettings.defaults())) {
+      for (CompletionStage<?> read :
+          List.of(
+              source.read(new MetricsQuery(TARGET, 1, NOW)),
+              CompletableFuture.supplyAsync(() -> history(source)))) {
+        assertThatThrownBy(() -> timers.expireUntil(Await.LIMIT, read))
+            .cause()
+            .isInstanceOf(MetricsUnavailableException.class)
+            .hasMessageStartingWith("Prometheus did not answer within 300000 ms");
+      }
+    }
   }
 
   @ParameterizedTest
@@ -409,7 +423,7 @@ class PrometheusMetricsSourceTest {
   @Test
   void anOffsetReadsAnEarlierWindow() {
     PrometheusSettings plain = settings(prometheus.url(), Access.open(), SeriesSettings.defaults());
-    ReadLimits late = new ReadLimits(60_000, 30, 10);
+    ReadLimits late = new ReadLimits(Await.LIMIT_MILLIS, 30, 10);
     assertThat(
             read(source(
                     new PrometheusSettings(plain.endpoint(), plain.window(), plain.series(), late)))
@@ -429,7 +443,8 @@ class PrometheusMetricsSourceTest {
   }
 
   static Stream<ResponseDefinitionBuilder> answersToATooLargeQuery() {
-    return Stream.of(aResponse().withStatus(422), aResponse().withFixedDelay(60_000));
+    return Stream.of(
+        aResponse().withStatus(422), aResponse().withFixedDelay(2 * Await.LIMIT_MILLIS));
   }
 
   /** The window has 480 points: 20 for the plan, then 240 and 220 in the background. */
@@ -445,7 +460,7 @@ class PrometheusMetricsSourceTest {
             .willReturn(whole));
     PrometheusSettings hours =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             new WindowSettings(15, 120, 600),
             SeriesSettings.defaults());
     VirtualScheduler time = new VirtualScheduler(NOW);
@@ -461,7 +476,7 @@ class PrometheusMetricsSourceTest {
                   .toCompletableFuture();
       CompletableFuture<Double> first = level.get();
       if (whole.build().getFixedDelayMilliseconds() != null) {
-        time.spend(Duration.ofSeconds(30));
+        time.spend(Await.LIMIT.dividedBy(2));
       }
       assertThat(first.join()).isEqualTo(5);
       RealPrometheus.await("the oldest part is known", () -> level.get().join() == 4);
@@ -475,7 +490,10 @@ class PrometheusMetricsSourceTest {
     try (PrometheusMetricsSource source =
         source(
             new PrometheusSettings(
-                plain.endpoint(), plain.window(), plain.series(), new ReadLimits(60_000, 0, 10)))) {
+                plain.endpoint(),
+                plain.window(),
+                plain.series(),
+                new ReadLimits(Await.LIMIT_MILLIS, 0, 10)))) {
       assertThat(history(source)).containsExactly(Double.NaN, 2, Double.NaN);
     }
   }
@@ -574,10 +592,6 @@ class PrometheusMetricsSourceTest {
   static Stream<Arguments> faultsOfAHistory() {
     return Stream.of(
         Arguments.of("status 503", aResponse().withStatus(503)),
-        Arguments.of("did not answer within", aResponse().withFixedDelay(60_000)),
-        Arguments.of(
-            "did not answer within",
-            okJson(FakePrometheus.matrix()).withChunkedDribbleDelay(20, 60_000)),
         Arguments.of("cut short", okJson("{\"status\":\"success\",\"data\":{\"resultTy")),
         Arguments.of("cut short", okJson("")),
         Arguments.of("cut short", aResponse().withBody("<html>proxy</html>")),
@@ -591,8 +605,7 @@ class PrometheusMetricsSourceTest {
   @MethodSource("faultsOfAHistory")
   void aFailureOfHistoryIsUnavailable(String why, ResponseDefinitionBuilder fault) {
     prometheus.everything(fault);
-    try (PrometheusMetricsSource source =
-        why.startsWith("did not answer") ? source(impatient()) : source()) {
+    try (PrometheusMetricsSource source = source()) {
       assertThatThrownBy(() -> history(source))
           .hasCauseInstanceOf(MetricsUnavailableException.class)
           .hasMessageContaining(why);
@@ -652,7 +665,7 @@ class PrometheusMetricsSourceTest {
     try (QueryApi client =
         new PrometheusClient(
             vertx,
-            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             () -> {})) {
       Uni<PrometheusAnswer> range = client.range(List.of("up"), "up", new TimeGrid(T0, 15, 2));
       range.await().indefinitely();

@@ -56,11 +56,11 @@ class PrometheusSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 60_001})
+  @ValueSource(ints = {0, 300_001})
   void refusesATimeLimitOutOfRange(int timeoutMs) {
     refuses(
         () -> new Endpoint("http://x", timeoutMs, Optional.empty(), Access.open()),
-        "prometheus-timeout-ms must be 1 to 60000 milliseconds, was " + timeoutMs);
+        "prometheus-timeout-ms must be 1 to 300000 milliseconds, was " + timeoutMs);
   }
 
   @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.NodeSource.ClusterNode;
 import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
@@ -38,7 +39,7 @@ class PrometheusSignalsTest {
   /** A busy machine is no fault of a query. */
   private static PrometheusSettings patient(String url) {
     return new PrometheusSettings(
-        new Endpoint(url, 60_000, Optional.empty(), Access.open()),
+        new Endpoint(url, Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
         WindowSettings.defaults(),
         SeriesSettings.defaults());
   }

@@ -7,6 +7,7 @@ import static com.github.tomakehurst.wiremock.core.WireMockConfiguration.options
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.tomakehurst.wiremock.WireMockServer;
+import io.productify.optimizer.Await;
 import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,7 +79,8 @@ class PrometheusTlsTest {
 
   private boolean answers(Optional<Path> caFile) {
     Endpoint endpoint =
-        new Endpoint("https://127.0.0.1:" + server.httpsPort(), 60_000, caFile, Access.open());
+        new Endpoint(
+            "https://127.0.0.1:" + server.httpsPort(), Await.LIMIT_MILLIS, caFile, Access.open());
     PrometheusSettings settings =
         new PrometheusSettings(endpoint, WindowSettings.defaults(), SeriesSettings.defaults());
     try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {

@@ -63,7 +63,7 @@ class PrometheusWarningsTest {
   private PrometheusMetricsSource source() {
     PrometheusSettings settings =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             new WindowSettings(15, 1, 0),
             SeriesSettings.defaults());
     return new PrometheusMetricsSource(vertx, settings, () -> {});

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.simulation.VirtualScheduler;
-import io.productify.optimizer.time.SystemScheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +31,7 @@ class ReadingQueueTest {
 
   @Test
   void limitsTheNumberOfConcurrentReadings() {
-    ReadingQueue queue = new ReadingQueue(2, 60_000, SystemScheduler.DEFAULT);
+    ReadingQueue queue = new ReadingQueue(2, 60_000, new VirtualScheduler(Instant.EPOCH));
     var unused = List.of(read(queue), read(queue), read(queue), read(queue));
     assertThat(begun).hasSize(2);
 
@@ -60,9 +59,10 @@ class ReadingQueueTest {
 
   @Test
   void aReadingThatWaitsTooLongFails() {
-    ReadingQueue queue = new ReadingQueue(1, 1, SystemScheduler.DEFAULT);
+    VirtualScheduler time = new VirtualScheduler(Instant.EPOCH);
+    ReadingQueue queue = new ReadingQueue(1, 1, time);
     CompletableFuture<String> first = read(queue);
-    assertThatThrownBy(() -> read(queue).join())
+    assertThatThrownBy(() -> time.await(read(queue)))
         .hasCauseInstanceOf(MetricsUnavailableException.class)
         .hasMessageContaining("no reading could start within 1 ms");
     assertThat(begun).hasSize(1);

@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.metrics.NodeUsageSource.Use;
@@ -79,7 +80,7 @@ class RealAllocationsTest {
         new PrometheusSignals(
             vertx,
             new PrometheusSettings(
-                new Endpoint(prometheus.url(), 30_000, Optional.empty(), Access.open()),
+                new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
                 WindowSettings.defaults(),
                 SeriesSettings.defaults()),
             SignalSettings.defaults(),

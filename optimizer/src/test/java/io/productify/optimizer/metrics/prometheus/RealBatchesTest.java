@@ -2,6 +2,7 @@ package io.productify.optimizer.metrics.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -184,7 +185,7 @@ class RealBatchesTest {
         };
     PrometheusSettings settings =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             new WindowSettings(15, 10, 600),
             SeriesSettings.defaults());
     Optional<Outcomes.Query> outcomes =

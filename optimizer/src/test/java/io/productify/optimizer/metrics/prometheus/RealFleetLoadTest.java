@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealFleetLoadTest {
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
   private static final int APPLICATIONS = 30;
-  private static final int TIMEOUT_MS = 60_000;
+  private static final int TIMEOUT_MS = Await.LIMIT_MILLIS;
 
   @TempDir private static Path directory;
   private static RealPrometheus prometheus;

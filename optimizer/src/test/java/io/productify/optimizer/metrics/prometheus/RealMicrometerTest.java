@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -163,7 +164,7 @@ class RealMicrometerTest {
   private Outcomes.Rates read(RealPrometheus prometheus) {
     PrometheusSettings settings =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             new WindowSettings(SCRAPE_SECONDS, 10, 600),
             SeriesSettings.defaults());
     Identity shop =

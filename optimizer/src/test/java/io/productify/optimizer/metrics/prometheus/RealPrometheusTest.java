@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.FreePorts;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -26,11 +27,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,7 +109,8 @@ class RealPrometheusTest {
 
   private static PrometheusMetricsSource source(
       RealPrometheus asked, SeriesSettings series, int fullRefreshSeconds) {
-    Endpoint endpoint = new Endpoint(asked.url(), 60_000, Optional.empty(), Access.open());
+    Endpoint endpoint =
+        new Endpoint(asked.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open());
     WindowSettings window = new WindowSettings(1, 1, fullRefreshSeconds);
     return new PrometheusMetricsSource(
         vertx, new PrometheusSettings(endpoint, window, series), () -> {});
@@ -214,23 +218,17 @@ class RealPrometheusTest {
 
   @Test
   void aRestartOfTheApplicationIsAGapAndNoSpike() throws IOException, InterruptedException {
-    hold("demo", "requests_per_second=100");
+    Instant end =
+        write(
+            "restarted",
+            second -> second >= 90 && second < 100 ? Double.NaN : 100 * (second % 100));
     try (PrometheusMetricsSource source = source(SeriesSettings.defaults(), 0)) {
-      awaitAnswer(source);
-      RealPrometheus.await("samples are there", () -> samples(source) >= 5);
-      exporter.close();
-      RealPrometheus.await("the newest points are missing", () -> missingAtEnd(source) >= 4);
-      exporter = startExporter();
-      hold("demo", "requests_per_second=100");
-      RealPrometheus.await("samples are back", () -> missingAtEnd(source) == 0);
-      RealPrometheus.await(
-          "the rate is back",
-          () -> Math.abs(level(read(source, DEMO).window(), Series.REQUEST_RATE) - 100) < 20);
-      double[] rate = read(source, DEMO).window().column(Series.REQUEST_RATE).orElseThrow();
-      // The shape between start and hold is below 250 a second: its seed and time are fixed.
+      double[] rate = rates(source, "restarted", end);
+
       assertThat(Arrays.stream(rate).filter(Double::isFinite))
-          .allMatch(value -> value >= 0 && value < 300);
+          .allMatch(value -> value >= 0 && value < 101);
       assertThat(Arrays.stream(rate).filter(Double::isNaN).count()).isGreaterThanOrEqualTo(2);
+      assertThat(rate[rate.length - 1]).isCloseTo(100, within(1.0));
     }
   }
 
@@ -242,29 +240,44 @@ class RealPrometheusTest {
         .orElse(0L);
   }
 
-  private static int missingAtEnd(PrometheusMetricsSource source) {
-    MetricsWindow window = read(source, DEMO).window();
-    return window
-        .newestSampleEpochSecond(Series.REQUEST_RATE)
-        .map(newest -> (int) (window.grid().endEpochSecond() - newest))
-        .orElse(60);
+  /** Writes two minutes of a request counter, and returns their end. */
+  private static Instant write(String app, IntToDoubleFunction bySecond)
+      throws IOException, InterruptedException {
+    // VictoriaMetrics adjusts the points near the present.
+    Instant end = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS);
+    RemoteWrite samples = new RemoteWrite(end);
+    for (int second = 0; second <= 120; second++) {
+      samples.scraped(
+          "pfy_total_requests{app=" + app + "}",
+          end.getEpochSecond() - 120 + second,
+          bySecond.applyAsDouble(second));
+    }
+    try (PrometheusMetricsSource source = source(SeriesSettings.defaults(), 0)) {
+      awaitAnswer(source);
+    }
+    samples.to(prometheus);
+    return end;
+  }
+
+  private static double[] rates(PrometheusMetricsSource source, String app, Instant at) {
+    return source
+        .read(new MetricsQuery(new ScalingTarget("web", app, "server"), 1, at))
+        .toCompletableFuture()
+        .join()
+        .window()
+        .column(Series.REQUEST_RATE)
+        .orElseThrow();
   }
 
   @Test
-  void readingTheTailGivesTheWholeWindow() throws InterruptedException {
+  void readingTheTailGivesTheWholeWindow() throws IOException, InterruptedException {
+    Instant end = write("growing", second -> second * second);
     try (PrometheusMetricsSource tail = source(SeriesSettings.defaults(), 600);
         PrometheusMetricsSource whole = source(SeriesSettings.defaults(), 0)) {
-      awaitAnswer(tail);
-      RealPrometheus.await("samples are there", () -> samples(tail) >= 6);
-      MetricsQuery query = new MetricsQuery(DEMO, 1, Instant.now());
-      MetricsWindow joined = tail.read(query).toCompletableFuture().join().window();
-      MetricsWindow read = whole.read(query).toCompletableFuture().join().window();
-      assertThat(joined.grid()).isEqualTo(read.grid());
-      double[] one = joined.column(Series.REQUEST_RATE).orElseThrow();
-      double[] other = read.column(Series.REQUEST_RATE).orElseThrow();
-      // The two newest points may still change between the two calls.
-      assertThat(Arrays.copyOf(one, one.length - 2))
-          .containsExactly(Arrays.copyOf(other, other.length - 2), within(1e-3));
+      assertThat(rates(tail, "growing", end.minusSeconds(10))).isSorted();
+
+      assertThat(rates(tail, "growing", end))
+          .containsExactly(rates(whole, "growing", end), within(1e-3));
     }
   }
 

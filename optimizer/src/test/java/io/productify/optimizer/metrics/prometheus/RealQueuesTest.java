@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.capacity.Capacity;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource.MetricsQuery;
@@ -145,7 +146,7 @@ class RealQueuesTest {
     vertx = Vertx.vertx();
     settings =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 60_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             new WindowSettings(15, 10, 600),
             SeriesSettings.defaults());
   }

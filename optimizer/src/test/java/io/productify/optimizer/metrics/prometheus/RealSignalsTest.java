@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.metrics.NodeUsageSource.Use;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -92,7 +93,7 @@ class RealSignalsTest {
   /** A busy machine is no fault of a query. */
   private static PrometheusSettings patient(String url) {
     return new PrometheusSettings(
-        new Endpoint(url, 60_000, Optional.empty(), Access.open()),
+        new Endpoint(url, Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
         WindowSettings.defaults(),
         SeriesSettings.defaults());
   }

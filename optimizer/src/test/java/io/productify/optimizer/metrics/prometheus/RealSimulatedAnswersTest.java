@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.LatencyObjective;
 import io.productify.optimizer.metrics.MetricNames;
@@ -88,7 +89,9 @@ class RealSimulatedAnswersTest {
     try (RealPrometheus prometheus = RealPrometheus.receiving(Store.PROMETHEUS_2, folder);
         QueryApi real =
             new PrometheusClient(
-                vertx, Endpoint.of(prometheus.url()).at(prometheus.url(), 60_000), () -> {})) {
+                vertx,
+                Endpoint.of(prometheus.url()).at(prometheus.url(), Await.LIMIT_MILLIS),
+                () -> {})) {
       written.to(prometheus);
       for (Asked query : asked) {
         Map<String, Double> expected = samples(real, query);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.productify.optimizer.Await;
 import io.productify.optimizer.metrics.Allocation;
 import io.productify.optimizer.metrics.Identity;
 import io.productify.optimizer.metrics.MetricsSource;
@@ -117,7 +118,7 @@ class RealSourcesTest {
     vertx = Vertx.vertx();
     settings =
         new PrometheusSettings(
-            new Endpoint(prometheus.url(), 30_000, Optional.empty(), Access.open()),
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
             new WindowSettings(15, 10, 600),
             SeriesSettings.defaults());
     source = new PrometheusMetricsSource(vertx, settings, () -> {});

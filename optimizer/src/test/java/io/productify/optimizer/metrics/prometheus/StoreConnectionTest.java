@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import com.github.tomakehurst.wiremock.verification.LoggedRequest;
 import io.productify.optimizer.Await;
+import io.productify.optimizer.PlayedTimers;
 import io.productify.optimizer.app.tls.OwnCertificate;
 import io.productify.optimizer.metrics.http.Connection;
 import io.vertx.core.http.ClientAuth;
@@ -21,6 +22,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +41,8 @@ class StoreConnectionTest {
   private final Vertx vertx = Vertx.vertx();
   private final FakePrometheus store = new FakePrometheus("");
 
+  private final PlayedTimers timers = new PlayedTimers();
+
   @AfterEach
   void stop() {
     vertx.closeAndAwait();
@@ -46,11 +50,11 @@ class StoreConnectionTest {
   }
 
   private PrometheusMetricsSource source(String url, Connection connection, String parameters) {
-    Endpoint endpoint = new Endpoint(url, 30_000, connection, Access::open, parameters);
+    Endpoint endpoint = new Endpoint(url, Await.LIMIT_MILLIS, connection, Access::open, parameters);
     return new PrometheusMetricsSource(
-        vertx,
+        new QueryApi.Connector(each -> new PrometheusClient(vertx, each, () -> {}, timers), timers),
         new PrometheusSettings(endpoint, WindowSettings.defaults(), SeriesSettings.defaults()),
-        () -> {});
+        SignalSettings.defaults());
   }
 
   private static boolean answers(PrometheusMetricsSource source) {
@@ -137,6 +141,7 @@ class StoreConnectionTest {
     store.everything(FakePrometheus.status(503).withHeader("Retry-After", "1"));
     PrometheusMetricsSource source = source(store.url(), DIRECT, "");
     assertThat(answers(source)).isFalse();
+    timers.expire(Duration.ofSeconds(1));
 
     store.everything(FakePrometheus.status(200).withBody(NOTHING));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
+import io.productify.optimizer.Await;
 import io.productify.optimizer.decisions.Decisions;
 import io.productify.optimizer.decisions.sql.Database;
 import io.productify.optimizer.decisions.sql.LogWriter;
@@ -35,7 +36,7 @@ class DecisionsTest {
   @BeforeAll
   static void writeLog() {
     LogWriter.Settings settings =
-        new LogWriter.Settings(100, Duration.ofDays(10_000), 100, Duration.ofSeconds(20));
+        new LogWriter.Settings(100, Duration.ofDays(10_000), 100, Await.LIMIT);
     try (LogWriter writer =
         new LogWriter(
             new Database(store(), Optional.empty()),

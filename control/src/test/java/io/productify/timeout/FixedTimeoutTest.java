@@ -1,0 +1,25 @@
+package io.productify.timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FixedTimeoutTest {
+
+  @ParameterizedTest
+  @CsvSource({"'', 10", "0, 10", "300, 300"})
+  void theVariableOnlyRaisesATimeout(String variable, int seconds) {
+    assertThat(FixedTimeout.of(Duration.ofSeconds(10), variable)).hasSeconds(seconds);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"5m", "-1", "1000000"})
+  void aMistakeNamesTheVariable(String variable) {
+    assertThatThrownBy(() -> FixedTimeout.of(Duration.ZERO, variable))
+        .hasMessageStartingWith("PRODUCTIFY_TEST_TIMEOUT_SECONDS must be");
+  }
+}
