@@ -60,20 +60,32 @@ public record Follower(
     }
     boolean restores = platform.restore() == Restore.LARGE_FALL && state.role() != Role.OBSERVER;
     State next =
-        state.withOrders(
-            platform
-                .orders()
-                .filter(timing -> !timing.startupGrace().isZero())
-                .map(
-                    timing ->
-                        state
-                            .orders()
-                            .map(old -> old.observe(workload.running(), timing, restores, now))
-                            .orElseGet(() -> Orders.first(workload.running(), now))));
+        withOriginOfZero(state, workload)
+            .withOrders(
+                platform
+                    .orders()
+                    .filter(timing -> !timing.startupGrace().isZero())
+                    .map(
+                        timing ->
+                            state
+                                .orders()
+                                .map(old -> old.observe(workload.running(), timing, restores, now))
+                                .orElseGet(() -> Orders.first(workload.running(), now))));
     boolean news =
         (next.orderRefused() && !state.orderRefused())
             || (resetFrom(next, workload).isPresent() && resetFrom(state, workload).isEmpty());
     return news ? next.outdated() : next;
+  }
+
+  /**
+   * Where orders take effect unseen, a fall to zero is the follower's own if it has ordered one.
+   */
+  private static State withOriginOfZero(State state, Workload workload) {
+    return state
+        .orders()
+        .filter(old -> old.seen().replicas() > 0 && workload.running() == 0)
+        .map(old -> state.withDesired(old.lowered().orElse(old.seen()).replicas()))
+        .orElse(state);
   }
 
   /** Returns the rule that leaves the workload alone, whatever the optimizer would say. */
