@@ -23,9 +23,9 @@ public final class FixedTimeout {
   }
 
   static Duration of(Duration usual, String testSeconds) {
-    if (!testSeconds.matches("\\d{0,4}")) {
+    if (!testSeconds.matches("([12]\\d\\d|300)?")) {
       throw new IllegalArgumentException(
-          VARIABLE + " must be unset, or 0 to 9999 seconds, was " + testSeconds);
+          VARIABLE + " must be unset, or 100 to 300 seconds, was " + testSeconds);
     }
     return testSeconds.isEmpty()
         ? usual

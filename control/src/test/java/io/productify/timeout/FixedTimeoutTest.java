@@ -11,13 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FixedTimeoutTest {
 
   @ParameterizedTest
-  @CsvSource({"'', 10", "0, 10", "300, 300"})
+  @CsvSource({"'', 120", "100, 120", "300, 300"})
   void theVariableOnlyRaisesATimeout(String variable, int seconds) {
-    assertThat(FixedTimeout.of(Duration.ofSeconds(10), variable)).hasSeconds(seconds);
+    assertThat(FixedTimeout.of(Duration.ofMinutes(2), variable)).hasSeconds(seconds);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"5m", "-1", "1000000"})
+  @ValueSource(strings = {"5m", "-1", "301"})
   void aMistakeNamesTheVariable(String variable) {
     assertThatThrownBy(() -> FixedTimeout.of(Duration.ZERO, variable))
         .hasMessageStartingWith("PRODUCTIFY_TEST_TIMEOUT_SECONDS must be");

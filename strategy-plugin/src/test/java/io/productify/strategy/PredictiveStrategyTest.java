@@ -88,6 +88,15 @@ class PredictiveStrategyTest {
   }
 
   @Test
+  void anOptimizerThatNeverAnswersIsGivenUpAtTheRunDeadline() throws Exception {
+    Answer answer =
+        evaluate(block("http://127.0.0.1", "run_deadline", "100ms"), 3, samples(42))
+            .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
+
+    assertThat(answer.reason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
+  }
+
+  @Test
   void asksOnceAndServesThePlanUntilItRunsOut() throws Exception {
     CompletableFuture<Answer> fresh = evaluate(3);
     sent.get(0).complete(new Planned(plan(15, 4, 5)));

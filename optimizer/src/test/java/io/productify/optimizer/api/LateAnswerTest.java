@@ -44,7 +44,7 @@ class LateAnswerTest {
   public static final class Impatient implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
-      return Map.of("optimizer.request-timeout-ms", "100");
+      return Map.of("optimizer.request-timeout-ms", "100", "quarkus.http.idle-timeout", "1H");
     }
 
     @Produces

@@ -603,7 +603,7 @@ class PluginConformanceTest {
   // 11: the end
 
   @Test
-  void endsWithinTwoSecondsOfTheShutdownCallWithStreamsOpen() throws Exception {
+  void endsAfterTheShutdownCallWithStreamsOpen() throws Exception {
     try (AgentStandIn agent = AgentStandIn.start()) {
       GRPCStdioGrpc.newStub(agent.connect())
           .streamStdio(Empty.getDefaultInstance(), new Listening<>());

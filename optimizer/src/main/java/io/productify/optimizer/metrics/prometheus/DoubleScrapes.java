@@ -3,6 +3,7 @@ package io.productify.optimizer.metrics.prometheus;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.ScalingTarget;
 import io.productify.optimizer.time.Scheduler;
+import io.productify.timeout.FixedTimeout;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.Comparator;
@@ -46,7 +47,7 @@ final class DoubleScrapes {
 
   private static final double LEAST_REQUESTS = 1000;
 
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long PATIENCE_MILLIS = FixedTimeout.ofSeconds(60).toMillis();
 
   private final QueryApi client;
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -207,6 +208,34 @@ class LogWriterTest {
     assertThat(writer.status().dropped(WriterStatus.Drop.SHUTDOWN)).isEqualTo(2);
     assertThat(writer.status().isUp()).isFalse();
     assertThat(Writers.written(place())).isEqualTo(1);
+  }
+
+  @Test
+  void rowsOfAThreadThatWasGivenUpCountOnceWhenItEnds() throws InterruptedException {
+    CompletableFuture<Thread> stuck = new CompletableFuture<>();
+    CompletableFuture<Long> afterTheDeadline = new CompletableFuture<>();
+    Thread test = Thread.currentThread();
+    LogWriter writer =
+        new LogWriter(
+            place(),
+            new LogWriter.Settings(10, Writers.FOR_EVER, 100, Duration.ofMillis(1)),
+            InstantSource.system(),
+            () -> {
+              if (Thread.currentThread().equals(test)) {
+                return 0;
+              }
+              stuck.complete(Thread.currentThread());
+              return afterTheDeadline.join();
+            });
+    start(writer);
+    writer.add(Writers.made(0));
+
+    writer.close();
+    assertThat(lost(writer)).isOne();
+    afterTheDeadline.complete(Duration.ofHours(1).toNanos());
+    stuck.join().join();
+
+    assertThat(lost(writer)).isOne();
   }
 
   @Test
