@@ -168,7 +168,7 @@
           <!-- Each test belongs to one of the executions, also with -Dtest=... -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
-            <productify.run-deadline>60s</productify.run-deadline>
+            <productify.run-deadline>5m</productify.run-deadline>
             <productify.home>${project.basedir}/..</productify.home>
             <productify.work>${project.build.directory}/e2e/${surefire.forkNumber}</productify.work>
           </systemPropertyVariables>
@@ -179,8 +179,10 @@
             <OPTIMIZER_TIMEOUT>5m</OPTIMIZER_TIMEOUT>
             <SWARMCTL_DOCKER_TIMEOUT>5m</SWARMCTL_DOCKER_TIMEOUT>
             <OPTIMIZER_BACKGROUND_FITS>false</OPTIMIZER_BACKGROUND_FITS>
-            <OPTIMIZER_REQUEST_TIMEOUT_MS>60000</OPTIMIZER_REQUEST_TIMEOUT_MS>
-            <OPTIMIZER_PROMETHEUS_TIMEOUT_MS>30000</OPTIMIZER_PROMETHEUS_TIMEOUT_MS>
+            <OPTIMIZER_REQUEST_TIMEOUT_MS>300000</OPTIMIZER_REQUEST_TIMEOUT_MS>
+            <OPTIMIZER_PROMETHEUS_TIMEOUT_MS>300000</OPTIMIZER_PROMETHEUS_TIMEOUT_MS>
+            <OPTIMIZER_PROMETHEUS_BACKGROUND_TIMEOUT_MS>300000</OPTIMIZER_PROMETHEUS_BACKGROUND_TIMEOUT_MS>
+            <QUARKUS_HTTP_IDLE_TIMEOUT>5M</QUARKUS_HTTP_IDLE_TIMEOUT>
           </environmentVariables>
         </configuration>
         <executions>

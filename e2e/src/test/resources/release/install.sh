@@ -10,8 +10,9 @@ page() {
 }
 
 await_log() { # unit, text
+  local end=$((SECONDS + 300))
   until journalctl -u "$1" | grep "$2"; do
-    ((SECONDS < 180)) || return
+    ((SECONDS < end)) || return
     sleep 0.2
   done
 }
@@ -33,7 +34,7 @@ systemd-analyze verify "${units[@]}" 2>&1 | diff /dev/null -
 
 page configure
 # On a busy machine a first answer may be late, and a late answer holds the count.
-printf '%s\n' OPTIMIZER_ONLY_TEST_DATA=true OPTIMIZER_REQUEST_TIMEOUT_MS=60000 \
+printf '%s\n' OPTIMIZER_ONLY_TEST_DATA=true OPTIMIZER_REQUEST_TIMEOUT_MS=300000 \
   OPTIMIZER_JAVA_OPTS=-XX:TieredStopAtLevel=1 >>/etc/productify/optimizer.env
 page start-optimizer
 page link-plugin

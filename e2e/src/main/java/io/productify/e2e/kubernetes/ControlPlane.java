@@ -4,6 +4,7 @@ import io.productify.client.Json;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
@@ -193,6 +194,17 @@ final class ControlPlane {
     return run(
         "kubectl",
         "apply -f " + scene.write("manifests/" + files.incrementAndGet() + ".yml", manifest));
+  }
+
+  /**
+   * Returns the counts set for a workload once the record, which follows a write, ends with this
+   * one.
+   */
+  List<Integer> scalesUntil(Workload workload, int last) {
+    Await.until(
+        "the record of the scale to " + last,
+        () -> scales(workload).stream().reduce((earlier, later) -> later).orElse(-1) == last);
+    return scales(workload);
   }
 
   /** Returns the controller's requests so far, as the API server has recorded them. */

@@ -6,10 +6,11 @@ import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.DoubleSupplier;
+import java.util.function.LongToDoubleFunction;
 
 /**
  * Serves the metrics of applications under load, and those of Nomad about their allocations, for
@@ -40,7 +41,7 @@ public final class LoadExporter implements AutoCloseable {
           PENDING);
 
   private final HttpServer server = LocalServer.open();
-  private final Map<String, DoubleSupplier> series = new TreeMap<>();
+  private final Map<String, LongToDoubleFunction> series = new TreeMap<>();
 
   /** Serves on a free port of the loopback interface. */
   public LoadExporter() {
@@ -70,9 +71,9 @@ public final class LoadExporter implements AutoCloseable {
   }
 
   private void count(String name, double perSecond) {
-    double before = series.getOrDefault(name, () -> 0).getAsDouble();
-    long since = System.nanoTime();
-    series.put(name, () -> before + perSecond * (System.nanoTime() - since) / 1e9);
+    long since = System.currentTimeMillis();
+    double before = series.getOrDefault(name, millis -> 0).applyAsDouble(since);
+    series.put(name, millis -> before + perSecond * (millis - since) / 1000);
   }
 
   /** An activator holds back so many requests, because no replica runs. */
@@ -110,14 +111,35 @@ public final class LoadExporter implements AutoCloseable {
   }
 
   private synchronized void set(String name, double value) {
-    series.put(name, () -> value);
+    series.put(name, millis -> value);
   }
 
+  /** The load carries its own time, so that a late scrape changes no rate. */
   private synchronized byte[] text() {
     StringBuilder text = new StringBuilder();
+    long now = System.currentTimeMillis();
     series.forEach(
-        (name, value) -> text.append(name).append(' ').append(value.getAsDouble()).append('\n'));
+        (name, value) ->
+            text.append(
+                name
+                    + " "
+                    + value.applyAsDouble(now)
+                    + (name.startsWith("pfy_") ? " " + now : "")
+                    + "\n"));
     return text.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns the samples of each coming second, for {@link PrometheusServer#holding}. */
+  public synchronized String future(Duration length) {
+    StringBuilder text = new StringBuilder();
+    long first = System.currentTimeMillis() / 1000 + 1;
+    series.forEach(
+        (name, value) -> {
+          for (long second = first; second < first + length.toSeconds(); second++) {
+            text.append(name + " " + value.applyAsDouble(1000 * second) + " " + second + "\n");
+          }
+        });
+    return text + "# EOF\n";
   }
 
   private void answer(HttpExchange exchange) throws IOException {

@@ -1,5 +1,6 @@
 package io.productify.e2e.parts;
 
+import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ public final class PlayedClock {
         "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
         "2400",
         "OPTIMIZER_REQUEST_TIMEOUT_MS",
-        "60000");
+        Long.toString(Await.LIMIT.toMillis()));
   }
 
   public synchronized Instant now() {

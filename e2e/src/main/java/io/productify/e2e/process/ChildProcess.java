@@ -199,7 +199,7 @@ public final class ChildProcess implements AutoCloseable {
     List<ProcessHandle> descendants = descendants();
     process.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
-    awaitExit(STOP_LIMIT);
+    awaitExit();
     RUNNING.remove(this);
   }
 

@@ -39,6 +39,9 @@ final class Swarm {
   /** The daemon is told the cAdvisors of so many nodes; those that are not there stay silent. */
   private static final int MAX_NODES = 9;
 
+  /** So rare that a busy machine loses no node. */
+  private static final String HEARTBEAT = "1h";
+
   final Scene scene;
   private final int network;
   private final Path sockets;
@@ -63,7 +66,7 @@ final class Swarm {
     manager = new EngineApi(host(1), Await.LIMIT);
     IntStream.range(0, 3).forEach(i -> boot("first=true"));
     machine(1).awaitLine(0, "^ready$");
-    docker("swarm init --advertise-addr " + address(1));
+    docker("swarm init --dispatcher-heartbeat " + HEARTBEAT + " --advertise-addr " + address(1));
     join(2);
     join(3);
     RealParts.ran("docker", docker("version -f {{.Server.Version}}"));
@@ -106,6 +109,19 @@ final class Swarm {
     return number;
   }
 
+  /**
+   * Adds workers with these engine labels, kills them, and returns their names. Only they get a
+   * short heartbeat, so no other node may join meanwhile.
+   */
+  List<String> addDead(String... labels) {
+    List<Integer> doomed = Stream.of(labels).map(this::boot).toList();
+    docker("swarm update --dispatcher-heartbeat 2s");
+    doomed.forEach(this::join);
+    doomed.forEach(number -> machine(number).stop());
+    docker("swarm update --dispatcher-heartbeat " + HEARTBEAT);
+    return doomed.stream().map(number -> "node" + number).toList();
+  }
+
   String address(int number) {
     return "10.213.%d.%d".formatted(network, 10 + number);
   }
@@ -128,6 +144,10 @@ final class Swarm {
         ChildProcess.start(
             new Launch(command.get(0), command, Map.of(), scene.path("command.log")))) {
       if (process.awaitExit().orElse(-1) != 0) {
+        // Docker's command line reads before it writes, and leaves a conflict to its caller.
+        if (process.log().tail(10).contains("update out of sequence")) {
+          return run(command);
+        }
         throw new IllegalStateException(String.join(" ", command) + ": " + process.log().tail(10));
       }
       return String.join("\n", process.log().lines());
@@ -246,7 +266,7 @@ final class Swarm {
     ChildProcess daemon =
         start(
             optimizer,
-            "watch --json --interval 1 --address 127.0.0.1 --port "
+            "watch --json --interval 1 --move-timeout 3600 --address 127.0.0.1 --port "
                 + port
                 + (options.contains("--settle") ? " " : " --settle 1 ")
                 + options);
@@ -281,7 +301,7 @@ final class Swarm {
         templates:
           single: {max_replicas: 1}
           quick:
-            scale_down_duration: 3
+            scale_down_duration: 0
         """)
             .toString());
     return OptimizerService.start(scene, TOKEN, all);

@@ -95,8 +95,9 @@ class BacktestReportTest {
     assertThat(browser.requests()).isEqualTo(Set.of("file://"));
     assertThat(browser.sideways()).as("pixels to scroll sideways").isZero();
     assertThat(browser.text("h2")).isEqualTo("a-shop-with-a-rather-long-name");
-    assertThat(drawnWidth("frontier", "exact")).as("width of its dot").isPositive();
-    assertThat(drawnWidth("replicas", "exact")).isGreaterThan(width / 2.0);
+    browser.await(
+        "the charts in these colours",
+        () -> drawnWidth("frontier", "exact") > 0 && drawnWidth("replicas", "exact") > width / 2.0);
     for (String line : List.of("observed", "forecast", "band")) {
       browser.value(SHOW.formatted("line.label === '" + line + "'"));
       assertThat(drawnWidth("load", line))

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,6 +36,7 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Chromium without a window. Each {@link #open} is a new tab without a token. */
 final class Browser implements AutoCloseable {
@@ -50,6 +52,10 @@ final class Browser implements AutoCloseable {
         }
       }).observe({ type: 'layout-shift', buffered: true });
       """;
+
+  /** A page waits for each answer, however busy the machine is. */
+  private static final String NO_TIMEOUT =
+      "AbortSignal.timeout = () => new AbortController().signal;";
 
   private final ChromeDriver driver;
   private final Path pictures;
@@ -83,10 +89,13 @@ final class Browser implements AutoCloseable {
     ChromeDriverService service =
         new ChromeDriverService.Builder()
             .usingDriverExecutable(program("chromedriver"))
-            .usingAnyFreePort()
+            .usingPort(FreePorts.next())
+            .withTimeout(Await.LIMIT)
             .withLogOutput(OutputStream.nullOutputStream())
             .build();
-    ChromeDriver driver = new ChromeDriver(service, options);
+    options.setScriptTimeout(Await.LIMIT);
+    ChromeDriver driver =
+        new ChromeDriver(service, options, ClientConfig.defaultConfig().readTimeout(Await.LIMIT));
     RealParts.ran("chromium", driver.getCapabilities().getBrowserVersion());
     return new Browser(driver, pictures);
   }
@@ -108,7 +117,7 @@ final class Browser implements AutoCloseable {
     driver.get("about:blank");
     driver.switchTo().newWindow(WindowType.TAB);
     driver.executeCdpCommand(
-        "Page.addScriptToEvaluateOnNewDocument", Map.of("source", WATCH_SHIFTS));
+        "Page.addScriptToEvaluateOnNewDocument", Map.of("source", WATCH_SHIFTS + NO_TIMEOUT));
     size(width, height);
     scheme("light");
     complaints();

@@ -64,6 +64,7 @@ class ChartTest {
     plane
         .run("kubectl", "apply -f " + SCENE.parts().home().resolve("e2e/pods/operator.yml"))
         .orThrow();
+    plane.run("kubectl", "wait --for=condition=Established --timeout=5m crd --all").orThrow();
   }
 
   @AfterAll

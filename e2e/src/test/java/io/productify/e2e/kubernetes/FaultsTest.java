@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.client.Json;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,7 @@ class FaultsTest {
     Workload busy = cluster.deployment(name).create(1, 0);
     cluster.mesh.load(busy, time -> 38);
     return busy.autoscale(
-            "maxReplicas: 4, load: {name: 'istio:%s', serviceLevel: 99.9, parameters: {requests_per_second_per_replica: 10}}"
+            "maxReplicas: 4, load: {name: 'istio:%s', serviceLevel: 99.9, parameters: {requests_per_second_per_replica: 10, max_scale_down: 0}}"
                 .formatted(name))
         .awaitReady(4);
   }
@@ -93,6 +95,9 @@ class FaultsTest {
             .awaitReady(0);
     assertThat(standby.reconciles()).isZero();
 
+    // The end of a window is rounded to seconds, and that of the new leader must differ.
+    Instant later = Instant.now().plusSeconds(1);
+    Await.until("a later second", () -> Instant.now().isAfter(later));
     leader.process().kill();
     busy.scale(1);
     cluster.api.patch(off.resource(), "{'spec':{'static':{'numServers':2}}}");
@@ -135,7 +140,7 @@ class FaultsTest {
 
     fixed.awaitReady(1);
     busy.awaitCondition("Planned");
-    assertThat(cluster.plane.scales(busy)).isSorted().endsWith(4, 5);
+    assertThat(cluster.plane.scalesUntil(busy, 5)).isSorted().endsWith(4, 5);
   }
 
   /** The optimizer stands still between the controller's read and its write. */
@@ -156,6 +161,7 @@ class FaultsTest {
 
     raced.awaitCondition("ScaledToZero");
     assertThat(raced.replicas()).isZero();
+    Await.until("the record of the write", () -> !requests(raced, "patch").isEmpty());
     assertThat(requests(raced, "patch"))
         .extracting(request -> request.number("responseStatus/code"))
         .containsExactly(409L);

@@ -134,7 +134,7 @@ class NodeShareTest {
     assertThat(cluster.plane.scales(cache.workload)).isEmpty();
     row(cache, 300, 7);
 
-    assertThat(cluster.plane.scales(cache.workload.awaitReady(7))).containsExactly(7);
+    assertThat(cluster.plane.scalesUntil(cache.workload.awaitReady(7), 7)).containsExactly(7);
     cache.workload.awaitStatus(status -> summary(status.at("scaling")).equals("7"));
   }
 
@@ -162,7 +162,7 @@ class NodeShareTest {
     cache.workload.awaitReady(0);
     cluster.api.patch(cache.node(0), "{'spec':{'unschedulable':false}}");
 
-    assertThat(cluster.plane.scales(cache.workload.awaitReady(3)))
+    assertThat(cluster.plane.scalesUntil(cache.workload.awaitReady(3), 3))
         .containsExactly(5, 4, 5, 4, 3, 0, 3);
   }
 }

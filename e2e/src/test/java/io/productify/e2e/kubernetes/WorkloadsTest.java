@@ -129,26 +129,30 @@ class WorkloadsTest {
                 .askOptimizer("/decisions?group=flooded&limit=1000")
                 .toString()
                 .contains("\"outcome\":{"));
-    assertThat(
+    Await.until(
+        "all columns of kubectl",
+        () ->
             cluster
                 .plane
                 .run("kubectl", "get pfy --namespace calm")
                 .orThrow()
-                .replaceAll(" +", " "))
-        .matches(
-            "NAME TARGET LOAD REPLICAS DESIRED SERVED MEASURED BUDGET STATUS AGE HEARTBEAT LIMITED RECOMMENDED HOURS RECOMMENDED-HOURS\ncart cart [0-9.]+ \\d \\d 100 true 100 \\w+ \\w+ \\w+ NotLimited ?");
+                .replaceAll(" +", " ")
+                .matches(
+                    "NAME TARGET LOAD REPLICAS DESIRED SERVED MEASURED BUDGET STATUS AGE HEARTBEAT LIMITED RECOMMENDED HOURS RECOMMENDED-HOURS\ncart cart [0-9.]+ \\d \\d 100 true 100 \\w+ \\w+ \\w+ NotLimited ?"));
   }
 
   @Test
   void aWorkloadOfAnHpaIsRefusedUntilTheHpaIsGone() {
     Workload both = cluster.deployment("both").create(3, 0).awaitReady(3);
     String hpa = both.addHpa("minReplicas: 3, maxReplicas: 9", 1);
-    Await.until("an evaluation of the HPA", () -> cluster.api.get(hpa).has("status/conditions"));
-    both.autoscale("static: {numServers: 1}");
+
+    both.autoscale("static: {numServers: 3}");
 
     assertThat(both.awaitEvent("ConflictingAutoscaler"))
         .isEqualTo(
             "Warning HorizontalPodAutoscaler both also scales Deployment both: delete one of the two");
+    cluster.api.patch(both.resource(), "{'spec':{'static':{'numServers':1}}}");
+    both.awaitCondition("ConflictingAutoscaler");
     assertThat(cluster.plane.scales(both)).isEmpty();
 
     cluster.api.delete(hpa);
@@ -228,7 +232,7 @@ class WorkloadsTest {
 
     assertThat(second.awaitCondition("ConflictingAutoscaler"))
         .startsWith("ProductifyAutoscaler twice also");
-    assertThat(cluster.plane.scales(first)).containsExactly(3);
+    assertThat(cluster.plane.scalesUntil(first, 3)).containsExactly(3);
   }
 
   @ParameterizedTest
@@ -249,6 +253,10 @@ class WorkloadsTest {
     assertThat(cluster.plane.scales(rolled)).containsExactly(4);
 
     cluster.api.patch(rolled.path(), template.formatted(0));
+    long generation = cluster.api.get(rolled.path()).number("metadata/generation");
+    Await.until(
+        "the template is seen",
+        () -> cluster.api.get(rolled.path()).number("status/observedGeneration") >= generation);
     // A StatefulSet does not replace a pod that has never been ready.
     cluster.api.delete(
         "/api/v1/namespaces/default/pods?fieldSelector=status.phase%3DPending&labelSelector=app%3D"
@@ -286,7 +294,7 @@ class WorkloadsTest {
       cluster.api.patch(paused.resource(), "{'spec':{'static':{'numServers':" + count + "}}}");
       paused.awaitReady(count);
     }
-    assertThat(cluster.plane.scales(paused)).containsExactly(2, 2, 0, 3);
+    assertThat(cluster.plane.scalesUntil(paused, 3)).containsExactly(2, 2, 0, 3);
   }
 
   @Test
@@ -454,7 +462,9 @@ class WorkloadsTest {
   void thePodsOfTheChartAreAdmittedAsRestrictedAndMistakesInItsValuesAreNot() {
     new Workload(cluster.api, Installation.NAMESPACE, "Deployment", "productify-controller")
         .awaitReady(2);
-    assertThat(cluster.api.get("/api/v1/namespaces/productify/pods").list("items")).hasSize(3);
+    Await.until(
+        "the optimizer's pod",
+        () -> cluster.api.get("/api/v1/namespaces/productify/pods").list("items").size() == 3);
     assertThat(cluster.plane.helm("template", "--kube-version 1.34.0").text())
         .contains("set prometheusUrl");
     assertThat(cluster.plane.helm("template", "--set prometheusURL=http://a").text())

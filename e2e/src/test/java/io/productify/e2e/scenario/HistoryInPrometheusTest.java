@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
  * Two replicas ran; by its size each serves 100 requests/s.
  *
  * <p>{@code office} has 50 requests/s, and 550 for six hours of each day, which begin in six
- * minutes. {@code api} has 80 requests/s, and in these hours 160 with slow answers, between 0.2 and
- * 1 s.
+ * minutes. {@code api} has 80 requests/s, and in six other hours 160 with slow answers, between 0.2
+ * and 1 s.
  */
 class HistoryInPrometheusTest {
 
@@ -37,9 +37,10 @@ class HistoryInPrometheusTest {
   private static Scene scene;
   private static PrometheusServer prometheus;
   private static OptimizerService optimizer;
+  private static JsonNode firstPlan;
 
   @BeforeAll
-  static void start() {
+  static void start() throws IOException {
     scene = new Scene(Parts.fromSystemProperties(), "history");
     prometheus =
         PrometheusServer.holding(scene, "prometheus", history(Instant.now().getEpochSecond()));
@@ -56,6 +57,7 @@ class HistoryInPrometheusTest {
                 "99.9",
                 "OPTIMIZER_SIGNALS_ERROR_BUDGET",
                 "slo:period_error_budget_remaining:ratio"));
+    firstPlan = ask("office", "");
   }
 
   @AfterAll
@@ -67,18 +69,22 @@ class HistoryInPrometheusTest {
     return Math.floorMod(scrape - 4, SCRAPES_A_DAY) < SCRAPES_A_DAY / 4;
   }
 
+  private static boolean slow(int scrape) {
+    return open(scrape - SCRAPES_A_DAY / 4);
+  }
+
   private static String history(long now) {
     StringBuilder text = new StringBuilder();
     Map<String, IntToDoubleFunction> rates =
         Map.of(
             "pfy_total_requests{app=\"office\"}", scrape -> open(scrape) ? 550 : 50,
-            "pfy_total_requests{app=\"api\"}", scrape -> open(scrape) ? 160 : 80,
+            "pfy_total_requests{app=\"api\"}", scrape -> slow(scrape) ? 160 : 80,
             "pfy_response_time_seconds_bucket{app=\"api\",le=\"0.2\"}",
-                scrape -> open(scrape) ? 0 : 80,
+                scrape -> slow(scrape) ? 0 : 80,
             "pfy_response_time_seconds_bucket{app=\"api\",le=\"1\"}",
-                scrape -> open(scrape) ? 160 : 80,
+                scrape -> slow(scrape) ? 160 : 80,
             "pfy_response_time_seconds_bucket{app=\"api\",le=\"+Inf\"}",
-                scrape -> open(scrape) ? 160 : 80);
+                scrape -> slow(scrape) ? 160 : 80);
     rates.forEach(
         (name, rate) -> {
           double[] sum = {0};
@@ -98,7 +104,7 @@ class HistoryInPrometheusTest {
   }
 
   private static void series(StringBuilder text, String name, long now, IntToDoubleFunction value) {
-    for (int scrape = -14 * SCRAPES_A_DAY; scrape <= 2; scrape++) {
+    for (int scrape = -14 * SCRAPES_A_DAY; scrape <= 30; scrape++) {
       text.append(
           name
               + " "
@@ -123,10 +129,9 @@ class HistoryInPrometheusTest {
   }
 
   @Test
-  void theFirstPlanHasTheReplicasForTheNextOpening() throws IOException {
-    JsonNode answer = ask("office", "");
-    assertThat(answer.at("/desired/2").asInt()).as(answer.toString()).isBetween(6, 7);
-    assertThat(answer.path("reason").asText()).contains("99.9 %").doesNotContain("learning");
+  void theFirstPlanHasTheReplicasForTheNextOpening() {
+    assertThat(firstPlan.at("/desired/2").asInt()).as(firstPlan.toString()).isBetween(6, 7);
+    assertThat(firstPlan.path("reason").asText()).contains("99.9 %").doesNotContain("learning");
   }
 
   @Test
@@ -140,7 +145,7 @@ class HistoryInPrometheusTest {
         .doesNotContain("cannot tell");
 
     // Without its bound, the limit cannot be learned again.
-    optimizer.process().close();
+    optimizer.process().stop();
     optimizer.restartWith(Map.of("OPTIMIZER_LABEL_MATCHERS", "le!=0.2"));
     try {
       JsonNode later = ask("api", "\"latency_ms\": 200");
@@ -148,7 +153,7 @@ class HistoryInPrometheusTest {
           .isBetween(39.9, 40.1);
       assertThat(later.path("reason").asText()).contains("add a bound at 0.2 s");
     } finally {
-      optimizer.process().close();
+      optimizer.process().stop();
       optimizer.restartWith(Map.of("OPTIMIZER_LABEL_MATCHERS", ""));
     }
   }

@@ -122,6 +122,7 @@ class HostileCallersTest {
                 "--continue-on-failure",
                 "--max-examples=" + (System.getenv("CI") == null ? 4 : 10),
                 "--seed=1",
+                "--suppress-health-check=too_slow",
                 "--generation-database=none",
                 "--no-color"),
             Map.of("SCHEMATHESIS_HOOKS", hooks.toString()));

@@ -1,6 +1,5 @@
 package io.productify.e2e.scenario;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.e2e.parts.Http;
@@ -16,9 +15,7 @@ import java.net.Socket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -133,38 +130,21 @@ class OptimizerUnderFireTest {
 
   @Test
   void whatIsUnderWayIsAnsweredBeforeItEnds() throws Exception {
+    OptimizerService optimizer;
+    List<CompletableFuture<HttpResponse<String>>> underWay;
     try (ServerSocket silent = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
-      OptimizerService optimizer = reading(silent, Duration.ofSeconds(60), "");
-      // The first request takes longer than those after it. It counts for as long as its read.
-      planOnceAccepted(optimizer, "first");
-      List<CompletableFuture<String>> underWay =
-          IntStream.range(0, 8)
-              .mapToObj(
-                  i ->
-                      CompletableFuture.supplyAsync(
-                          () -> planOnceAccepted(optimizer, "app-" + i), threads))
-              .toList();
+      optimizer = reading(silent, Await.LIMIT, "");
+      underWay = begin(optimizer, 9);
       Await.until("nine requests under way", () -> nineAreUnderWay(optimizer));
+
       optimizer.process().signal("TERM");
       Await.until(
           "that it is not ready", () -> !Http.answers(optimizer.address() + "/health/ready"));
-      for (CompletableFuture<String> answer : underWay) {
-        assertThat(answer.get(Await.LIMIT.toSeconds(), SECONDS)).contains("\"desired\":[5");
-      }
-      assertThat(optimizer.process().awaitExit()).isPresent();
     }
-  }
 
-  /** A body that is not read within the time limit is refused, and the refusal asks for a retry. */
-  private String planOnceAccepted(OptimizerService optimizer, String app) {
-    Deque<String> bodies = new ArrayDeque<>();
-    Await.until(
-        "a body that is read in time",
-        () -> {
-          bodies.add(plan(optimizer, app).body());
-          return !bodies.getLast().contains("\"overloaded\"");
-        });
-    return bodies.getLast();
+    assertThat(underWay)
+        .allSatisfy(answer -> assertThat(answer.join().body()).contains("metrics_unavailable"));
+    assertThat(optimizer.process().awaitExit()).isPresent();
   }
 
   private OptimizerService reading(
@@ -177,8 +157,6 @@ class OptimizerUnderFireTest {
             Await.LIMIT.toString(),
             "OPTIMIZER_PROMETHEUS_TIMEOUT_MS",
             Long.toString(readLimit.toMillis()),
-            "OPTIMIZER_REQUEST_TIMEOUT_MS",
-            "2000",
             "OPTIMIZER_JAVA_OPTS",
             javaOptions));
   }

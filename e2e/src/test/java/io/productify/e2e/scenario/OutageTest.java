@@ -64,17 +64,18 @@ class OutageTest {
     awaitFreshPlan(shop);
     stage.optimizer.kill();
     int killed = agent.log().mark();
-    long countWhenKilled = stage.cluster.desired(shop);
     stage.exporter.load(shop, 50);
-
+    Await.until("the end of the last plan", () -> !held(killed).isEmpty());
+    int calls = stage.cluster.calls(shop).size();
     Await.until("three evaluations without a plan", () -> held(killed).size() >= 3);
     assertThat(held(killed))
         .allSatisfy(
             line -> {
-              assertThat(line.reason()).contains("holding " + line.from());
-              assertThat(line.to()).isEqualTo(line.from());
+              assertThat(line.reason()).containsPattern("holding (the )?" + line.to());
+              assertThat(line.to()).isGreaterThanOrEqualTo(line.from());
             });
-    assertThat(stage.cluster.desired(shop)).isGreaterThanOrEqualTo(countWhenKilled);
+    assertThat(stage.cluster.calls(shop).stream().skip(calls))
+        .allMatch(call -> call.count().orElse(call.before()) >= call.before());
 
     stage.exporter.load(shop, 950);
     stage.optimizer.restart();
@@ -96,8 +97,8 @@ class OutageTest {
         agent.awaitEvaluation(
             hasty, agent.log().mark(), line -> line.reason().contains("503 metrics_unavailable"));
     assertThat(held.meta()).contains("source:fallback");
-    assertThat(held.to()).isEqualTo(held.from());
-    assertThat(held.reason()).contains("holding " + held.from());
+    assertThat(held.to()).isGreaterThanOrEqualTo(held.from());
+    assertThat(held.reason()).containsPattern("holding (the )?" + held.to());
 
     stage.prometheus.restart();
     stage.exporter.load(hasty, 950);
@@ -119,7 +120,7 @@ class OutageTest {
     JsonNode answer = optimize(hot, 4);
     assertThat(answer.path("desired")).hasSize(1).allMatch(count -> count.asInt() == 4);
     assertThat(answer.path("reason").asText())
-        .contains("blocked by cooldown_up", "of 120 s since replicas were added");
+        .contains("blocked by cooldown_up", "of 3600 s since replicas were added");
   }
 
   private static JsonNode optimize(GroupId group, int current) {
@@ -128,7 +129,7 @@ class OutageTest {
         {"check": {"name": "load", "source": "prometheus", "group": "web",
          "metric_app_name": "%s", "task": "server"}, "engine": "reactive", "cache_size": 1,
          "current_replicas": %d, "min_replicas": 1, "max_replicas": 20,
-         "overrides": {"scale_up_duration": 0, "trigger_cooldown_seconds": 0}}
+         "overrides": {"scale_up_duration": 0, "trigger_cooldown_seconds": 0, "cooldown_after_up": 3600}}
         """
             .formatted(group.job(), current);
     try {

@@ -19,6 +19,7 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,8 @@ class SeveralOptimizersTest {
   private static final double STEADY_LOAD = 3.5 * LoadExporter.REQUESTS_PER_SECOND_PER_REPLICA;
 
   /**
-   * Their processors are busy: each needs one more replica than 3, and then has a cooldown of two
-   * minutes.
+   * Their processors are busy: each needs one more replica than 3, and then has a cooldown of an
+   * hour.
    */
   private final List<Group> busy =
       Stream.of("a", "b", "c", "d", "e", "f").map(name -> new Group(name, "reactive", 3)).toList();
@@ -63,6 +64,7 @@ class SeveralOptimizersTest {
       check.putAll(Map.of("engine", engine, "min", "1", "max", "20", "cache_size", "1"));
       if (engine.equals("reactive")) {
         check.put("override_scale_up_duration", "0");
+        check.put("override_cooldown_after_up", "3600");
         check.put("override_trigger_cooldown_seconds", "0");
       }
     }
@@ -141,21 +143,28 @@ class SeveralOptimizersTest {
 
   /** Starts three optimizers at the same time, and the servers that they need. */
   private List<OptimizerService> optimizers(Scene scene) {
-    LoadExporter exporter = scene.own(new LoadExporter());
-    exporter.cpu(3, 75);
-    for (Group group : steady) {
-      GroupId id = new GroupId(group.app, "web");
-      exporter.replicas(id, 4);
-      exporter.load(id, STEADY_LOAD);
-    }
+
     Map<String, String> settings = new HashMap<>(PostgresqlServer.start(scene).settings());
-    PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", exporter.port());
+    PrometheusServer prometheus = PrometheusServer.holding(scene, "prometheus", history());
     List<CompletableFuture<OptimizerService>> starting =
         Stream.generate(
                 () -> started(() -> OptimizerService.reading(scene, TOKEN, prometheus, settings)))
             .limit(3)
             .toList();
     return starting.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Returns a history that reaches into the future, so that no scrape can be late. */
+  private String history() {
+    try (LoadExporter exporter = new LoadExporter()) {
+      exporter.cpu(3, 75);
+      for (Group group : steady) {
+        GroupId id = new GroupId(group.app, "web");
+        exporter.replicas(id, 4);
+        exporter.load(id, STEADY_LOAD);
+      }
+      return exporter.future(Duration.ofHours(1));
+    }
   }
 
   private static <T> CompletableFuture<T> started(Supplier<T> work) {

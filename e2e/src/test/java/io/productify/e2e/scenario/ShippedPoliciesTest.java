@@ -77,6 +77,10 @@ class ShippedPoliciesTest {
     ScaleCall up = stage.awaitCount(busy, count -> count >= 6);
     EvaluationLine planned = agent.awaitEvaluation(busy, 0, ShippedPoliciesTest::isRaisedByPlan);
     agent.awaitEvaluation(busy, 0, line -> line.from() >= 6);
+    agent.awaitEvaluation(
+        quiet,
+        agent.log().mark(),
+        line -> line.to() >= 1 && line.to() <= 4 && line.meta().contains("source:fresh"));
     stage.exporter.load(busy, 50);
     // The load may rise again as fast as a moment ago, so one replica is not enough yet.
     ScaleCall down =
@@ -89,7 +93,6 @@ class ShippedPoliciesTest {
     assertThat(down.message()).contains("plan step");
     assertThat(down.meta().path("engine").asText()).isEqualTo("milp");
     assertThat(down.meta().path("decision_id").asText()).isNotBlank();
-    assertThat(stage.cluster.desired(quiet)).as("a group with another load").isBetween(1L, 4L);
   }
 
   private static boolean isRaisedByPlan(EvaluationLine line) {

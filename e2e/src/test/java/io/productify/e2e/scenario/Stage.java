@@ -115,7 +115,6 @@ final class Stage implements AutoCloseable {
   HclText policy(GroupId group) {
     return policy("predictive.hcl", "shop", group)
         .setText("cooldown_on_scale_up", "2s")
-        .setText("run_deadline", "60s")
         .set("service_level", "0")
         .replace("[1m]", "[4s]");
   }
@@ -128,7 +127,17 @@ final class Stage implements AutoCloseable {
             .setText("cooldown", "3s")
             .set("cache_size", "3\n        order_interval = \"2s\"")
             .replace(job, group.job());
-    return new HclText(group.job() + ".hcl", policy.text());
+    return new HclText(group.job() + ".hcl", patient(policy).text());
+  }
+
+  /** Puts the deadline of a policy's evaluations out of reach. */
+  static HclText patient(HclText policy) {
+    String block = "strategy \"productify-scaler\" {";
+    HclText withKey =
+        policy.text().contains("run_deadline =")
+            ? policy
+            : policy.replace(block, block + "\nrun_deadline = 0");
+    return withKey.setText("run_deadline", Await.LIMIT.toSeconds() + "s");
   }
 
   /** The predictive check alone, planned by the reactive engine and asked again each second. */

@@ -55,7 +55,10 @@ class TokensStayHiddenTest {
               with(token, IN_BLOCK, planning.askedBy(stage.policy(planned))),
               with(token + "_file", file.toString(), planning.askedBy(stage.policy(filed))),
               with(token, IN_BLOCK, refusing.askedBy(stage.policy(refused))),
-              with(token, IN_BLOCK, hanging.askedBy(stage.policy(stuck))),
+              with(
+                  token,
+                  IN_BLOCK,
+                  hanging.askedBy(stage.policy(stuck)).setText("run_deadline", "4.5s")),
               with("optimizer_url", "http://127.0.0.1:1", stage.policy(nobody)),
               with(token, WRONG, stage.policy(wrong)),
               with(token, MISTAKEN, stage.policy(mistaken)));
@@ -73,7 +76,7 @@ class TokensStayHiddenTest {
       for (String sign :
           List.of(
               "understand the request \\(400 malformed_json: Bearer \\*\\*\\*\\), holding 3",
-              "optimizer timed out, holding 3",
+              "optimizer timed out.*, holding 3",
               "optimizer unreachable, holding 3",
               "optimizer_token must be 1 to 4096 visible ASCII characters")) {
         agent.awaitLine(loud, sign);

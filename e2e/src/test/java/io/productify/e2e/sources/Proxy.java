@@ -2,7 +2,12 @@ package io.productify.e2e.sources;
 
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 
@@ -18,10 +23,13 @@ record Proxy(String load, int port, int metricsPort) {
       http:
         routers:
           web: {rule: 'PathPrefix(`/`)', entryPoints: [web], service: %s, middlewares: [retry]}
+          loaded: {rule: 'Path(`/waits-%4$s`)', entryPoints: [traefik], service: ping@internal}
+        serversTransports:
+          waits-%4$s: {forwardingTimeouts: {responseHeaderTimeout: %4$s}}
         middlewares:
           retry: {retry: {attempts: 3}}
         services:
-          %1$s: {loadBalancer: {servers: [{url: 'http://127.0.0.1:%d'}, {url: 'http://127.0.0.1:%d'}]}}
+          %1$s: {loadBalancer: {serversTransport: waits-%4$s, servers: [{url: 'http://127.0.0.1:%d'}, {url: 'http://127.0.0.1:%d'}]}}
       """;
 
   private static final String HAPROXY =
@@ -30,9 +38,9 @@ record Proxy(String load, int port, int metricsPort) {
         maxconn 100
       defaults
         mode http
-        timeout connect 30s
-        timeout client 30s
-        timeout server 15s
+        timeout connect 5m
+        timeout client 5m
+        timeout server 5m
         option abortonclose
       frontend web
         bind 127.0.0.1:%d
@@ -41,6 +49,7 @@ record Proxy(String load, int port, int metricsPort) {
         bind 127.0.0.1:%d
         http-request use-service prometheus-exporter
       backend shop
+        http-request set-timeout server 1s if { path /timeout }
         server one 127.0.0.1:%d
       """;
 
@@ -57,9 +66,10 @@ record Proxy(String load, int port, int metricsPort) {
       }
       http://127.0.0.1:%1$d {
         bind 127.0.0.1
-        reverse_proxy 127.0.0.1:%3$d {
+        reverse_proxy 127.0.0.1:%3$d
+        reverse_proxy /timeout 127.0.0.1:%3$d {
           transport http {
-            response_header_timeout 15s
+            response_header_timeout 1s
           }
         }
       }
@@ -72,7 +82,7 @@ record Proxy(String load, int port, int metricsPort) {
   /** Starts a Traefik whose service also has a dead server, so that it retries many requests. */
   static Proxy traefik(Scene scene, String program, int server) {
     Proxy proxy = new Proxy("traefik:%s@file".formatted(program));
-    String routes = TRAEFIK_ROUTES.formatted(program, server, FreePorts.next());
+    String routes = TRAEFIK_ROUTES.formatted(program, server, FreePorts.next(), "5m");
     return proxy.start(
         scene,
         program,
@@ -82,9 +92,29 @@ record Proxy(String load, int port, int metricsPort) {
             "--global.sendAnonymousUsage=false",
             "--entryPoints.web.address=127.0.0.1:" + proxy.port,
             "--entryPoints.traefik.address=127.0.0.1:" + proxy.metricsPort,
-            "--serversTransport.forwardingTimeouts.responseHeaderTimeout=15s",
+            "--ping.manualRouting=true",
             "--metrics.prometheus.addRoutersLabels=true",
-            "--providers.file.filename=" + scene.write(program + "-routes.yml", routes)));
+            "--providers.file.filename=" + scene.write(proxy.routes(), routes)));
+  }
+
+  private String routes() {
+    return port + "/routes.yml";
+  }
+
+  /**
+   * Makes {@code /timeout} time out soon. Traefik has one limit for a whole service, so this is for
+   * the last request.
+   */
+  void shortenTimeout(Scene scene) throws IOException {
+    Path file = scene.path(routes());
+    if (Files.exists(file)) {
+      Files.move(
+          scene.write("routes.new", Files.readString(file).replace("5m", "1s")),
+          file,
+          StandardCopyOption.ATOMIC_MOVE);
+      Await.until(
+          "the new limit", () -> Http.answers("http://127.0.0.1:" + metricsPort + "/waits-1s"));
+    }
   }
 
   static Proxy haproxy(Scene scene, int server) {

@@ -1,5 +1,6 @@
 package io.productify.e2e.sources;
 
+import static io.productify.e2e.sources.Snapshot.STEP_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -14,12 +15,11 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,11 +30,17 @@ class RealProgramsTest {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TOKEN = "sources";
-  private static final int STEP_SECONDS = 5;
+
   private static final int REQUESTS = 300;
 
+  /** In Prometheus the requests are spread over this time. */
+  private static final int RISE_SECONDS = 150;
+
+  /** The second up to which Prometheus has samples. */
+  private long written;
+
   @Test
-  void eachSourceIsFoundAndCountsTheRequestsThatTheClientSent() throws IOException {
+  void eachSourceIsFoundAndCountsTheRequestsThatTheClientSent() throws Exception {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "sources")) {
       Backend backend = new Backend(scene);
       int server = backend.port();
@@ -44,9 +50,7 @@ class RealProgramsTest {
               Proxy.traefik(scene, "traefik2", server),
               Proxy.haproxy(scene, server),
               Proxy.caddy(scene, server));
-      PrometheusServer prometheus =
-          PrometheusServer.start(scene, "prometheus", proxies.get(0).metricsPort());
-      proxies.stream().skip(1).forEach(proxy -> prometheus.scrape(proxy.metricsPort()));
+      PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", Map.of());
       OptimizerService optimizer =
           OptimizerService.reading(
               scene,
@@ -57,65 +61,72 @@ class RealProgramsTest {
                   "" + STEP_SECONDS,
                   "OPTIMIZER_ENGINE",
                   "proportional"));
-      // The optimizer is itself a service with Micrometer's series.
-      prometheus.scrape(optimizer.port());
+
       Map<Load, String> addresses = new HashMap<>();
       proxies.forEach(
           proxy -> addresses.put(new Load(optimizer, proxy.load(), ""), proxy.address()));
+      // The optimizer is itself a service with Micrometer's series.
       addresses.put(
           new Load(optimizer, "micrometer:demo", "uri=/models"), optimizer.address() + "/models");
       Http.get(optimizer.address() + "/models", TOKEN);
-      // The scrape interval is detected at the first plan, and then not for a minute.
-      Await.until("twelve scrapes of the newest series", () -> hasScrapes(prometheus, 12));
-
-      for (Load load : addresses.keySet()) {
-        Await.until("a rate of " + load.name(), () -> !load.rates().isEmpty());
-      }
-      assertThat(
-              JSON.readTree(Http.get(optimizer.address() + "/loads", TOKEN))
-                  .findValuesAsText("load"))
-          .containsAll(addresses.keySet().stream().map(Load::name).toList());
+      List<Snapshot> before =
+          Stream.concat(proxies.stream().map(Proxy::metricsPort), Stream.of(optimizer.port()))
+              .map(port -> Snapshot.after(1, port))
+              .toList();
 
       for (int i = 0; i < REQUESTS; i++) {
         for (String address : addresses.values()) {
           Http.get(address, TOKEN);
         }
       }
-      for (Load load : addresses.keySet()) {
-        Await.until("the end of the requests to " + load.name(), load::hasEnded);
-        // Prometheus extrapolates a rate to the ends of its span. Counted retries would add 50 % or
-        // more.
-        assertThat(load.requests()).as(load.name()).isBetween(0.75 * REQUESTS, 1.35 * REQUESTS);
+      List<Snapshot> served = before.stream().map(each -> each.afterFurther(REQUESTS)).toList();
+      written = now() - 6 * STEP_SECONDS;
+      for (int i = 0; i < served.size(); i++) {
+        served.get(i).writeRiseFrom(before.get(i), prometheus, written - RISE_SECONDS, written);
       }
-      assertEachEndIsCountedOrNamedAsABlindSpot(backend, proxies, optimizer, prometheus);
+
+      for (Load load : addresses.keySet()) {
+        // Counted retries would add 50 % or more.
+        assertThat(RISE_SECONDS * askWhile(prometheus, served, load::highestRate))
+            .as(load.name())
+            .isCloseTo(REQUESTS, within(1.0));
+      }
+      assertThat(
+              JSON.readTree(Http.get(optimizer.address() + "/loads", TOKEN))
+                  .findValuesAsText("load"))
+          .containsAll(addresses.keySet().stream().map(Load::name).toList());
+
+      for (Proxy proxy : proxies) {
+        sendEachEnd(scene, backend, proxy);
+      }
+      List<Load> loads =
+          proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
+      assertEachEndIsCountedOrNamedAsABlindSpot(loads, served.subList(0, loads.size()), prometheus);
     }
   }
 
-  private static boolean hasScrapes(PrometheusServer prometheus, int scrapes) {
-    return hasResult(
-        prometheus,
-        "count_over_time(http_server_requests_seconds_count{uri='/models'}[1m]) >= " + scrapes);
+  private static long now() {
+    return Instant.now().getEpochSecond();
   }
 
-  /** Tells whether each proxy had counted its timeout and both errors three steps ago. */
-  private static boolean haveRested(PrometheusServer prometheus, int proxies) {
-    String counters =
-        "traefik_router_requests_total|haproxy_backend_http_responses_total|caddy_http_request_duration_seconds_count";
-    return hasResult(
-        prometheus,
-        "count(sum by (instance) ({__name__=~'%s',code=~'500|504|5xx'} offset %ds) >= 3) == %d"
-            .formatted(counters, 3 * STEP_SECONDS, proxies));
+  private void write(PrometheusServer prometheus, List<Snapshot> snapshots, long until)
+      throws Exception {
+    for (Snapshot snapshot : snapshots) {
+      snapshot.write(prometheus, written, until);
+    }
+    written = Math.max(written, until);
   }
 
-  private static boolean hasResult(PrometheusServer prometheus, String query) {
-    try {
-      String address =
-          prometheus.address()
-              + "/api/v1/query?query="
-              + URLEncoder.encode(query, StandardCharsets.UTF_8);
-      return !JSON.readTree(Http.get(address)).at("/data/result").isEmpty();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** Returns an answer from a time at which Prometheus had these samples up to the present. */
+  private <T> T askWhile(
+      PrometheusServer prometheus, List<Snapshot> snapshots, Supplier<T> question)
+      throws Exception {
+    for (int ahead = STEP_SECONDS; ; ahead *= 2) {
+      write(prometheus, snapshots, now() + ahead);
+      T answer = question.get();
+      if (now() < written) {
+        return answer;
+      }
     }
   }
 
@@ -123,30 +134,33 @@ class RealProgramsTest {
    * Sends 11 good requests, 1 that times out, 2 errors, 4 aborts and 8 refusals, so that the sum
    * tells which were counted as bad.
    */
-  private static void assertEachEndIsCountedOrNamedAsABlindSpot(
-      Backend backend, List<Proxy> proxies, OptimizerService optimizer, PrometheusServer prometheus)
-      throws IOException {
-    List<Load> loads =
-        proxies.stream().map(proxy -> new Load(optimizer, proxy.load(), "")).toList();
+  private static void sendEachEnd(Scene scene, Backend backend, Proxy proxy) throws IOException {
+    assertThat(Stream.generate(() -> Backend.get(proxy, "").join()).limit(11)).containsOnly(200);
+    assertThat(Stream.generate(() -> Backend.get(proxy, "error").join()).limit(2))
+        .containsOnly(500);
+    assertThat(Stream.generate(() -> Backend.get(proxy, "refusal").join()).limit(8))
+        .containsOnly(429);
+    for (int i = 0; i < 4; i++) {
+      backend.abort(proxy);
+    }
+    proxy.shortenTimeout(scene);
+    assertThat(Backend.get(proxy, "timeout").join()).isEqualTo(504);
+  }
+
+  private void assertEachEndIsCountedOrNamedAsABlindSpot(
+      List<Load> loads, List<Snapshot> before, PrometheusServer prometheus) throws Exception {
     for (Load load : loads) {
-      Await.until(
-          "a promise for " + load.name(), () -> load.promise().path("measured").asBoolean());
+      assertThat(askWhile(prometheus, before, load::promise).path("measured").asBoolean())
+          .as(load.name())
+          .isTrue();
     }
-    List<CompletableFuture<Integer>> timeouts =
-        proxies.stream().map(proxy -> Backend.get(proxy, "timeout")).toList();
-    for (Proxy proxy : proxies) {
-      assertThat(Stream.generate(() -> Backend.get(proxy, "").join()).limit(11)).containsOnly(200);
-      assertThat(Stream.generate(() -> Backend.get(proxy, "error").join()).limit(2))
-          .containsOnly(500);
-      assertThat(Stream.generate(() -> Backend.get(proxy, "refusal").join()).limit(8))
-          .containsOnly(429);
-      for (int i = 0; i < 4; i++) {
-        backend.abort(proxy);
-      }
-    }
-    assertThat(timeouts).map(CompletableFuture::join).containsOnly(504);
-    // One plan then reads all of them, with no request near the ends of its span.
-    Await.until("three steps after the last answers", () -> haveRested(prometheus, proxies.size()));
+    // One plan reads all of them, with no request near the ends of its span.
+    long rested = written + 4 * STEP_SECONDS;
+    write(
+        prometheus,
+        before.stream().map(each -> each.afterFurther(26)).toList(),
+        rested + Await.LIMIT.toSeconds());
+    Await.until("three steps after the last answers", () -> now() > rested);
     for (Load load : loads) {
       Await.until(
           "the bad requests of " + load.name(),
@@ -154,7 +168,8 @@ class RealProgramsTest {
       JsonNode page =
           JSON.readTree(
               Http.get(
-                  optimizer.address() + "/applications/-/" + load.name().split(":", 2)[1], TOKEN));
+                  load.optimizer().address() + "/applications/-/" + load.name().split(":", 2)[1],
+                  TOKEN));
       String blind = page.path("blind_spots").toString();
       int seen = 1 + 2 + (blind.contains("up to Caddy") ? 0 : 4) + (blind.contains("429") ? 0 : 8);
       assertThat(26 * (1 - page.at("/summary/service_level/served").asDouble() / 100))
@@ -197,21 +212,12 @@ class RealProgramsTest {
       }
     }
 
-    boolean hasEnded() {
-      JsonNode rates = rates();
-      return requests(rates) > REQUESTS / 10.0 && rates.get(rates.size() - 1).asDouble() == 0;
-    }
-
-    double requests() {
-      return requests(rates());
-    }
-
-    private static double requests(JsonNode rates) {
-      double sum = 0;
-      for (JsonNode rate : rates) {
-        sum += STEP_SECONDS * rate.asDouble();
+    double highestRate() {
+      double highest = 0;
+      for (JsonNode rate : rates()) {
+        highest = Math.max(highest, rate.asDouble());
       }
-      return sum;
+      return highest;
     }
   }
 }

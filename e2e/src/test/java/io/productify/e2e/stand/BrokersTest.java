@@ -59,7 +59,9 @@ class BrokersTest {
       burst.set(100);
       followUntil.accept("the plan sees all items", () -> plan.at("/queue/backlog").asInt() == 100);
       startWorkers(broker);
-      followUntil.accept("the plan sees them done", () -> plan.at("/queue/backlog").asInt() == 0);
+      followUntil.accept(
+          "the plan sees them done",
+          () -> waited.size() >= 100 && plan.at("/queue/backlog").asInt(-1) == 0);
       assertThat(waited).hasSize(100);
     }
   }

@@ -6,8 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +30,7 @@ final class Census implements AutoCloseable {
 
   private Census(Map<String, Integer> wanted) {
     this.wanted = wanted;
-    this.counting = clock.scheduleAtFixedRate(this::count, 0, 100, TimeUnit.MILLISECONDS);
+    this.counting = clock.scheduleWithFixedDelay(this::count, 0, 100, TimeUnit.MILLISECONDS);
   }
 
   /** Waits for the wanted replicas, and runs an action under a census. */
@@ -61,11 +61,22 @@ final class Census implements AutoCloseable {
 
   /** Each process of the test program has the name of its service as its argument. */
   private static List<String> services() {
-    List<String> names = new ArrayList<>();
+    // A list that has not changed in between is that of one moment.
+    Map<String, String> before;
+    Map<String, String> after = byProcess();
+    do {
+      before = after;
+      after = byProcess();
+    } while (!after.equals(before));
+    return List.copyOf(after.values());
+  }
+
+  private static Map<String, String> byProcess() {
+    Map<String, String> names = new HashMap<>();
     for (String pid : Objects.requireNonNull(new File("/proc").list())) {
       String command = Character.isDigit(pid.charAt(0)) ? command(pid) : "";
       if (command.startsWith("/shop\0")) {
-        names.add(command.split("\0", -1)[1]);
+        names.put(pid, command.split("\0", -1)[1]);
       }
     }
     return names;

@@ -36,6 +36,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
 
 /**
  * Machines that come and go on a real swarm. The tests run side by side, each with a pool of its
@@ -43,6 +46,10 @@ import org.junit.jupiter.api.Test;
  * move it ahead.
  */
 @Tag("swarm")
+@ResourceLock(
+    value = "heartbeat",
+    mode = ResourceAccessMode.READ,
+    target = ResourceLockTarget.CHILDREN)
 class NodesTest {
 
   private static final String FIRST_NODES = "--constraint engine.labels.first==true ";
@@ -150,11 +157,11 @@ class NodesTest {
     swarm.docker(
         "service update -d --label-rm swarmctl.min_replicas --label-add swarmctl.max_replicas=2 render");
     swarm.await("two replicas", cluster -> Census.processes("render") == 2);
-    Census.during(
-        swarm, Map.of("render", 2), () -> swarm.await("a yes", cluster -> aodh().is("approved")));
-    swarm.await(
-        "the dead ephemeral node is removed",
-        cluster -> cluster.nodes().stream().noneMatch(node -> node.name().equals(oldest)));
+    synchronized (MOVING) {
+      Census.during(
+          swarm, Map.of("render", 2), () -> swarm.await("a yes", cluster -> aodh().is("approved")));
+      swarm.docker("node rm -f " + oldest);
+    }
 
     swarm.docker("service rm render");
     assertThat(aodh().text("reason")).contains("minimum node count");
@@ -288,8 +295,7 @@ class NodesTest {
   }
 
   @Test
-  void aNodeThatJoinsGetsItsShareAndStaysWhenItDiesUnlessItIsEphemeral() {
-    int joined;
+  void aNodeThatJoinsGetsItsShare() {
     synchronized (MOVING) {
       swarm.create(
           "spread",
@@ -308,14 +314,23 @@ class NodesTest {
           });
       assertThat(daemon.run(0, "rebalance spread")).contains("nothing to move");
       swarm.docker("service rm spread");
-      joined = number.get();
+      swarm.docker("node update --availability drain node" + number.get());
     }
+  }
+
+  @Test
+  @ResourceLock("heartbeat")
+  void aNodeThatDiesStaysUnlessItIsEphemeral() {
     swarm.create("witness", "+enable=true +engine=reactive --constraint node.role==manager");
-    swarm.machine(joined).close();
-    swarm.await("the node is down", cluster -> !cluster.requireNode("node" + joined).isReady());
+    List<String> dead = swarm.addDead("lifecycle=lasting", "lifecycle=ephemeral");
+    swarm.await("the lasting node is down", cluster -> !cluster.requireNode(dead.get(0)).isReady());
+    swarm.await(
+        "the ephemeral node is removed",
+        cluster -> cluster.nodes().stream().noneMatch(node -> node.name().equals(dead.get(1))));
 
     daemon.cycles("witness", 6);
-    assertThat(swarm.cluster().nodes()).extracting(Node::name).contains("node" + joined);
+    assertThat(swarm.cluster().nodes()).extracting(Node::name).contains(dead.get(0));
+    swarm.docker("service rm witness");
   }
 
   /**

@@ -7,6 +7,7 @@ import io.productify.client.Json;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;
@@ -124,9 +125,18 @@ class ServicesTest {
     assertThat(daemon.run(1, "doctor ignored")).contains("deploy.labels");
     Await.until(
         "measured replicas",
-        () -> daemon.run(0, "doctor labelled").contains("2 of 2 replicas are measured"));
-    assertThat(daemon.run(0, "doctor labelled"))
-        .contains("no CPU limit", "no requests for labelled", "swarmctl.engine is ignored");
+        () -> {
+          ChildProcess doctor = swarm.start(daemon.optimizer, "doctor labelled");
+          int code = doctor.awaitExit().orElseThrow();
+          String said = doctor.log().tail(100);
+          if (!said.contains("2 of 2 replicas are measured")) {
+            return false;
+          }
+          assertThat(code).as(said).isZero();
+          assertThat(said)
+              .contains("no CPU limit", "no requests for labelled", "swarmctl.engine is ignored");
+          return true;
+        });
   }
 
   /** Eight requests a second take 0.16 CPUs: 80 % of one replica. */
@@ -180,7 +190,7 @@ class ServicesTest {
   @ParameterizedTest
   @CsvSource({
     "rolling, --update-delay 1h --env-add NEW=1, updating",
-    "paused, --update-monitor 1m --update-delay 1m --env-add BROKEN=1, paused",
+    "paused, --update-monitor 1h --update-delay 1h --env-add BROKEN=1, paused",
     "ghost, --reserve-memory 5000G, docker service rollback"
   })
   void anUnfinishedUpdateIsLeftAloneAndKeepsItsRollback(String name, String change, String why) {
@@ -245,7 +255,7 @@ class ServicesTest {
         "manual",
         LOADED
             + "--replicas 3 +max_replicas=5 +scale_up_cpu_avg=10 +scale_down_cpu=5"
-            + " +scale_up_duration=9999");
+            + " +warm_up_seconds=3600");
     daemon.settle("manual", 3);
     for (int count : new int[] {5, 3}) {
       swarm.docker("service scale -d manual=" + count);
@@ -254,7 +264,7 @@ class ServicesTest {
       daemon.settle("manual", count);
     }
     // Until now the start of a replica must not count as load.
-    update("--label-rm swarmctl.scale_up_duration manual");
+    update("--label-rm swarmctl.warm_up_seconds manual");
     Load load = load("manual");
     daemon.settle("manual", 5);
 
