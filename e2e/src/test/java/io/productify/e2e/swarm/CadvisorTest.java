@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shipped cAdvisor in namespaces of its own. It needs root, but no swarm. */
 @Tag("swarm")
+@Execution(ExecutionMode.SAME_THREAD)
 class CadvisorTest {
 
   /**

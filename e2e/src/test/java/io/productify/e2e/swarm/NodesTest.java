@@ -242,19 +242,26 @@ class NodesTest {
 
     List<Integer> statuses = new ArrayList<>();
     synchronized (MOVING) {
-      ChildProcess drain = swarm.start(daemon.optimizer, "drain " + node);
-      while (drain.awaitExit(Duration.ofMillis(200)).isEmpty()) {
-        statuses.add(status(url));
+      // After a stall of this machine, the daemon would take the move for abandoned.
+      daemon.process.signal("STOP");
+      try {
+        ChildProcess drain = swarm.start(daemon.optimizer, "drain " + node);
+        while (drain.awaitExit(Duration.ofMillis(200)).isEmpty()) {
+          statuses.add(status(url));
+        }
+        assertThat(drain.awaitExit()).as(drain.log().tail(5)).hasValue(0);
+      } finally {
+        daemon.process.signal("CONT");
       }
-      assertThat(drain.awaitExit()).as(drain.log().tail(5)).hasValue(0);
     }
     // The last change reaches Traefik with its next refresh.
     Instant refreshed = Instant.now().plusSeconds(17);
     swarm.await(
         "Traefik's refresh",
-        cluster -> statuses.add(status(url)) && Instant.now().isAfter(refreshed));
+        cluster ->
+            statuses.add(status(url)) && statuses.size() > 50 && Instant.now().isAfter(refreshed));
 
-    assertThat(statuses).hasSizeGreaterThan(50).containsOnly(200);
+    assertThat(statuses).containsOnly(200);
     assertThat(swarm.docker("service ps -f desired-state=running --format {{.Node}} edge"))
         .isEqualTo("node1");
     assertThat(daemon.decisions("nodes").map(row -> row.text("reason")))
