@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,7 @@ class DemoTest {
 
     // The optimizer has found the slower release by itself, and blames no replica for the database.
     String[] address = lines.get(0).split(" |/#|=", -1);
+    Await.until("the last decision in the log", () -> hasLoggedTheDay(address[1], address[3]));
     JsonNode page =
         new ObjectMapper().readTree(Http.get(address[1] + "/applications/web/shop", address[3]));
     assertThat(page.at("/capacity/drop/release").asBoolean()).isTrue();
@@ -66,6 +69,14 @@ class DemoTest {
     restsAtNight(
         new ObjectMapper().readTree(Http.get(address[1] + "/decisions?limit=300", address[3])));
     showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(lines.get(0).split(" ", -1)[1]);
+  }
+
+  private static boolean hasLoggedTheDay(String optimizer, String token) {
+    try {
+      return Http.get(optimizer + "/decisions?limit=1", token).contains("2026-01-15T07:28");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The load of the last ten hours is steady, and just what two replicas serve. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.client.Json;
 import io.productify.swarm.Made;
+import io.productify.timeout.FixedTimeout;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -117,20 +119,22 @@ class ClusterTest {
     "paused, 99, true",
     "rollback_started, 99, true",
     "rollback_paused, 99, true",
-    "completed, 0, false",
-    "rollback_completed, 0, false",
-    "'', 4, true",
-    "'', 5, false"
+    "completed, -1, false",
+    "rollback_completed, -1, false",
+    "'', -1, true",
+    "'', 0, false"
   })
   void anUpdateCountsUntilItIsCompletedAndBeforeSwarmMarksIt(
-      String state, int seconds, boolean unfinished) {
+      String state, int secondsOverdue, boolean unfinished) {
     Json service =
         Made.service(1)
             .with("PreviousSpec/Name", "shop_web")
             .with(Made.MEMORY, 1)
             .with("UpdateStatus/State", state);
 
-    assertThat(Service.of(service).rollout(Made.NOW.plusSeconds(seconds)).isPresent())
+    Instant markIsDue = Made.NOW.plus(FixedTimeout.ofSeconds(5));
+
+    assertThat(Service.of(service).rollout(markIsDue.plusSeconds(secondsOverdue)).isPresent())
         .isEqualTo(unfinished);
   }
 

@@ -9,6 +9,7 @@ import io.productify.swarm.Made;
 import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.docker.Service;
+import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ class ScalerTest {
         swarm.now());
   }
 
-  private List<Json> outcomesAfter(int seconds) {
+  private List<Json> outcomesAfter(long seconds) {
     swarm.sleep(Duration.ofSeconds(seconds));
     scaler.verify(swarm.service(), swarm.state(), swarm.now());
     return optimizer.sent("/decisions/id/outcome");
@@ -55,7 +56,7 @@ class ScalerTest {
     swarm.startsOn = node -> false;
     apply(5, swarm.service());
 
-    assertThat(outcomesAfter(120)).isEmpty();
+    assertThat(outcomesAfter(FixedTimeout.ofSeconds(120).toSeconds())).isEmpty();
     assertThat(outcomesAfter(1)).singleElement().asString().contains("\"after\":2", "two minutes");
   }
 
