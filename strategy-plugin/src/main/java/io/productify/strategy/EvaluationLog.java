@@ -84,6 +84,7 @@ final class EvaluationLog {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("check", evaluation.check().name());
     fields.put("app", answer.meta().getOrDefault("app", ""));
+    fields.put("source", answer.meta().getOrDefault("source", ""));
     fields.put("count", answer.count());
     fields.put("direction", answer.direction());
     fields.put("reason", answer.reason());

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The real Nomad Autoscaler agent with the real plugin, configured by the shipped example. */
@@ -143,6 +144,18 @@ public final class AutoscalerAgent {
                     "the agent made no such evaluation of %s within %d s; the last ones were %s"
                         .formatted(
                             group, Await.LIMIT.toSeconds(), lastOf(evaluations(group, mark)))));
+  }
+
+  /**
+   * Waits for an answer of the plugin after the mark, whether its check wins or not. An evaluation
+   * shows only the first of equal counts, and the agent orders the checks inside a job at random.
+   *
+   * @param source where the count comes from, such as {@code fresh} or {@code fallback}
+   */
+  public void awaitPluginAnswer(String app, int mark, String source) {
+    // The agent also orders the fields of the plugin's lines at random.
+    awaitLine(
+        mark, " evaluated:(?=.* app=%s )(?=.* source=%s )".formatted(Pattern.quote(app), source));
   }
 
   private static List<EvaluationLine> lastOf(List<EvaluationLine> all) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.productify.e2e.nomad.GroupId;
-import io.productify.e2e.parts.EvaluationLine;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
@@ -17,7 +16,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -89,14 +87,11 @@ class NomadStandTest {
   private static Job runInFull(String name, int count, String scaling) {
     awaitReplicas(stand.run(JobFile.of(name, count, REPLICA, "")), count);
     Job job = stand.run(JobFile.of(name, count, REPLICA, scaling));
-    awaitEvaluation(job, line -> line.from() == count);
-    return job;
-  }
-
-  private static void awaitEvaluation(Job job, Predicate<EvaluationLine> wanted) {
     stand
         .agent()
-        .awaitEvaluation(new GroupId(job.file().name(), "web"), stand.agent().log().mark(), wanted);
+        .awaitEvaluation(
+            new GroupId(name, "web"), stand.agent().log().mark(), line -> line.from() == count);
+    return job;
   }
 
   private static void awaitReplicas(Job job, int atLeast) {
@@ -192,14 +187,11 @@ class NomadStandTest {
 
   /** This Nomad has no driver for their containers, so no replica starts. */
   @ParameterizedTest
-  @CsvSource({"traefik, cart", "predictive, shop", "scale-from-zero, reports"})
-  void nomadTakesAShippedJobAndThePluginItsPolicy(String file, String job) {
+  @CsvSource({"traefik, cart@nomad", "predictive, shop", "scale-from-zero, reports"})
+  void nomadTakesAShippedJobAndThePluginItsPolicy(String file, String app) {
     stand.nomad().command("job", "run", "-detach", shipped(file));
 
-    stand
-        .agent()
-        .awaitEvaluation(
-            new GroupId(job, "web"), 0, line -> line.meta().contains("source:fallback"));
+    stand.agent().awaitPluginAnswer(app, 0, "fallback");
     assertThat(stand.agent().log().lines()).noneMatch(line -> line.contains("is not a known key"));
   }
 
@@ -230,7 +222,7 @@ class NomadStandTest {
       } finally {
         stand.prometheus().restart();
       }
-      awaitEvaluation(job, line -> line.meta().contains("source:fresh"));
+      stand.agent().awaitPluginAnswer("search@nomad", stand.agent().log().mark(), "fresh");
 
       visitors.rate(BUSY);
       awaitReplicas(job, 4);
