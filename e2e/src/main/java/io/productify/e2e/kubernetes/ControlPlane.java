@@ -30,6 +30,9 @@ final class ControlPlane {
 
   static final String SECRET = "/api/v1/namespaces/productify/secrets/productify-token";
 
+  private static final String REQUEST_TIMEOUT =
+      "--request-timeout=" + Await.LIMIT.toSeconds() + "s";
+
   private static final String AUDIT =
       """
       apiVersion: audit.k8s.io/v1
@@ -115,6 +118,7 @@ final class ControlPlane {
             " ",
             "--etcd-servers=" + etcd,
             "--secure-port=" + port,
+            REQUEST_TIMEOUT,
             // Only without the endpoint reconciler may it advertise a loopback address.
             runsPods
                 ? "--service-cluster-ip-range=10.214.1.0/24 --kubelet-preferred-address-types=InternalIP"
@@ -167,7 +171,10 @@ final class ControlPlane {
 
   /** Runs kubectl or helm as the administrator. Blanks separate the arguments. */
   Result run(String program, String arguments) {
-    ChildProcess process = start(program, "--kubeconfig=" + kubeconfig + " " + arguments);
+    // Helm has no flag for the timeout of a request.
+    String flags =
+        "--kubeconfig=" + kubeconfig + (program.equals("kubectl") ? " " + REQUEST_TIMEOUT : "");
+    ChildProcess process = start(program, flags + " " + arguments);
     int code = process.awaitExit().orElseThrow();
     return new Result(code, String.join("\n", process.log().lines()));
   }
@@ -191,9 +198,19 @@ final class ControlPlane {
 
   /** Runs {@code kubectl apply} with a manifest. */
   Result apply(String manifest) {
-    return run(
-        "kubectl",
-        "apply -f " + scene.write("manifests/" + files.incrementAndGet() + ".yml", manifest));
+    return run("kubectl", "apply -f " + write(manifest));
+  }
+
+  /**
+   * Has the server validate a manifest, and stores nothing. Applying a custom resource a second
+   * time would make the server build its whole OpenAPI v2 document, which takes many seconds.
+   */
+  Result validate(String manifest) {
+    return run("kubectl", "create --dry-run=server --validate=strict -f " + write(manifest));
+  }
+
+  private Path write(String manifest) {
+    return scene.write("manifests/" + files.incrementAndGet() + ".yml", manifest);
   }
 
   /**

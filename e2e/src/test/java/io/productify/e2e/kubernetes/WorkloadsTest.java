@@ -483,9 +483,8 @@ class WorkloadsTest {
     }
     assertThat(manifests)
         .isNotEmpty()
-        .allSatisfy(
-            one ->
-                assertThat(cluster.plane.apply(one).text())
-                    .matches(".* (created|unchanged|configured)"));
+        .allSatisfy(one -> assertThat(cluster.plane.validate(one).orThrow()).contains("created"));
+    assertThat(cluster.plane.validate(manifests.get(0).replace("maxReplicas", "maxReplica")).text())
+        .contains("unknown field");
   }
 }
