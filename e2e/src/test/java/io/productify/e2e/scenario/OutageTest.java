@@ -46,8 +46,8 @@ class OutageTest {
         stage.agent(
             other,
             AutoscalerAgent.Additions.NONE,
-            stage.policy(shop).set("cache_size", "2"),
-            stage.policy(hasty).set("cache_size", "2"));
+            stage.policy(shop).withoutGuard().set("cache_size", "2"),
+            stage.policy(hasty).withoutGuard().set("cache_size", "2"));
   }
 
   @AfterAll

@@ -33,7 +33,8 @@ class PluginRestartTest {
   private static AutoscalerAgent agent(Stage stage, GroupId group) {
     stage.exporter.load(group, 350);
     // No plan lowers a count, so only the plugin could.
-    HclText policy = stage.policy(group).set("cache_size", "1\noverride_max_scale_down = 0");
+    HclText policy =
+        stage.policy(group).withoutGuard().set("cache_size", "1\noverride_max_scale_down = 0");
     // So the plugin needs the agent's configuration, also after a restart.
     assertThat(policy.text()).doesNotContain("optimizer_url");
     AutoscalerAgent agent = stage.agent(policy);
