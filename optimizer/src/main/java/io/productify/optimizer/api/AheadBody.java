@@ -41,7 +41,7 @@ public record AheadBody(
         ahead.needed(),
         ahead.replicas(),
         ahead.replicaHours(),
-        OptimizeResponse.orNull(ahead.served()));
+        Nullables.orNull(ahead.served()));
   }
 
   static String time(long epochSecond) {

@@ -125,7 +125,7 @@ public record ApplicationSummary(
         state.status(now).label(),
         state.condition(now).map(Condition::label).orElse(null),
         ReplicasBody.of(state, now),
-        view.map(told -> OptimizeResponse.orNull(told.perReplica())).orElse(null),
+        view.map(told -> Nullables.orNull(told.perReplica())).orElse(null),
         state.slo().map(ServiceLevelBody::of).orElse(null),
         view.map(told -> known(told.totals(now).saved())).orElse(null),
         view.map(told -> PastBody.of(told, now, past)).orElse(null),

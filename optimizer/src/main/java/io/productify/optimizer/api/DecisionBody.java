@@ -177,7 +177,7 @@ public record DecisionBody(
           finite(load.demand()),
           finite(load.capacity()),
           load.health().regime(),
-          OptimizeResponse.orNull(load.health().driftScore()));
+          Nullables.orNull(load.health().driftScore()));
     }
   }
 
@@ -226,7 +226,7 @@ public record DecisionBody(
         decision.reason(),
         decision.error().map(ErrorCode::label).orElse(null),
         decision.triggers().blockedBy().orElse(null),
-        OptimizeResponse.orNull(decision.triggers().score()),
+        Nullables.orNull(decision.triggers().score()),
         decision.load().map(LoadBody::of).orElse(null),
         decision.slo().map(ServiceLevelBody::of).orElse(null),
         decision.triggers().hostSignal().orElse(null),

@@ -114,9 +114,4 @@ final class DecisionParameters {
             place ->
                 new DecisionQuery.Place(Instant.ofEpochMilli(Long.parseLong(place[0])), place[1]));
   }
-
-  /** Returns the value of {@code after} for a position in the log. */
-  static String text(DecisionQuery.Place place) {
-    return place.at().toEpochMilli() + "/" + place.id();
-  }
 }

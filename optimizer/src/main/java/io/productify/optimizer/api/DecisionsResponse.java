@@ -18,6 +18,11 @@ public record DecisionsResponse(
   public static DecisionsResponse of(DecisionQuery.Page page) {
     return new DecisionsResponse(
         page.decisions().stream().map(DecisionBody::of).toList(),
-        page.next().map(DecisionParameters::text).orElse(null));
+        page.next().map(DecisionsResponse::after).orElse(null));
+  }
+
+  /** Returns the value of {@code after} for a position in the log. */
+  private static String after(DecisionQuery.Place place) {
+    return place.at().toEpochMilli() + "/" + place.id();
   }
 }

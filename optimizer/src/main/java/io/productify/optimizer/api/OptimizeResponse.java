@@ -11,7 +11,6 @@ import io.productify.optimizer.planning.Decision;
 import io.productify.optimizer.planning.ExpectedLoad;
 import io.productify.optimizer.serving.PlanProjection;
 import java.util.List;
-import java.util.OptionalDouble;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +130,7 @@ public record OptimizeResponse(
             ? (Integer) PlanProjection.of(decision).recommended()
             : null,
         decision.fallback(),
-        orNull(health.driftScore()),
+        Nullables.orNull(health.driftScore()),
         health.regime(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
@@ -150,9 +149,5 @@ public record OptimizeResponse(
         RulesBody.of(decision),
         dryRun ? AheadBody.of(PlanProjection.of(decision)) : null,
         explanation);
-  }
-
-  static @Nullable Double orNull(OptionalDouble value) {
-    return value.isPresent() ? (Double) value.getAsDouble() : null;
   }
 }

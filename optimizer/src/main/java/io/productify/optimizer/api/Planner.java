@@ -7,9 +7,7 @@ import io.productify.optimizer.request.PlanRequest;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /**
  * Answers {@code POST /optimize}: by the dispatcher of the service, or in the demo by the simulated
@@ -18,25 +16,23 @@ import java.util.function.Function;
 @Singleton
 public final class Planner {
 
+  /** Port: the optimizer behind the route. It is chosen once, at the start. */
+  public interface Optimizer {
+    CompletionStage<Decision> answer(PlanRequest request, long arrivedNanos);
+  }
+
+  private final Optimizer optimizer;
   private final PlanningDispatcher dispatcher;
   private final Scheduler scheduler;
-  private volatile Optional<Function<PlanRequest, CompletionStage<Decision>>> simulated =
-      Optional.empty();
 
-  Planner(PlanningDispatcher dispatcher, Scheduler scheduler) {
+  Planner(Optimizer optimizer, PlanningDispatcher dispatcher, Scheduler scheduler) {
+    this.optimizer = optimizer;
     this.dispatcher = dispatcher;
     this.scheduler = scheduler;
   }
 
-  /** Sends all further requests to another optimizer. */
-  public void redirectTo(Function<PlanRequest, CompletionStage<Decision>> optimizer) {
-    simulated = Optional.of(optimizer);
-  }
-
   CompletionStage<Decision> answer(PlanRequest request, long arrivedNanos) {
-    return simulated
-        .map(optimizer -> optimizer.apply(request))
-        .orElseGet(() -> dispatcher.answer(request, arrivedNanos));
+    return optimizer.answer(request, arrivedNanos);
   }
 
   /** Returns the clock on which the time limit of a request runs. */

@@ -36,7 +36,7 @@ public record QualityBody(double bandWanted, double bandAsked, List<HorizonBody>
 
     static DriftBody of(ForecastQuality quality) {
       return new DriftBody(
-          OptimizeResponse.orNull(quality.driftScore()),
+          Nullables.orNull(quality.driftScore()),
           quality.judgedForDrift(),
           time(quality.modelsSince()),
           quality
@@ -93,11 +93,11 @@ public record QualityBody(double bandWanted, double bandAsked, List<HorizonBody>
           at.horizon().label(),
           at.steps().isPresent() ? at.steps().getAsInt() : null,
           at.judged(),
-          OptimizeResponse.orNull(at.scaledError()),
-          OptimizeResponse.orNull(at.meanAbsoluteError()),
-          OptimizeResponse.orNull(at.fittedError()),
-          OptimizeResponse.orNull(at.bias()),
-          OptimizeResponse.orNull(at.coverage()));
+          Nullables.orNull(at.scaledError()),
+          Nullables.orNull(at.meanAbsoluteError()),
+          Nullables.orNull(at.fittedError()),
+          Nullables.orNull(at.bias()),
+          Nullables.orNull(at.coverage()));
     }
   }
 

@@ -54,7 +54,7 @@ public record ServingsResponse(
           IdentityBody.of(state.target()),
           answer.map(last -> last.method().route().engine()).orElse(null),
           state.regime().label(),
-          OptimizeResponse.orNull(state.quality().driftScore()),
+          Nullables.orNull(state.quality().driftScore()),
           answer.map(DecisionSummary::fallback).orElse(null),
           state.load().flatMap(DecisionSummary::slo).map(SloStatus::budgetLeft).orElse(null),
           answer.map(last -> last.stamp().now().toString()).orElse(null),

@@ -57,8 +57,7 @@ public record EmbeddedOptimizer(
     PrometheusMetricsSource load = new PrometheusMetricsSource(connector, prometheus, names);
     PrometheusSignals signals = new PrometheusSignals(connector, prometheus, names);
     SignalCollector cluster =
-        new GuardWiring(config)
-            .signalCollector(
+        wiring.signalCollector(
                 signals,
                 (policy, now) -> CompletableFuture.completedStage(Optional.empty()),
                 warning -> {});

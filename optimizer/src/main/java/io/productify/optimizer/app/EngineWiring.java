@@ -6,55 +6,29 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
 import io.productify.optimizer.engine.Hybrid;
-import io.productify.optimizer.engine.NoPlanException;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.Reactive;
 import io.productify.optimizer.engine.UnknownEngineException;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.milp.MilpEngine;
 import io.productify.optimizer.nodes.NodeShareEngine;
-import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.planning.Decision.Mode;
-import io.productify.optimizer.planning.DecisionListener;
-import io.productify.optimizer.planning.Shadows;
-import io.productify.optimizer.planning.SignalCollector;
-import io.productify.optimizer.safety.SafetyShell;
-import io.productify.optimizer.state.ApplicationRegistry;
-import io.quarkus.arc.All;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Disposes;
-import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Singleton;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jboss.logging.Logger;
 
 /**
  * Builds the engines, and decides by the configuration which one plans, serves or runs as shadow.
  */
-@ApplicationScoped
-public class EngineWiring {
+public final class EngineWiring {
 
   private static final String CANARY = "optimizer.canary.";
 
-  private final OptimizerConfig config;
+  private EngineWiring() {}
 
-  EngineWiring(OptimizerConfig config) {
-    this.config = config;
-  }
-
-  @Produces
-  @Singleton
-  MilpEngine milp() {
-    return newMilp();
-  }
-
-  private static MilpEngine newMilp() {
+  static MilpEngine newMilp() {
     return new MilpEngine(ExactEngine.asStarter(), System::nanoTime);
   }
 
@@ -63,7 +37,7 @@ public class EngineWiring {
     return engines(newMilp(), new ExactEngine());
   }
 
-  private static List<Engine> engines(MilpEngine milp, Engine plannerOfHybrid) {
+  static List<Engine> engines(MilpEngine milp, Engine plannerOfHybrid) {
     return List.of(
         milp,
         new ExactEngine(),
@@ -72,27 +46,6 @@ public class EngineWiring {
         new Reactive(),
         new NodeShareEngine(),
         new Hybrid(plannerOfHybrid));
-  }
-
-  @Produces
-  @Singleton
-  EngineRegistry registry(MilpEngine milp) {
-    EngineRegistry registry = registry(config, engines(milp, milp));
-    if (usesSolver(config)) {
-      try {
-        milp.loadSolver();
-      } catch (NoPlanException e) {
-        Logger.getLogger(EngineWiring.class).warn(e.getMessage() + ": milp plans without it");
-      }
-    }
-    return registry;
-  }
-
-  /** Tells whether a configured engine needs the solver, so that no request should wait for it. */
-  private static boolean usesSolver(OptimizerConfig config) {
-    return Stream.concat(Stream.of(config.engine()), config.canary().engine().stream())
-        .map(String::strip)
-        .anyMatch(Set.of("milp", "hybrid")::contains);
   }
 
   /**
@@ -148,34 +101,6 @@ public class EngineWiring {
     return name.strip();
   }
 
-  @Produces
-  @Singleton
-  ShadowThreads shadowThreads(
-      EngineRegistry registry, SignalCollector signals, ApplicationRegistry states) {
-    // Shadows have engines of their own, so that a solver that hangs does not block a request.
-    MilpEngine milp = newMilp();
-    List<Engine> shadows =
-        engines(milp, milp).stream()
-            .filter(engine -> registry.roles().shadows().contains(engine.name()))
-            .toList();
-    return new ShadowThreads(shadows, engine -> signals.forShadow(engine, states));
-  }
-
-  void close(@Disposes ShadowThreads threads) {
-    threads.close();
-  }
-
-  @Produces
-  @Singleton
-  Committer committer(
-      ShadowThreads threads, ApplicationRegistry states, @All List<DecisionListener> all) {
-    List<DecisionListener> listeners = new ArrayList<>(all);
-    if (!threads.lanes().isEmpty()) {
-      listeners.add(new Shadows(threads.lanes(), DecisionListener.all(all), System::nanoTime));
-    }
-    return new Committer(mode(config), DecisionListener.all(listeners), states);
-  }
-
   static Mode mode(OptimizerConfig config) {
     String name = config.mode().strip();
     return Arrays.stream(Mode.values())
@@ -185,11 +110,5 @@ public class EngineWiring {
             () ->
                 new IllegalArgumentException(
                     "optimizer.mode must be serve or observe, was " + config.mode()));
-  }
-
-  @Produces
-  @Singleton
-  SafetyShell shell(MilpEngine milp) {
-    return new SafetyShell(milp);
   }
 }

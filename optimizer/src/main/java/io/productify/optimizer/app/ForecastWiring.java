@@ -12,16 +12,12 @@ import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
 import io.productify.optimizer.metrics.HistorySource;
 import io.productify.optimizer.metrics.MetricsSource;
 import io.productify.optimizer.time.Scheduler;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.Produces;
-import jakarta.inject.Singleton;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Builds the forecast from its configuration. */
-@ApplicationScoped
-class ForecastWiring {
+final class ForecastWiring {
 
   /** Largest number of states. The duration of a fit grows with its square. */
   private static final int MAX_STATES = 100;
@@ -38,8 +34,6 @@ class ForecastWiring {
     this.config = config;
   }
 
-  @Produces
-  @Singleton
   TreeCache.Runner treeFits() {
     // A test clock does not wait for a thread, and its results must be repeatable.
     boolean testClock = config.onlyTestData() && config.testClockFile().isPresent();
@@ -52,8 +46,6 @@ class ForecastWiring {
     return Math.max(1, config.fitCacheCapacity());
   }
 
-  @Produces
-  @Singleton
   FitCache fits(
       FitListener listener, MetricsSource source, TreeCache.Runner treeFits, Scheduler scheduler) {
     return new FitCache(
@@ -70,8 +62,6 @@ class ForecastWiring {
     return new EnsembleFitter(settings(config), trees::treesFor);
   }
 
-  @Produces
-  @Singleton
   Forecaster forecaster(FitCache fits, FitListener listener) {
     return config.backgroundFits() && !config.onlyTestData()
         ? new LoadForecaster(fits, listener, new FitThread("fits", REST_PER_FIT, Integer.MAX_VALUE))

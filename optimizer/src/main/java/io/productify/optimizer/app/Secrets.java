@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 
@@ -19,6 +20,8 @@ public final class Secrets {
 
   private static final String FILE = "-file";
   private static final String TOKEN = "optimizer.token";
+
+  private static final Pattern VISIBLE = Pattern.compile("[\\x21-\\x7e]+");
 
   private Secrets() {}
 
@@ -87,6 +90,18 @@ public final class Secrets {
                 file -> new ReloadedFiles<>(List.of(file), () -> lines(source.key(), file)))
             .orElse(() -> source.value().stream().toList());
     return () -> Stream.concat(current.get().stream(), previous.stream()).toList();
+  }
+
+  static Supplier<Optional<String>> nomadToken(OptimizerConfig.NomadKeys keys) {
+    return new Source("optimizer.nomad.token", keys.token(), keys.tokenFile())
+        .supply(Secrets::sendable, Optional.empty());
+  }
+
+  private static Optional<String> sendable(String token) {
+    if (!VISIBLE.matcher(token).matches()) {
+      throw new IllegalArgumentException("optimizer.nomad.token must be visible ASCII");
+    }
+    return Optional.of(token);
   }
 
   private static String onlyLine(String key, Path file) {

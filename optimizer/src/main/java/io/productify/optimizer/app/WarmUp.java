@@ -39,12 +39,12 @@ class WarmUp {
   private static final int HORIZON_STEPS = 41;
 
   private final MetricsSource source;
-  private final Wiring.Threads threads;
+  private final PlanningBeans.Threads threads;
 
   /**
    * @param everything injected only to build it with all its parts
    */
-  WarmUp(PlanningDispatcher everything, MetricsSource source, Wiring.Threads threads) {
+  WarmUp(PlanningDispatcher everything, MetricsSource source, PlanningBeans.Threads threads) {
     this.source = source;
     this.threads = threads;
   }

@@ -1,6 +1,5 @@
 package io.productify.optimizer.simulation;
 
-import io.micrometer.core.instrument.Timer;
 import io.productify.optimizer.time.Scheduler;
 import java.time.Duration;
 import java.time.Instant;

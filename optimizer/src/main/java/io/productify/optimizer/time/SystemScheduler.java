@@ -1,6 +1,5 @@
 package io.productify.optimizer.time;
 
-import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -90,7 +90,7 @@ class LateAnswerTest {
   @Test
   void aBodyThatFindsNoReaderInTimeIsRefused() {
     var read =
-        new Planner(dispatcher, scheduler)
+        new Planner(dispatcher::answer, dispatcher, scheduler)
             .inTime(Uni.createFrom().nothing())
             .subscribeAsCompletionStage();
 

@@ -155,13 +155,13 @@ class SecretsTest {
   void theTokenOfNomadIsReadAgain() throws IOException {
     Path file = write("one");
     Map<String, String> keys = new HashMap<>(Map.of("optimizer.nomad.token-file", file.toString()));
-    Supplier<Optional<String>> token = GuardWiring.nomadToken(config(keys).nomad());
+    Supplier<Optional<String>> token = Secrets.nomadToken(config(keys).nomad());
     assertThat(token.get()).contains("one");
     write("another");
     assertThat(token.get()).contains("another");
     write("none of a header");
     assertThat(token.get()).contains("another");
-    assertThat(GuardWiring.nomadToken(config(Map.of()).nomad()).get()).isEmpty();
+    assertThat(Secrets.nomadToken(config(Map.of()).nomad()).get()).isEmpty();
   }
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package io.productify.optimizer.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.OptionalLong;
@@ -31,7 +31,7 @@ class CheapestPlanTest {
 
   static Stream<Named<Engine>> engines() {
     return Stream.of(
-        Named.of("milp", MilpEngine.unaided(System::nanoTime)),
+        Named.of("milp", UnaidedMilp.engine()),
         Named.of("exact", new ExactEngine()));
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.engine.PlanProblem.Workload;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.Random;
@@ -38,7 +38,7 @@ class CostOfMoreRoomTest {
 
   static Stream<Arguments> engines() {
     return Stream.of(
-        Arguments.of(Named.of("milp", MilpEngine.unaided(System::nanoTime)), RandomCases.of(100)),
+        Arguments.of(Named.of("milp", UnaidedMilp.engine()), RandomCases.of(100)),
         Arguments.of(Named.of("exact", new ExactEngine()), RandomCases.of(3000)));
   }
 

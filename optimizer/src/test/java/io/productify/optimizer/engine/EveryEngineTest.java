@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import io.productify.optimizer.safety.SafetyShell.Proposal;
 import java.util.Arrays;
 import java.util.List;
@@ -37,7 +37,7 @@ class EveryEngineTest {
   static Stream<Arguments> engines() {
     return Stream.of(
         Arguments.of(
-            Named.of("milp", MilpEngine.unaided(System::nanoTime)), true, RandomCases.of(300)),
+            Named.of("milp", UnaidedMilp.engine()), true, RandomCases.of(300)),
         Arguments.of(Named.of("exact", new ExactEngine()), true, RandomCases.of(4000)),
         Arguments.of(Named.of("proportional", new Proportional()), false, RandomCases.of(4000)));
   }

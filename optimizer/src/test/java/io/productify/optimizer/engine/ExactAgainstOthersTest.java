@@ -8,6 +8,7 @@ import io.productify.optimizer.demand.ReplicaProfile;
 import io.productify.optimizer.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import io.productify.optimizer.safety.SafetyShell.Proposal;
 import java.util.Arrays;
 import java.util.stream.LongStream;
@@ -23,7 +24,7 @@ class ExactAgainstOthersTest {
   private static final int LARGE_PROBLEMS_A_BLOCK = RandomCases.of(20);
 
   private final ExactEngine exact = new ExactEngine();
-  private final MilpEngine milp = MilpEngine.unaided(System::nanoTime);
+  private final MilpEngine milp = UnaidedMilp.engine();
 
   static LongStream blocks() {
     return LongStream.range(0, 8);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import java.util.OptionalDouble;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,7 +16,7 @@ class MilpAgainstBruteForceTest {
 
   private static final int PROBLEMS_A_BLOCK = RandomCases.of(100);
 
-  private final MilpEngine engine = MilpEngine.unaided(System::nanoTime);
+  private final MilpEngine engine = UnaidedMilp.engine();
 
   static LongStream blocks() {
     return LongStream.range(0, 8);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.RandomCases;
 import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,7 +15,7 @@ class TwoStreamsAgainstOthersTest {
 
   private static final int PROBLEMS_A_BLOCK = RandomCases.of(250);
 
-  private final MilpEngine milp = MilpEngine.unaided(System::nanoTime);
+  private final MilpEngine milp = UnaidedMilp.engine();
 
   static LongStream blocks() {
     return LongStream.range(0, 8);

@@ -3,17 +3,12 @@ package io.productify.optimizer.headroom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.productify.optimizer.decisions.sql.ReleasedStore;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.metrics.DataQuality;
 import io.productify.optimizer.metrics.TimeGrid;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,11 +19,11 @@ import org.junit.jupiter.api.Test;
 /** One replica serves 10 requests a second, steps are a minute long, a start takes one step. */
 class HeadroomEstimatorTest {
 
-  private static final OptionalDouble NO_SLOTH = OptionalDouble.empty();
-  private static final int STEP = 60;
+  static final OptionalDouble NO_SLOTH = OptionalDouble.empty();
+  static final int STEP = 60;
   private static final int HISTORY_STEP = 300;
   private static final int DAY = 86_400;
-  private static final long NOW = 20_000L * DAY;
+  static final long NOW = 20_000L * DAY;
   private static final double PER_REPLICA = 10;
 
   private final HeadroomEstimator book = new HeadroomEstimator();
@@ -41,7 +36,7 @@ class HeadroomEstimatorTest {
   }
 
   /** Returns the task of a request; the load of a step is dated at its end. */
-  private static HeadroomTask task(long now, int days, LongToDoubleFunction load, int running) {
+  static HeadroomTask task(long now, int days, LongToDoubleFunction load, int running) {
     TimeGrid window = new TimeGrid(now - 239 * STEP, STEP, 240);
     ForecastTask.Past past = ForecastTask.Past.NONE;
     if (days > 0) {
@@ -173,22 +168,6 @@ class HeadroomEstimatorTest {
     request(second, NOW + 60 * STEP, 3);
     first.restore(saved.get(2));
     assertThat(request(first, NOW + 61 * STEP, 3).served()).isCloseTo(83.333, within(1e-3));
-  }
-
-  /**
-   * Release 0.1.0 wrote this checkpoint after 14 days with 500 requests a second from 06:00 to
-   * 20:00, and one minute in which 20 of 30 were served.
-   */
-  @Test
-  void aReleasedCheckpointKeepsItsBudgetAndItsLearnedRise() throws IOException, SQLException {
-    String released =
-        Files.readString(Path.of("src/test/resources/checkpoints/version-1.txt")).strip();
-    book.restore(Checkpoint.read(ReleasedStore.migratedHeadroom(released)).part("headroom"));
-    Headroom headroom =
-        book.estimate(task(NOW + 6 * 3600 - 2 * STEP, 0, second -> 30, 3), NO_SLOTH);
-    assertThat(headroom.slo().served()).isCloseTo(66.667, within(1e-3));
-    assertThat(headroom.slo().learning()).isFalse();
-    assertThat(headroom.requestsPerSecond()[2]).isGreaterThanOrEqualTo(500);
   }
 
   @Test

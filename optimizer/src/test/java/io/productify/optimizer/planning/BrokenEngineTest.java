@@ -6,7 +6,7 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.safety.SafePlan.EngineFault;
@@ -26,7 +26,7 @@ class BrokenEngineTest {
   private static final Limits ONE_TO_TWENTY = new Limits(1, 20);
 
   private final IllegalStateException bug = bug();
-  private final Engine milp = MilpEngine.unaided(System::nanoTime);
+  private final Engine milp = FakeEngine.doing("milp", new ExactEngine()::plan);
   private final RecordingListener listener = new RecordingListener();
 
   private static IllegalStateException bug() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.LocalCalendar;
@@ -102,8 +102,8 @@ class CalendarLimitsTest {
   }
 
   private static Decision during(LocalCalendar calendar, Limits limits) {
-    MilpEngine milp = MilpEngine.unaided(System::nanoTime);
-    return during(calendar, milp, Pipelines.request(5, limits));
+    Engine exact = new ExactEngine();
+    return during(calendar, exact, Pipelines.request(5, limits));
   }
 
   @Test

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.planning.Decision.Mode;
 import io.productify.optimizer.request.DecisionStamp;
@@ -35,10 +35,10 @@ class ObserveModeTest {
   /** 250 requests a second need three replicas, and two go in a step. */
   @Test
   void answersTheCurrentCountAtEveryStepAndSaysWhatItWouldHaveBeen() {
-    Engine milp = MilpEngine.unaided(System::nanoTime);
+    Engine exact = new ExactEngine();
     PlanRequest request = Pipelines.request(9, ONE_TO_TWENTY);
-    Decision served = answer(Mode.SERVE, milp, request);
-    Decision observed = answer(Mode.OBSERVE, milp, request);
+    Decision served = answer(Mode.SERVE, exact, request);
+    Decision observed = answer(Mode.OBSERVE, exact, request);
     assertThat(served.desired()).containsExactly(7, 5, 3, 3);
     assertThat(observed.desired()).containsExactly(9, 9, 9, 9);
     assertThat(observed.reason())
@@ -52,10 +52,10 @@ class ObserveModeTest {
 
   @Test
   void theExplanationKeepsWhatWasPlannedAndInServeModeThatIsTheAnswer() {
-    Engine milp = MilpEngine.unaided(System::nanoTime);
+    Engine exact = new ExactEngine();
     PlanRequest request = Pipelines.request(9, ONE_TO_TWENTY);
-    Decision served = answer(Mode.SERVE, milp, request);
-    Decision observed = answer(Mode.OBSERVE, milp, request);
+    Decision served = answer(Mode.SERVE, exact, request);
+    Decision observed = answer(Mode.OBSERVE, exact, request);
     assertThat(observed.plan().desired()).containsExactly(7, 5, 3, 3);
     assertThat(observed.plan().wholePlan()).isEqualTo(served.plan().wholePlan());
     assertThat(served.plan().desired()).isEqualTo(served.desired());
@@ -66,7 +66,7 @@ class ObserveModeTest {
     Decision observed =
         answer(
             Mode.OBSERVE,
-            MilpEngine.unaided(System::nanoTime),
+            new ExactEngine(),
             Pipelines.request(9, ONE_TO_TWENTY));
     assertThat(listener.answers).containsExactly(observed);
   }
@@ -77,7 +77,7 @@ class ObserveModeTest {
     assertThat(
             answer(
                     Mode.OBSERVE,
-                    MilpEngine.unaided(System::nanoTime),
+                    new ExactEngine(),
                     Pipelines.request(30, ONE_TO_TWENTY))
                 .desired())
         .containsExactly(30, 30, 30, 30);
@@ -129,7 +129,7 @@ class ObserveModeTest {
     Decision observed =
         answer(
             Mode.OBSERVE,
-            MilpEngine.unaided(System::nanoTime),
+            new ExactEngine(),
             Pipelines.request(30, ONE_TO_TWENTY, byHold));
     assertThat(observed.desired()).containsExactly(30, 30, 30, 30);
     assertThat(observed.reason())

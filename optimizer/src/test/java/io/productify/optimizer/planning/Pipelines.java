@@ -6,7 +6,7 @@ import io.productify.optimizer.demand.ReplicaProfile.CostModel;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.engine.policy.PolicyCatalog;
 import io.productify.optimizer.forecast.Forecaster;
@@ -91,7 +91,7 @@ final class Pipelines {
 
   static PlanningPipeline pipeline(MetricsSource source) {
     return pipeline(
-        source, List.of(MilpEngine.unaided(System::nanoTime), new Hold()), Runnable::run);
+        source, List.of(new ExactEngine(), new Hold()), Runnable::run);
   }
 
   static PlanningPipeline pipeline(MetricsSource source, List<Engine> engines, Executor compute) {
@@ -130,11 +130,11 @@ final class Pipelines {
 
   /** A pipeline over a steady load that is forecast by the one given. */
   static PlanningPipeline forecasting(Forecaster forecaster) {
-    MilpEngine milp = MilpEngine.unaided(System::nanoTime);
+    Engine exact = new ExactEngine();
     return pipeline(
         sources(source(window(250)), NO_HISTORY, app -> LocalCalendar.UTC),
         forecaster,
-        deciders(List.of(milp), milp, committer(Mode.SERVE, new RecordingListener())),
+        deciders(List.of(exact), exact, committer(Mode.SERVE, new RecordingListener())),
         Runnable::run);
   }
 

@@ -9,7 +9,7 @@ import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.engine.FakeEngine;
 import io.productify.optimizer.engine.Hold;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.exact.ExactEngine;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsUnavailableException;
 import io.productify.optimizer.metrics.PluginSamples;
@@ -37,7 +37,7 @@ class RecordedDecisionsTest {
   private static final Limits ONE_TO_TWENTY = new Limits(1, 20);
 
   private final Queue queue = new Queue();
-  private final List<Engine> engines = List.of(MilpEngine.unaided(System::nanoTime), new Hold());
+  private final List<Engine> engines = List.of(new ExactEngine(), new Hold());
   private final List<StateRecord> saved = new ArrayList<>();
   private final ApplicationRegistry states =
       new ApplicationRegistry(10, (record, since) -> saved.add(record));
@@ -91,7 +91,7 @@ class RecordedDecisionsTest {
     assertThat(row.reason()).isEqualTo(answer.reason());
     assertThat(row.error().map(ErrorCode::label)).isEmpty();
     assertThat(row.method().route())
-        .isEqualTo(new EngineRoute("milp", EngineRoute.Origin.CONFIGURATION));
+        .isEqualTo(new EngineRoute("exact", EngineRoute.Origin.CONFIGURATION));
     assertThat(row.method().parametersHash()).matches("[0-9a-f]{16}");
     assertThat(row.method().stageMillis()).containsKeys(Stage.METRICS, Stage.SOLVE);
     DecisionSummary.Load load = row.load().orElseThrow();
@@ -164,7 +164,7 @@ class RecordedDecisionsTest {
     assertThat(row.error().map(ErrorCode::label)).hasValue("metrics_unavailable");
     assertThat(row.reason())
         .isEqualTo("metrics unavailable: connection refused (pfy_total_requests)");
-    assertThat(row.method().route().engine()).isEqualTo("milp");
+    assertThat(row.method().route().engine()).isEqualTo("exact");
   }
 
   private static PlanningDispatcher dispatching(PlanningPipeline pipeline, int underWay) {

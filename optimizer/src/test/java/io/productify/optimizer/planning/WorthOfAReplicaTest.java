@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.engine.Engine;
 import io.productify.optimizer.engine.Plan;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import io.productify.optimizer.engine.policy.Limits;
 import io.productify.optimizer.metrics.MetricsWindow;
 import io.productify.optimizer.metrics.Series;
@@ -31,7 +31,7 @@ class WorthOfAReplicaTest {
   private static final Limits UP_TO_20 = new Limits(1, 20);
 
   static Stream<Engine> engines() {
-    return Stream.of(MilpEngine.unaided(System::nanoTime), new ExactEngine());
+    return Stream.of(UnaidedMilp.engine(), new ExactEngine());
   }
 
   private static Decision plan(Engine engine, MetricsWindow load, Map<Parameter, Object> more) {
@@ -87,7 +87,7 @@ class WorthOfAReplicaTest {
     Arrays.fill(waiting, 100);
     Decision answer =
         plan(
-            MilpEngine.unaided(System::nanoTime),
+            UnaidedMilp.engine(),
             load.with(Series.QUEUE_WAITING, waiting),
             Map.of(
                 Parameter.CAPACITY_PER_REPLICA,

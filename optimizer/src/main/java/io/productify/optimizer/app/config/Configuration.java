@@ -1,6 +1,5 @@
 package io.productify.optimizer.app.config;
 
-import io.quarkus.runtime.configuration.ConfigUtils;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
@@ -17,6 +17,14 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 public final class Configuration implements SmallRyeConfigBuilderCustomizer {
 
   private static final ConfigFiles FILES = new ConfigFiles(Path.of(""));
+
+  /**
+   * Port: the profiles and the places of files that the service's framework adds, so that a command
+   * finds the same settings as the service.
+   */
+  public interface Conventions {
+    SmallRyeConfigBuilder builder();
+  }
 
   /** Unknown keys get {@link #warnings}, whether they are in a file or in the environment. */
   @Override
@@ -61,7 +69,10 @@ public final class Configuration implements SmallRyeConfigBuilderCustomizer {
   }
 
   private static SmallRyeConfigBuilder builder() {
-    return ConfigUtils.emptyConfigBuilder()
+    return ServiceLoader.load(Conventions.class)
+        .findFirst()
+        .map(Conventions::builder)
+        .orElseGet(() -> new SmallRyeConfigBuilder().addDefaultInterceptors().addDefaultSources())
         .addDiscoveredSources()
         .withCustomizers(new Configuration());
   }

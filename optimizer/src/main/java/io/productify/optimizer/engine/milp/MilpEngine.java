@@ -57,11 +57,6 @@ public final class MilpEngine implements Engine {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns an engine that lets SCIP search without a starting plan. */
-  public static MilpEngine unaided(LongSupplier nanoTime) {
-    return new MilpEngine(Optional.empty(), new Watchdog(new Scip()), nanoTime);
-  }
-
   /**
    * Loads the solver now. Otherwise the first search does, outside its time limit.
    *

@@ -3,7 +3,7 @@ package io.productify.optimizer.tools.command;
 import io.productify.optimizer.api.Excerpt;
 import io.productify.optimizer.api.Platform;
 import io.productify.optimizer.app.PrometheusWiring;
-import io.productify.optimizer.app.SettingsCheck;
+import io.productify.optimizer.app.SettingsWarnings;
 import io.productify.optimizer.app.config.Configuration;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.metrics.ScalingTarget;
@@ -67,7 +67,7 @@ public final class Doctor extends Tool {
   @Override
   public Integer call() {
     OptimizerConfig config = checked(Configuration::read);
-    checked(() -> SettingsCheck.warnings(config)).forEach(text -> print("warning: " + text + "\n"));
+    checked(() -> SettingsWarnings.of(config)).forEach(text -> print("warning: " + text + "\n"));
     PrometheusSettings settings = checked(() -> application.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
     Optional<ScalingTarget> target = checked(() -> target(settings));

@@ -21,11 +21,12 @@ import picocli.CommandLine.ParameterException;
  * own.
  */
 @Command(
-    name = "demo",
+    name = Demo.NAME,
     description =
         "Plays one day of a simulated shop in half a minute. The real optimizer plans, and beside it stands the best reactive rule for the same day.")
 public final class Demo extends Tool {
 
+  static final String NAME = "demo";
   static final String STAY = "--stay";
   static final String NO_OUTAGE = "--no-outage";
 
@@ -74,6 +75,7 @@ public final class Demo extends Tool {
     Quarkus.run(
         PlayedDay.class,
         (code, failure) -> System.exit(failure == null ? code : failed(oneLine(failure))),
+        NAME,
         stay ? STAY : "",
         noOutage ? NO_OUTAGE : "");
     return 0;

@@ -1,13 +1,12 @@
 package io.productify.optimizer.tools.demo;
 
-import io.productify.optimizer.api.Planner;
 import io.productify.optimizer.app.config.OptimizerConfig;
-import io.productify.optimizer.planning.Committer;
 import io.productify.optimizer.tools.backtest.Replay;
 import io.productify.optimizer.tools.demo.Terminal.Style;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.vertx.http.HttpServer;
+import jakarta.enterprise.inject.Instance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +17,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -29,15 +27,13 @@ public class PlayedDay implements QuarkusApplication {
   private static final Duration PACE = Duration.ofMillis(35);
 
   private final OptimizerConfig config;
-  private final Committer committer;
   private final HttpServer server;
-  private final Planner planner;
+  private final Instance<DemoShop> shop;
 
-  PlayedDay(OptimizerConfig config, Committer committer, HttpServer server, Planner planner) {
-    this.planner = planner;
+  PlayedDay(OptimizerConfig config, HttpServer server, Instance<DemoShop> shop) {
     this.config = config;
-    this.committer = committer;
     this.server = server;
+    this.shop = shop;
   }
 
   @Override
@@ -53,24 +49,19 @@ public class PlayedDay implements QuarkusApplication {
     if (!stay) {
       terminal.line("It ends with the demo; make demo DEMO_ARGS=--stay keeps it.");
     }
-    play(
-        terminal,
-        ZoneOffset.of(config.timezone().orElseThrow()),
-        !List.of(arguments).contains(Demo.NO_OUTAGE));
+    play(terminal, shop.get());
     if (stay) {
       Quarkus.waitForExit();
     }
     return 0;
   }
 
-  private void play(Terminal terminal, ZoneOffset zone, boolean outage) {
-    Day day = new Day(zone, outage);
-    DayTable table = new DayTable(terminal, day);
-    Replay replay = day.replay(committer);
+  private void play(Terminal terminal, DemoShop shop) {
+    ZoneOffset zone = shop.zone();
+    DayTable table = new DayTable(terminal, shop.day());
+    Replay replay = shop.replay();
     Supplier<double[]> replicas =
         () -> Arrays.stream(replay.ledger(0).replicas()).asDoubleStream().toArray();
-    planner.redirectTo(
-        request -> CompletableFuture.supplyAsync(() -> replay.installation(0).preview(request)));
     table.head();
     long began = System.nanoTime();
     replay.run(

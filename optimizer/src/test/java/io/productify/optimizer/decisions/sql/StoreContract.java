@@ -18,9 +18,6 @@ import io.productify.optimizer.metrics.load.NamedLoad;
 import io.productify.optimizer.planning.Decision.Direction;
 import io.productify.optimizer.planning.DecisionSummary;
 import io.productify.optimizer.planning.ShadowPlan;
-import io.productify.optimizer.simulation.SimulatedStore;
-import io.productify.optimizer.simulation.VirtualScheduler;
-import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,7 +25,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -426,27 +422,6 @@ abstract class StoreContract {
         Store other = new Store(database())) {
       one.write(List.of(), known(NOW, limit));
       assertThat(other.factsOfOthers(shop)).isEqualTo(known(NOW, limit));
-    }
-  }
-
-  @Test
-  void theSimulatedStoreKeepsTheSameDocuments() {
-    ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
-    SimulatedStore simulated =
-        new SimulatedStore(new Events(0, List.of()), new VirtualScheduler(Decisions.NOON));
-    List<SimulatedStore.Connection> connections = List.of(simulated.connect(), simulated.connect());
-    Random random = new Random(1);
-    try (Store one = new Store(database());
-        Store other = new Store(database())) {
-      for (int i = 0; i < 100; i++) {
-        int writer = random.nextInt(2);
-        long read = Math.max(0, simulated.document(shop).version() + random.nextInt(-3, 2));
-        StateRecord next = new StateRecord.Document(shop, read, random.nextInt(2), "text " + i);
-        (writer == 0 ? one : other).write(List.of(), known(NOW, next));
-        connections.get(writer).save(next, Decisions.NOON);
-        connections.get(writer).write();
-        assertThat(facts(one, 10)).containsExactly(simulated.document(shop));
-      }
     }
   }
 }

@@ -14,7 +14,7 @@ import io.productify.optimizer.engine.Prices;
 import io.productify.optimizer.engine.Proportional;
 import io.productify.optimizer.engine.Ramp;
 import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.engine.milp.UnaidedMilp;
 import io.productify.optimizer.engine.policy.Limits;
 import java.util.Arrays;
 import java.util.List;
@@ -210,10 +210,10 @@ class BindingLimitsTest {
   @Test
   void aQueueThatWaitsPullsLikeDemand() {
     PlanProblem problem = within(3, new Limits(0, 3), 100, 100, 100);
-    assertThat(limits(MilpEngine.unaided(System::nanoTime), with(problem, queue(problem, 5000))))
+    assertThat(limits(UnaidedMilp.engine(), with(problem, queue(problem, 5000))))
         .containsExactly("max");
     PlanProblem served = within(3, new Limits(0, 3), 200, 200, 200);
-    assertThat(limits(MilpEngine.unaided(System::nanoTime), with(served, queue(served, 100))))
+    assertThat(limits(UnaidedMilp.engine(), with(served, queue(served, 100))))
         .isEmpty();
   }
 

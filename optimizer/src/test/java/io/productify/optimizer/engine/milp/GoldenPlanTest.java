@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** All golden instances. {@code golden/milp/README.md} has the source of the numbers. */
 class GoldenPlanTest {
 
-  private final MilpEngine engine = MilpEngine.unaided(System::nanoTime);
+  private final MilpEngine engine = UnaidedMilp.engine();
 
   static Stream<Path> instances() throws IOException, URISyntaxException {
     Path folder = Path.of(GoldenPlanTest.class.getResource("/golden/milp").toURI());

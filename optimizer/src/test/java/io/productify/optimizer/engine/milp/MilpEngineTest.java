@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests for constraints that the golden instances do not cover from both sides. */
 class MilpEngineTest {
 
-  private final MilpEngine engine = MilpEngine.unaided(System::nanoTime);
+  private final MilpEngine engine = UnaidedMilp.engine();
 
   @Test
   void aTinyDemandStartsAReplicaIfHavingNoneCostsMore() {

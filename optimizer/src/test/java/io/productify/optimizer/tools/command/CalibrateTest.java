@@ -3,7 +3,6 @@ package io.productify.optimizer.tools.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.FreePorts;
-import io.productify.optimizer.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ class CalibrateTest {
   void aNameThatIsBlankIsOneLine() {
     StringWriter err = new StringWriter();
     int code =
-        Main.commandLine()
+        Outcome.commandLine()
             .setErr(new PrintWriter(err, true))
             .execute("calibrate", "--group", " ", "--app", "shop");
     assertThat(code).isEqualTo(2);

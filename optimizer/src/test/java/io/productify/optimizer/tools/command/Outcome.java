@@ -1,9 +1,14 @@
 package io.productify.optimizer.tools.command;
 
-import io.productify.optimizer.Main;
+import io.productify.optimizer.app.EngineWiring;
+import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.exporter.DemoExporter;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Clock;
 import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Result of a command that was run like from the command line.
@@ -12,7 +17,7 @@ import java.util.List;
  * @param out standard output
  * @param err standard error
  */
-record Outcome(int code, String out, String err) {
+public record Outcome(int code, String out, String err) {
 
   /** Returns standard error without the remarks on how a trace was read. */
   String problems() {
@@ -20,11 +25,25 @@ record Outcome(int code, String out, String err) {
         "(?m)^optimizer \\S+: (\\S+: read |warning: \\S+: \\d+ of the \\d+ played).*\\n", "");
   }
 
+  /** Returns the commands below a root with the name that the launcher has. */
+  public static CommandLine commandLine() {
+    Clock clock = Clock.systemUTC();
+    return new CommandLine(CommandSpec.create().name("optimizer"))
+        .addSubcommand(new Report(clock))
+        .addSubcommand(new Doctor(clock))
+        .addSubcommand(new DemoExporter())
+        .addSubcommand(new SelectOrder())
+        .addSubcommand(new Backtest(EngineWiring::freshForBacktest, clock))
+        .addSubcommand(new Calibrate(clock))
+        .addSubcommand(Decisions.commandLine(clock))
+        .setParameterExceptionHandler(Tool::explain);
+  }
+
   static Outcome of(List<String> arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code =
-        Main.commandLine()
+        commandLine()
             .setOut(new PrintWriter(out))
             .setErr(new PrintWriter(err, true))
             .execute(arguments.toArray(String[]::new));

@@ -3,9 +3,9 @@ package io.productify.optimizer.tools.exporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.productify.optimizer.Main;
 import io.productify.optimizer.metrics.MetricNames;
 import io.productify.optimizer.metrics.Series;
+import io.productify.optimizer.tools.command.Outcome;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -243,7 +243,7 @@ class DemoExporterTest {
     all.addAll(arguments);
     StringWriter err = new StringWriter();
     int code =
-        Main.commandLine().setErr(new PrintWriter(err, true)).execute(all.toArray(String[]::new));
+        Outcome.commandLine().setErr(new PrintWriter(err, true)).execute(all.toArray(String[]::new));
     assertThat(code).isEqualTo(2);
     assertThat(err.toString())
         .startsWith("optimizer demo-exporter: " + message)

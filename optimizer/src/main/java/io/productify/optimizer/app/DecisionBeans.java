@@ -40,9 +40,9 @@ import org.jboss.logging.Logger;
 
 /** Builds the decision log, and restores from it the state before a restart. */
 @ApplicationScoped
-class DecisionWiring {
+class DecisionBeans {
 
-  private static final Logger LOG = Logger.getLogger(DecisionWiring.class);
+  private static final Logger LOG = Logger.getLogger(DecisionBeans.class);
 
   private static final int FIRST = 1;
   private static final int LAST = 1_000_000;
@@ -52,7 +52,7 @@ class DecisionWiring {
 
   private final OptimizerConfig config;
 
-  DecisionWiring(OptimizerConfig config) {
+  DecisionBeans(OptimizerConfig config) {
     this.config = config;
   }
 
@@ -181,7 +181,7 @@ class DecisionWiring {
 
   @Produces
   @Singleton
-  StateStore stateStore(Store store, Wiring.Threads threads, Scheduler scheduler) {
+  StateStore stateStore(Store store, PlanningBeans.Threads threads, Scheduler scheduler) {
     return store
         .writer()
         .<StateStore>map(

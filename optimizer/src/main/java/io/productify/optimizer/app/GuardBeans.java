@@ -5,8 +5,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.app.config.OptimizerConfig;
 import io.productify.optimizer.app.telemetry.DecisionMetrics;
 import io.productify.optimizer.app.telemetry.PrometheusReadiness;
-import io.productify.optimizer.engine.policy.PolicyCatalog;
-import io.productify.optimizer.limits.PolicyResolver;
 import io.productify.optimizer.metrics.NodeSource;
 import io.productify.optimizer.metrics.SignalReading;
 import io.productify.optimizer.metrics.SignalSource;
@@ -29,23 +27,19 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.eclipse.microprofile.health.Readiness;
 
 /** Builds the sources of signals and nodes, and the demand for nodes. */
 @ApplicationScoped
-class GuardWiring {
+class GuardBeans {
 
   private static final Duration NOMAD_RETRY = Duration.ofSeconds(5);
   private static final Duration FORGET_DEMAND = Duration.ofMinutes(10);
 
-  private static final Pattern VISIBLE = Pattern.compile("[\\x21-\\x7e]+");
-
   private final OptimizerConfig config;
 
-  GuardWiring(OptimizerConfig config) {
+  GuardBeans(OptimizerConfig config) {
     this.config = config;
   }
 
@@ -71,23 +65,11 @@ class GuardWiring {
         vertx,
         new NomadAccess(
             keys.address(),
-            nomadToken(keys),
+            Secrets.nomadToken(keys),
             new Connection(keys.caFile(), keys.certFile(), keys.keyFile(), Optional.empty()),
             keys.nodeMeta()),
         clock,
         NOMAD_RETRY);
-  }
-
-  static Supplier<Optional<String>> nomadToken(OptimizerConfig.NomadKeys keys) {
-    return new Secrets.Source("optimizer.nomad.token", keys.token(), keys.tokenFile())
-        .supply(GuardWiring::sendable, Optional.empty());
-  }
-
-  private static Optional<String> sendable(String token) {
-    if (!VISIBLE.matcher(token).matches()) {
-      throw new IllegalArgumentException("optimizer.nomad.token must be visible ASCII");
-    }
-    return Optional.of(token);
   }
 
   void close(@Disposes NomadNodes nodes) {
@@ -112,14 +94,7 @@ class GuardWiring {
               throw new IllegalArgumentException(
                   "optimizer.nodes-from must be nomad or prometheus, was " + config.nodesFrom());
         };
-    return signalCollector(signals, new NodeShare(nodes, metrics::warn), metrics::warn);
-  }
-
-  SignalCollector signalCollector(
-      SignalSource signals, SignalCollector.NodeTargets nodes, Consumer<String> warnings) {
-    Supplier<PolicyCatalog> policies =
-        config.policyFile().map(PolicyFile::at).orElse(() -> PolicyCatalog.EMPTY);
-    return new SignalCollector(signals, nodes, new PolicyResolver(policies, warnings));
+    return new Wiring(config).signalCollector(signals, new NodeShare(nodes, metrics::warn), metrics::warn);
   }
 
   @Produces

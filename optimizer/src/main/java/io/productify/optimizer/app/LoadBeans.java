@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
 
 /** Builds the load sources, and the search for loads that the console shows. */
 @ApplicationScoped
-class LoadWiring {
+class LoadBeans {
 
   /** A query over all applications takes longer than that of a plan, and no plan waits for it. */
   private static final int SEARCH_TIMEOUT_MS = 8000;
 
   private final OptimizerConfig config;
 
-  LoadWiring(OptimizerConfig config) {
+  LoadBeans(OptimizerConfig config) {
     this.config = config;
   }
 
