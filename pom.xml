@@ -21,12 +21,19 @@
   <modules>
     <module>control</module>
     <module>client</module>
+    <module>optimizer/parent.xml</module>
+    <module>optimizer/core</module>
+    <module>optimizer/adapters</module>
+    <module>optimizer/wiring</module>
+    <module>optimizer/simulation</module>
+    <module>optimizer/tools</module>
+    <module>optimizer/service</module>
     <module>optimizer</module>
     <module>strategy-plugin</module>
     <module>swarm</module>
     <module>kubernetes</module>
-    <module>bench</module>
     <module>e2e</module>
+    <module>bench</module>
   </modules>
 
   <properties>
@@ -123,7 +130,7 @@
     <pluginManagement>
       <plugins>
         <plugin>
-          <!-- Only optimizer uses it, but its goals are also asked of the modules that are built along. -->
+          <!-- Only optimizer/service uses it, but its goals are also asked of the modules that are built along. -->
           <groupId>io.quarkus</groupId>
           <artifactId>quarkus-maven-plugin</artifactId>
           <version>${quarkus.version}</version>
@@ -208,6 +215,8 @@
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
             <failIfNoTests>false</failIfNoTests>
+            <!-- Other modules are built along with the one whose test is named by -Dtest. -->
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>
         </plugin>
         <plugin>

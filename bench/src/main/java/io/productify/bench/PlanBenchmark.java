@@ -1,10 +1,10 @@
 package io.productify.bench;
 
-import io.productify.optimizer.engine.Engine;
-import io.productify.optimizer.engine.Plan;
-import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.adapters.milp.MilpEngine;
+import io.productify.optimizer.plan.engine.Engine;
+import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,8 +1,8 @@
 package io.productify.bench;
 
-import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.exact.ExactEngine;
-import io.productify.optimizer.engine.milp.MilpEngine;
+import io.productify.optimizer.adapters.milp.MilpEngine;
+import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

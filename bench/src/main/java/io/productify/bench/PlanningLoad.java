@@ -1,14 +1,14 @@
 package io.productify.bench;
 
-import io.productify.optimizer.demand.DemandModel.Demand.DeferrableStream;
-import io.productify.optimizer.demand.ReplicaProfile;
-import io.productify.optimizer.engine.Fleet;
-import io.productify.optimizer.engine.PlanProblem;
-import io.productify.optimizer.engine.PlanProblem.PlanTerms;
-import io.productify.optimizer.engine.PlanProblem.Workload;
-import io.productify.optimizer.engine.Prices;
-import io.productify.optimizer.engine.Ramp;
-import io.productify.optimizer.engine.policy.Limits;
+import io.productify.optimizer.plan.demand.DemandModel.Demand.DeferrableStream;
+import io.productify.optimizer.plan.demand.ReplicaProfile;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.engine.PlanProblem.PlanTerms;
+import io.productify.optimizer.plan.engine.PlanProblem.Workload;
+import io.productify.optimizer.plan.engine.Prices;
+import io.productify.optimizer.plan.engine.Ramp;
+import io.productify.optimizer.plan.engine.policy.Limits;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;

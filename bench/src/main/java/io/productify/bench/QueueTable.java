@@ -1,12 +1,12 @@
 package io.productify.bench;
 
-import io.productify.optimizer.engine.policy.Limits;
-import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.PlayedTrace;
-import io.productify.optimizer.tools.backtest.QueueReplay;
-import io.productify.optimizer.traces.Trace;
-import io.productify.optimizer.traces.TraceFile;
-import io.productify.optimizer.traces.UnreadableTraceException;
+import io.productify.optimizer.simulation.service.Trace;
+import io.productify.optimizer.tools.replay.QueueReplay;
+import io.productify.optimizer.tools.traces.TraceFile;
+import io.productify.optimizer.tools.traces.UnreadableTraceException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

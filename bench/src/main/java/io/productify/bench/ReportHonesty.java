@@ -1,15 +1,15 @@
 package io.productify.bench;
 
-import io.productify.optimizer.request.Parameter;
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.InventedFleet;
 import io.productify.optimizer.simulation.InventedService;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
-import io.productify.optimizer.tools.report.FleetSurvey;
-import io.productify.optimizer.tools.report.ReportOptions;
-import io.productify.optimizer.tools.report.ServiceReport;
-import io.productify.optimizer.tools.report.ServiceReport.Past;
-import io.productify.optimizer.tools.report.ServiceReport.Planned;
+import io.productify.optimizer.tools.report.survey.FleetSurvey;
+import io.productify.optimizer.tools.report.survey.ReportOptions;
+import io.productify.optimizer.tools.report.survey.ServiceReport;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

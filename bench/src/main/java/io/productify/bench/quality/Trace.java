@@ -2,11 +2,11 @@ package io.productify.bench.quality;
 
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
-import io.productify.optimizer.metrics.MetricsWindow;
-import io.productify.optimizer.metrics.Series;
-import io.productify.optimizer.metrics.TimeGrid;
-import io.productify.optimizer.traces.TraceFile;
-import io.productify.optimizer.traces.UnreadableTraceException;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.tools.traces.TraceFile;
+import io.productify.optimizer.tools.traces.UnreadableTraceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ record Trace(String name, TimeGrid grid, double[] values) {
     }
     int step = Integer.parseInt(name.group(2));
     try {
-      io.productify.optimizer.traces.Trace trace = new TraceFile(file).read(OptionalInt.of(step));
+      io.productify.optimizer.simulation.service.Trace trace = new TraceFile(file).read(OptionalInt.of(step));
       TimeGrid grid = trace.grid();
       // Whole history steps, so that each of their means is of whole points.
       long start =

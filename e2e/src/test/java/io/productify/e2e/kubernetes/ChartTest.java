@@ -170,7 +170,7 @@ class ChartTest {
     uninstall();
     plane.run("kubectl", "delete crd productifyautoscalers.productify.io").orThrow();
     Path released =
-        SCENE.parts().home().resolve("optimizer/src/test/resources/releases/9951f2bf/chart.tgz");
+        SCENE.parts().home().resolve("optimizer/releases/9951f2bf/chart.tgz");
     plane
         .run(
             "helm",

@@ -29,7 +29,7 @@ class ReleasedNamesTest {
 
   private static void assertKept(String kind, Stream<String> present) throws IOException {
     List<String> released =
-        Files.readAllLines(Path.of("../optimizer/src/test/resources/releases/names.txt")).stream()
+        Files.readAllLines(Path.of("../optimizer/releases/names.txt")).stream()
             .filter(line -> line.startsWith(kind + " "))
             .map(line -> line.substring(kind.length() + 1))
             .toList();

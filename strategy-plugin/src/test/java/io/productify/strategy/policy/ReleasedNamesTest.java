@@ -18,7 +18,7 @@ class ReleasedNamesTest {
   /** Returns them with empty values, which are valid for all. */
   private static Map<String, String> released(String kind) throws IOException {
     Map<String, String> keys = new HashMap<>();
-    Files.readAllLines(Path.of("../optimizer/src/test/resources/releases/names.txt")).stream()
+    Files.readAllLines(Path.of("../optimizer/releases/names.txt")).stream()
         .filter(line -> line.startsWith(kind + " "))
         .forEach(line -> keys.put(line.substring(kind.length() + 1), ""));
     assertThat(keys).isNotEmpty();

@@ -262,7 +262,7 @@ class SignalsTest {
   @CsvSource({"http", "grpc", "grpc-web", "websocket", "sse"})
   void everyStatusCountsAsInTheSourcesOfTheOptimizer(String protocol) throws IOException {
     List<String> sources =
-        Files.readAllLines(Path.of("../optimizer/src/main/resources/load-sources.yml"));
+        Files.readAllLines(Path.of("../optimizer/adapters/src/main/resources/load-sources.yml"));
     for (int code = 0; code < 600; code++) {
       Map<String, String> labels = Map.of("code", "" + code, "protocol", protocol);
       String series =

@@ -1,0 +1,64 @@
+package io.productify.optimizer.adapters.json;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.learn.headroom.SloStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The promised service level of an application, and how much of it was kept.
+ *
+ * @param promised share of the requests that must be served, percent
+ * @param windowDays days over which the share is measured
+ * @param served share of the requests of these days that were not bad, percent; unless it is
+ *     measured, the share that replicas had the capacity for
+ * @param errorBudgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less
+ *     if it was overspent
+ * @param learning whether less than two days of load are known, so that the headroom is a guess
+ * @param measured whether requests are counted; else the served share is estimated
+ * @param lost share of the requests that were bad for lack of replicas, percent; only if measured
+ * @param latency the second objective; only if measured
+ */
+@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+public record ServiceLevelBody(
+    double promised,
+    int windowDays,
+    double served,
+    double errorBudgetLeft,
+    boolean learning,
+    boolean measured,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double lost,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LatencyBody latency) {
+
+  /**
+   * A latency objective.
+   *
+   * @param promised share of the answers that must come within the time, percent
+   * @param kept share that did, percent
+   */
+  public record LatencyBody(double ms, double promised, double kept) {}
+
+  public static ServiceLevelBody of(SloStatus slo) {
+    return new ServiceLevelBody(
+        slo.serviceLevel(),
+        slo.windowDays(),
+        slo.served(),
+        slo.budgetLeft(),
+        slo.learning(),
+        slo.measured().isPresent(),
+        slo.measured().map(SloStatus.Counted::lost).orElse(null),
+        slo.measured()
+            .flatMap(
+                figures ->
+                    figures
+                        .latency()
+                        .map(
+                            wanted ->
+                                new LatencyBody(
+                                    1000 * wanted.seconds(),
+                                    wanted.percent(),
+                                    figures.withinLatency())))
+            .orElse(null));
+  }
+}

@@ -1,0 +1,202 @@
+package io.productify.optimizer.adapters.nomad;
+
+import io.productify.optimizer.adapters.http.BoundedBody;
+import io.productify.optimizer.load.NodeSource.ClusterNode;
+import io.productify.timeout.FixedTimeout;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.client.HttpRequest;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.ext.web.client.WebClientOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** HTTP client of Nomad's node API. No message holds a token or text from the server. */
+final class NodeApi implements AutoCloseable {
+
+  /** Time after which Nomad answers even if no node has changed. */
+  private static final Duration WAIT = Duration.ofMinutes(1);
+
+  /** Nomad adds up to a sixteenth of the wait; the rest is for the network. */
+  private static final Duration PATIENCE = FixedTimeout.ofSeconds(75);
+
+  private static final int CONNECT_MILLIS = (int) FixedTimeout.ofSeconds(5).toMillis();
+
+  private final NomadAccess access;
+  private final WebClient web;
+
+  /** Nodes with their meta data, by id. */
+  private final Map<String, Entry> known = new ConcurrentHashMap<>();
+
+  NodeApi(Vertx vertx, NomadAccess access) {
+    this.access = access;
+    WebClientOptions options =
+        new WebClientOptions()
+            .setUserAgent("productify-optimizer")
+            .setFollowRedirects(false)
+            .setConnectTimeout(CONNECT_MILLIS)
+            .setIdleTimeout(1 + (int) PATIENCE.toSeconds());
+    access.connection().configure(options);
+    this.web = WebClient.create(vertx, options);
+  }
+
+  /**
+   * A node of a list.
+   *
+   * @param id the node's id
+   * @param modifyIndex changes whenever the node does
+   * @param node the node; the list does not hold its meta data
+   */
+  record Entry(String id, long modifyIndex, ClusterNode node) {
+
+    Entry with(Optional<Map<String, String>> meta) {
+      return new Entry(
+          id, modifyIndex, new ClusterNode(node.name(), node.schedulable(), node.place(), meta));
+    }
+  }
+
+  /**
+   * A list of nodes.
+   *
+   * @param entries the nodes
+   * @param index version of the cluster state; 0 if the answer has none
+   */
+  record Listed(List<Entry> entries, long index) {}
+
+  /** Thrown if Nomad's answer cannot be used. */
+  static final class RefusedException extends RuntimeException {
+    RefusedException(String message) {
+      super(message);
+    }
+  }
+
+  /**
+   * Lists the nodes.
+   *
+   * @param index version of the known state: Nomad answers when it changes; 0 asks for an immediate
+   *     answer
+   */
+  Future<Listed> list(long index) {
+    if (access.isSocket()) {
+      return Future.failedFuture(
+          new RefusedException(
+              "its address is a Unix socket: set optimizer.nomad.address to http://host:port"));
+    }
+    HttpRequest<Buffer> request = request("/v1/nodes");
+    if (index > 0) {
+      request.addQueryParam("index", Long.toString(index));
+      request.addQueryParam("wait", WAIT.toSeconds() + "s");
+    }
+    return BoundedBody.read(
+        request, PATIENCE, response -> new Listed(entries(body(response)), indexOf(response)));
+  }
+
+  /**
+   * Returns the nodes of a list, with their meta data if the settings ask for it; fails if one
+   * cannot be read. The meta data of a node is read again when the node changes.
+   */
+  Future<List<ClusterNode>> nodes(List<Entry> entries) {
+    if (!access.meta()) {
+      return Future.succeededFuture(entries.stream().map(Entry::node).toList());
+    }
+    known.keySet().retainAll(entries.stream().map(Entry::id).toList());
+    List<Future<ClusterNode>> nodes = entries.stream().map(this::withMeta).toList();
+    return Future.all(nodes).map(all -> nodes.stream().map(Future::result).toList());
+  }
+
+  private Future<ClusterNode> withMeta(Entry entry) {
+    Entry before = known.get(entry.id());
+    if (before != null && before.modifyIndex() == entry.modifyIndex()) {
+      return Future.succeededFuture(entry.with(before.node().meta()).node());
+    }
+    return BoundedBody.read(
+            request("/v1/node/" + entry.id()), PATIENCE, response -> meta(body(response)))
+        .map(
+            meta -> {
+              Entry read = entry.with(Optional.of(meta));
+              known.put(entry.id(), read);
+              return read.node();
+            });
+  }
+
+  private HttpRequest<Buffer> request(String path) {
+    HttpRequest<Buffer> request = web.getAbs(access.address() + path).timeout(PATIENCE.toMillis());
+    access.token().get().ifPresent(token -> request.putHeader("X-Nomad-Token", token));
+    return request;
+  }
+
+  private static String body(HttpResponse<Buffer> response) {
+    if (response.statusCode() != 200) {
+      throw new RefusedException("status " + response.statusCode());
+    }
+    String body = response.bodyAsString();
+    return body == null ? "" : body;
+  }
+
+  private static long indexOf(HttpResponse<Buffer> response) {
+    try {
+      return Long.parseLong(String.valueOf(response.getHeader("X-Nomad-Index")));
+    } catch (NumberFormatException e) {
+      return 0;
+    }
+  }
+
+  private static List<Entry> entries(String body) {
+    try {
+      List<Entry> nodes = new ArrayList<>();
+      for (Object element : new JsonArray(body)) {
+        if (!(element instanceof JsonObject node)) {
+          throw new RefusedException("an entry is not a node");
+        }
+        nodes.add(new Entry(node.getString("ID", ""), node.getLong("ModifyIndex", 0L), node(node)));
+      }
+      return nodes;
+    } catch (DecodeException | ClassCastException e) {
+      // The cause would quote the body.
+      throw new RefusedException("the answer is not a list of nodes");
+    }
+  }
+
+  private static ClusterNode node(JsonObject node) {
+    boolean schedulable =
+        "ready".equals(node.getString("Status"))
+            && "eligible".equals(node.getString("SchedulingEligibility"))
+            && !node.getBoolean("Drain", false);
+    return new ClusterNode(
+        node.getString("Name", ""),
+        schedulable,
+        new ClusterNode.Place(
+            node.getString("NodeClass", ""),
+            node.getString("NodePool", ""),
+            node.getString("Datacenter", "")),
+        Optional.empty());
+  }
+
+  private static Map<String, String> meta(String body) {
+    try {
+      Map<String, String> meta = new HashMap<>();
+      JsonObject given = new JsonObject(body).getJsonObject("Meta");
+      if (given != null) {
+        given.forEach(entry -> meta.put(entry.getKey(), String.valueOf(entry.getValue())));
+      }
+      return meta;
+    } catch (DecodeException | ClassCastException e) {
+      throw new RefusedException("the answer is not a node");
+    }
+  }
+
+  @Override
+  public void close() {
+    web.close();
+  }
+}

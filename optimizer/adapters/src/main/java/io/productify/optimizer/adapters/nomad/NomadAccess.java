@@ -1,0 +1,63 @@
+package io.productify.optimizer.adapters.nomad;
+
+import io.productify.optimizer.adapters.http.Connection;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The address and the credentials of the Nomad API. Never printed.
+ *
+ * @param address base address, {@code http://host:port} or {@code https://...}
+ * @param token ACL token, if the cluster uses them; read again for each request
+ * @param connection certificates
+ * @param meta whether the meta data of each node is read, one request a node
+ */
+public record NomadAccess(
+    String address, Supplier<Optional<String>> token, Connection connection, boolean meta) {
+
+  private static final String SOCKET = "unix://";
+
+  public NomadAccess {
+    address = checked(address);
+    Optional<String> mistake = connection.mistake("optimizer.nomad.");
+    if (mistake.isPresent()) {
+      throw new IllegalArgumentException(mistake.get());
+    }
+  }
+
+  /**
+   * A socket in {@code NOMAD_ADDR} cannot be used, but must not stop a start that needs no nodes.
+   */
+  boolean isSocket() {
+    return address.startsWith(SOCKET);
+  }
+
+  private static String checked(String address) {
+    if (address.startsWith(SOCKET)) {
+      return address;
+    }
+    try {
+      URI uri = new URI(address);
+      boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+      if (http && Connection.hasPlainHost(uri)) {
+        return address.replaceAll("/+$", "");
+      }
+    } catch (URISyntaxException e) {
+      throw invalid();
+    }
+    throw invalid();
+  }
+
+  /** The message does not hold the address, which may contain a password. */
+  private static IllegalArgumentException invalid() {
+    return new IllegalArgumentException(
+        "optimizer.nomad.address must be http://host[:port] or https://..., without user");
+  }
+
+  @Override
+  public String toString() {
+    return "NomadAccess[hidden]";
+  }
+}

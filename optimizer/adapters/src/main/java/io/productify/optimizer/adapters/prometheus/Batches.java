@@ -1,0 +1,176 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.BoundedMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the applications that are read together, and keeps their results for one step.
+ *
+ * <p>Applications of one kind that last asked in the same step form a cohort. The first of them to
+ * ask again also reads for those that asked next after it. So no timer is needed, and an
+ * application that has gone is soon left out.
+ *
+ * <p>After a failure the members of a batch are read in batches of half its size, which isolates
+ * the cause. Each step without one doubles the size again; after a refusal only much later. Bounded
+ * and thread-safe.
+ *
+ * @param <Q> the question of an application
+ * @param <R> its result
+ */
+final class Batches<Q, R> {
+
+  /** Larger batches save the store little more, and keep their first request waiting. */
+  static final int MAX_SIZE = 64;
+
+  /**
+   * A store that refuses a size will do so again, so that is tried after an hour of usual steps.
+   */
+  private static final int READS_AFTER_REFUSAL = 240;
+
+  private final Reader<Q, R> reader;
+  private final Map<String, Member> members;
+  private final Map<Cohort, Set<Member>> cohorts = new HashMap<>();
+
+  /** Reads batches. Except for the first, their questions are those of an earlier step. */
+  interface Reader<Q, R> {
+    /** Returns a value that is equal for questions that can be asked together. */
+    Object kind(Q question);
+
+    /** Tells whether another question of that kind is worth asking now, with the first. */
+    boolean joins(Q first, Q other);
+
+    /** Tells whether a failure is about the batch, and not an outage. */
+    boolean isRefusal(Throwable failure);
+
+    /** Returns a result for each question; empty for one that must be asked alone. */
+    CompletionStage<List<Optional<R>>> read(List<Q> batch);
+  }
+
+  private record Cohort(Object kind, long step, int maxSize) {}
+
+  /** One application; guarded by the batches. */
+  private final class Member {
+    private Q question;
+    private Cohort cohort;
+    private int readsUntilGrowth;
+    private long resultStep = Long.MIN_VALUE;
+    private CompletableFuture<Optional<R>> result = alone();
+
+    Member(Q question, Cohort cohort) {
+      this.question = question;
+      this.cohort = cohort;
+    }
+  }
+
+  Batches(int capacity, Reader<Q, R> reader) {
+    this.reader = reader;
+    this.members = BoundedMap.leastRecentlyUsed(capacity, this::leave);
+  }
+
+  private CompletableFuture<Optional<R>> alone() {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /**
+   * Returns the result of an application; empty if it must ask alone. Never fails.
+   *
+   * @param step names the step, such as by its end
+   */
+  CompletableFuture<Optional<R>> read(String app, long step, Q question) {
+    Object kind = reader.kind(question);
+    CompletableFuture<Boolean> start = new CompletableFuture<>();
+    CompletableFuture<Optional<R>> result;
+    synchronized (this) {
+      Member member =
+          members.computeIfAbsent(
+              app, any -> new Member(question, new Cohort(kind, step, MAX_SIZE)));
+      member.question = question;
+      if (!member.cohort.kind().equals(kind)) {
+        member.resultStep = Long.MIN_VALUE;
+      } else if (member.resultStep != step && member.cohort.step() < step) {
+        begin(batchOf(member, step), step, start);
+      }
+      move(member, new Cohort(kind, step, member.cohort.maxSize()));
+      result = member.resultStep == step ? member.result.copy() : alone();
+    }
+    start.complete(true);
+    return result;
+  }
+
+  private List<Member> batchOf(Member first, long step) {
+    Stream<Member> others =
+        cohorts.getOrDefault(first.cohort, Set.of()).stream()
+            .filter(
+                other ->
+                    other != first
+                        && other.resultStep != step
+                        && reader.joins(first.question, other.question));
+    return Stream.concat(Stream.of(first), others).limit(first.cohort.maxSize()).toList();
+  }
+
+  /**
+   * @param start completes outside the lock
+   */
+  private void begin(List<Member> batch, long step, CompletableFuture<Boolean> start) {
+
+    if (batch.size() == 1) {
+      resize(batch, null);
+      return;
+    }
+    List<Q> questions = batch.stream().map(member -> member.question).toList();
+    CompletableFuture<List<Optional<R>>> results =
+        start
+            .thenCompose(now -> reader.read(questions))
+            .whenComplete((all, failure) -> resize(batch, failure));
+    for (int i = 0; i < batch.size(); i++) {
+      int index = i;
+      batch.get(i).resultStep = step;
+      batch.get(i).result =
+          results.thenApply(all -> all.get(index)).exceptionally(failure -> Optional.empty());
+    }
+  }
+
+  private synchronized void resize(List<Member> batch, @Nullable Throwable failure) {
+    for (Member member : batch) {
+      member.readsUntilGrowth =
+          failure != null && reader.isRefusal(failure)
+              ? READS_AFTER_REFUSAL
+              : Math.max(0, member.readsUntilGrowth - 1);
+      int maxSize =
+          failure != null
+              ? Integer.highestOneBit(batch.size() - 1)
+              : Math.min(
+                  MAX_SIZE, member.cohort.maxSize() * (member.readsUntilGrowth == 0 ? 2 : 1));
+      if (member.cohort.maxSize() != maxSize && leave(member)) {
+        move(member, new Cohort(member.cohort.kind(), member.cohort.step(), maxSize));
+      }
+    }
+  }
+
+  private void move(Member member, Cohort to) {
+    leave(member);
+    member.cohort = to;
+    cohorts.computeIfAbsent(to, any -> new LinkedHashSet<>()).add(member);
+  }
+
+  /** Returns false if it was in no cohort. */
+  private boolean leave(Member member) {
+    Set<Member> cohort = cohorts.get(member.cohort);
+    if (cohort == null || !cohort.remove(member)) {
+      return false;
+    }
+    if (cohort.isEmpty()) {
+      cohorts.remove(member.cohort);
+    }
+    return true;
+  }
+}

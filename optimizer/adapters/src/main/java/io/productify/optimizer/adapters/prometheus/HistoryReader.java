@@ -1,0 +1,113 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.smallrye.mutiny.Uni;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads the request rate of days and weeks, in the background. A partial answer is a failure,
+ * because a history is kept for an hour.
+ *
+ * <p>{@code rate} takes a counter that goes back for a restart, and its whole value for new
+ * requests. So a rate that jumps while a counter goes back is missing.
+ */
+final class HistoryReader {
+
+  private static final String RESETS = "resets";
+  private static final String REPORTING = "reporting";
+  private static final String RESPONSE_TIME = "response time";
+  private static final double JUMP = 1.1;
+
+  private final BackgroundClient background;
+  private final SeriesSettings series;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
+
+  HistoryReader(BackgroundClient background, SeriesSettings series) {
+    this.background = background;
+    this.series = series;
+  }
+
+  Uni<MetricsWindow> read(ScalingTarget target, TimeGrid grid, RateSpans spans) {
+    return background
+        .run(
+            (client, dialect) ->
+                ConventionFinder.within(client, series, target, grid)
+                    .flatMap(found -> read(client, new Load(target, found, spans), grid, dialect)))
+        .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
+        .onFailure()
+        .invoke(this::warn);
+  }
+
+  static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {
+    RateSpans spans = asked.spans();
+    int span = Math.max(grid.stepSeconds(), spans.seconds());
+    int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());
+    LoadQueries load = asked.queries(dialect);
+    Map<String, String> further =
+        OfferedLoad.queries(load, counter -> PromQl.rate(counter, span, load.dialect()), span);
+    load.ofCounters(counter -> "sum(%s)".formatted(PromQl.resets(counter, resetSpan)))
+        .ifPresent(query -> further.put(RESETS, query));
+    if (asked.target().identity().matchers().stream().anyMatch(LabelMatcher::isNegative)) {
+      load.ofReporters(counter -> "count(%s)".formatted(PromQl.rate(counter, span, load.dialect())))
+          .ifPresent(query -> further.put(REPORTING, query));
+    }
+    return client
+        .range(
+            load.counterNames(),
+            load.requestRate(span) + (further.isEmpty() ? "" : " or " + PromQl.together(further)),
+            grid)
+        .flatMap(
+            answer ->
+                load.responseTime(span)
+                    .filter(any -> OfferedLoad.needsResponseTime(answer))
+                    .map(query -> client.range(List.of(RESPONSE_TIME), query, grid))
+                    .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
+                    .map(
+                        times ->
+                            rates(
+                                answer,
+                                further.keySet(),
+                                grid,
+                                SampleSeries.sum(times.requireWhole(), grid))));
+  }
+
+  private static double[] rates(
+      PrometheusAnswer answer, Set<String> further, TimeGrid grid, double[] responseSeconds) {
+    double[] resets = SampleSeries.sum(answer.series(RESETS), grid);
+    double[] reporting = SampleSeries.sum(answer.series(REPORTING), grid);
+    double[] rates =
+        SampleSeries.sum(
+            answer.requireWhole().stream()
+                .filter(one -> !further.contains(one.label(PromQl.SERIES)))
+                .toList(),
+            grid);
+    double[] more = OfferedLoad.beyondAnswers(answer, grid, responseSeconds);
+    Arrays.setAll(
+        rates, i -> more[i] + (Double.isNaN(rates[i]) && reporting[i] > 0 ? 0 : rates[i]));
+    double last = 0;
+    for (int i = 0; i < rates.length; i++) {
+      // A sample that is too high shows as a reset only in the step after it.
+      boolean reset = resets[i] > 0 || (i + 1 < rates.length && resets[i + 1] > 0);
+      if (reset && rates[i] > JUMP * last) {
+        rates[i] = Double.NaN;
+      }
+      last = Double.isNaN(rates[i]) ? last : rates[i];
+    }
+    return rates;
+  }
+
+  /** Logs the failure here, because most callers do not wait for a history. */
+  private void warn(Throwable failure) {
+    String why = String.valueOf(failure.getMessage());
+    log.warn(
+        "history " + why, "The long history cannot be read, the last one stays in use: " + why);
+  }
+}

@@ -1,0 +1,289 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.Selector;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Writes PromQL queries. */
+final class PromQl {
+
+  /** The characters that Go's {@code regexp.QuoteMeta} escapes, the engine being RE2. */
+  private static final String RE2_SPECIAL = "\\.+*?()|[]{}^$";
+
+  /** Label that tells which of several joined queries a series answers. */
+  static final String SERIES = "series";
+
+  private static final Pattern METRIC_NAME = Pattern.compile("[a-zA-Z_:][a-zA-Z0-9_:]*");
+  private static final Pattern LABEL_NAME = Pattern.compile("[a-zA-Z_][a-zA-Z0-9_]*");
+  private static final Pattern MATCHER =
+      Pattern.compile("\\s*(" + LABEL_NAME + ")\\s*(=~|!~|!=|=)\\s*(.*?)\\s*", Pattern.DOTALL);
+
+  /** The end of a metric that a native histogram holds within itself. */
+  private static final Pattern HISTOGRAM_PART = Pattern.compile("(.+)_(sum|count)");
+
+  /** The labels that tell one replica or proxy from another. */
+  static final List<String> REPORTER_LABELS = List.of("instance", "pod", "alloc_id");
+
+  private static final String REPORTER = "(" + String.join(", ", REPORTER_LABELS) + ")";
+
+  /**
+   * A counter that goes back three times in so many scrapes is that of changing workers, not of a
+   * restart.
+   */
+  private static final int JUMPING_SCRAPES = 40;
+
+  private PromQl() {}
+
+  /**
+   * Joins queries into one, because Prometheus answers ten joined queries in the time of two.
+   *
+   * @param queries by the value that the label {@value #SERIES} of their answers gets
+   */
+  static String together(Map<String, String> queries) {
+    return queries.entrySet().stream()
+        .map(query -> labelled(query.getValue(), SERIES, query.getKey()))
+        .collect(Collectors.joining(" or "));
+  }
+
+  /** Gives each series of a query a label. */
+  static String labelled(String query, String label, String value) {
+    return "label_replace(%s,\"%s\",%s,\"\",\"\")".formatted(query, label, quoted(value));
+  }
+
+  /** Returns the sum of those queries that have a result. */
+  static String sumOf(List<String> queries) {
+    Map<String, String> numbered = new LinkedHashMap<>();
+    queries.forEach(query -> numbered.put(Integer.toString(numbered.size()), query));
+    return queries.size() == 1 ? queries.get(0) : "sum(%s)".formatted(together(numbered));
+  }
+
+  /** Writes the clause of an aggregation. */
+  static String by(List<String> labels) {
+    return labels.stream()
+        .distinct()
+        .map(label -> label.contains(".") ? quoted(label) : label)
+        .collect(Collectors.joining(",", "by (", ")"));
+  }
+
+  /** Returns the number of series of a counter, or of the native histogram that holds it. */
+  static String count(Selector counter) {
+    String names =
+        literal(counter.metric())
+            + nativeHistogram(counter).map(series -> "|" + literal(series.metric())).orElse("");
+    return "count({__name__=~%s,%s})"
+        .formatted(
+            quoted(names),
+            counter.matchers().stream().map(PromQl::matcher).collect(Collectors.joining(",")));
+  }
+
+  /** Writes a selector. Every value in it stays text. */
+  static String selector(Selector series) {
+    String matchers =
+        series.matchers().stream().map(PromQl::matcher).collect(Collectors.joining(","));
+    return METRIC_NAME.matcher(series.metric()).matches()
+        ? series.metric() + "{" + matchers + "}"
+        : "{__name__=" + quoted(series.metric()) + (matchers.isEmpty() ? "" : ",") + matchers + "}";
+  }
+
+  static String matcher(LabelMatcher matcher) {
+    String label = matcher.hasDottedLabel() ? quoted(matcher.label()) : matcher.label();
+    return label + matcher.operator() + quoted(matcher.value());
+  }
+
+  /**
+   * Returns the rate of each series of a counter. Sum and count of a histogram are also read from a
+   * native one; a series that exists in both forms counts once.
+   */
+  static String rate(Selector counter, int spanSeconds, Dialect dialect) {
+    return classicOrNative(counter, dialect, series -> rate(series, spanSeconds));
+  }
+
+  /** Returns an expression of a counter, or else of the native histogram that holds it. */
+  static String classicOrNative(
+      Selector counter, Dialect dialect, Function<Selector, String> expression) {
+    Matcher part = HISTOGRAM_PART.matcher(counter.metric());
+    if (!dialect.nativeHistograms() || !part.matches()) {
+      return expression.apply(counter);
+    }
+    Selector histogram = new Selector(part.group(1), counter.matchers());
+    return "%s or histogram_%s(%s)"
+        .formatted(expression.apply(counter), part.group(2), expression.apply(histogram));
+  }
+
+  private static String rate(Selector series, int spanSeconds) {
+    return "rate(%s[%ds])".formatted(selector(series), spanSeconds);
+  }
+
+  /** Returns the series of a counter that went back within a time. */
+  static String resets(Selector counter, int spanSeconds) {
+    return "resets(%s[%ds]) > 0".formatted(selector(counter), spanSeconds);
+  }
+
+  /**
+   * Returns the newest rate of each series of a counter, also after a lost scrape. A series that
+   * went back has none.
+   */
+  static String lastRate(Selector counter, RateSpans spans, Dialect dialect) {
+    String rates = survivingRate(counter, spans, dialect);
+    if (spans.hasSpareScrape()) {
+      // The last two of many samples are noisy, and the rate of all is too low if the newest are
+      // late.
+      rates = "%s > (%s) or %2$s".formatted(rate(counter, spans.seconds()), rates);
+    }
+    return "(%s) unless %s".formatted(rates, unsteady(counter, spans));
+  }
+
+  /** Returns the series that have just gone back, or keep doing so. */
+  private static String unsteady(Selector counter, RateSpans spans) {
+    return "(%s or %s)".formatted(resets(counter, spans.memorySeconds()), jumping(counter, spans));
+  }
+
+  /** Returns the series that keep going back, as if each scrape reached another worker. */
+  static String jumping(Selector counter, RateSpans spans) {
+    return "resets(%s[%ds]) > 2"
+        .formatted(selector(counter), JUMPING_SCRAPES * spans.scrapeSeconds());
+  }
+
+  /** Returns the number of replicas or proxies whose series all have such a rate. */
+  static String reporters(Selector counter, RateSpans spans, Dialect dialect) {
+    return "sum(0 * count by %1$s (%3$s) or count by %1$s (%2$s) > bool 0)"
+        .formatted(REPORTER, survivingRate(counter, spans, dialect), unsteady(counter, spans));
+  }
+
+  /**
+   * Returns a rate that survives a lost or late scrape. Prometheus 2 has no {@code irate} of a
+   * native histogram.
+   */
+  static String survivingRate(Selector counter, RateSpans spans, Dialect dialect) {
+
+    String classic = "irate(%s[%ds])".formatted(selector(counter), spans.memorySeconds());
+    return nativeHistogram(counter)
+        .filter(histogram -> dialect.nativeHistograms())
+        .map(
+            histogram ->
+                "%s or histogram_count(%s or %s)"
+                    .formatted(
+                        classic,
+                        rate(histogram, spans.seconds()),
+                        rate(histogram, spans.memorySeconds())))
+        .orElse(classic);
+  }
+
+  /** Returns the native histogram that would hold a counter; empty if its name is no such part. */
+  static Optional<Selector> nativeHistogram(Selector counter) {
+    Matcher part = HISTOGRAM_PART.matcher(counter.metric());
+    return part.matches()
+        ? Optional.of(new Selector(part.group(1), counter.matchers()))
+        : Optional.empty();
+  }
+
+  /** Returns a quantile of a histogram, classic or else native. */
+  static String latency(Selector buckets, double quantile, int spanSeconds, Dialect dialect) {
+    String classic =
+        "histogram_quantile(%s, sum by (le) (%s))".formatted(quantile, rate(buckets, spanSeconds));
+    String name = buckets.metric().replaceFirst("_bucket$", "");
+    if (!dialect.nativeHistograms() || name.equals(buckets.metric())) {
+      return classic;
+    }
+    return "%s or histogram_quantile(%s, %s)"
+        .formatted(
+            classic, quantile, nativeSum(new Selector(name, buckets.matchers()), spanSeconds));
+  }
+
+  /**
+   * Returns the lower bound of the bucket with a quantile, at the slowest replica or proxy: the
+   * lowest quantile of a histogram that has only this bucket.
+   */
+  static String latencyFloor(Selector buckets, double quantile, int spanSeconds) {
+    String each =
+        "sum by (le, %s) (%s)"
+            .formatted(String.join(", ", REPORTER_LABELS), rate(buckets, spanSeconds));
+    return "max(histogram_quantile(1e-9, %1$s >= bool ignoring (le) group_left () %2$s * max without (le) (%1$s)))"
+        .formatted(each, quantile);
+  }
+
+  /** Returns the share of a native histogram above a value. */
+  static String nativeShareAbove(Selector histogram, double value, int spanSeconds) {
+    return "histogram_fraction(%s, +Inf, %s)".formatted(value, nativeSum(histogram, spanSeconds));
+  }
+
+  /** The quantiles of a summary have this name too, and would make Prometheus warn. */
+  private static String nativeSum(Selector histogram, int spanSeconds) {
+    return "sum(%1$s and histogram_count(%1$s))".formatted(rate(histogram, spanSeconds));
+  }
+
+  /** Returns the number of replicas with at least half the rate of the busiest one. */
+  static String sharing(String rates) {
+    return "count(%1$s >= scalar(max(%1$s)) / 2)"
+        .formatted("sum by %s (%s)".formatted(REPORTER, rates));
+  }
+
+  /** Refuses a configured name that no metric can have. */
+  static void requireMetricName(String configKey, String name) {
+    if (!METRIC_NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          configKey + " must be a Prometheus metric name, was " + name);
+    }
+  }
+
+  /** Refuses a configured name that no label can have. */
+  static void requireLabelName(String configKey, String name) {
+    if (!LABEL_NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          configKey + " must be a Prometheus label name, was " + name);
+    }
+  }
+
+  /**
+   * Reads a configured condition on a label, such as {@code label=value}; quotes around the value
+   * are optional.
+   */
+  static LabelMatcher configured(String text) {
+    Matcher given = MATCHER.matcher(text);
+    if (!given.matches()) {
+      throw new IllegalArgumentException(
+          "optimizer.label-matchers must be label=value, label!=value, label=~regex or"
+              + " label!~regex, was "
+              + text);
+    }
+    String value = given.group(3);
+    boolean hasQuotes = value.length() >= 2 && value.startsWith("\"") && value.endsWith("\"");
+    return new LabelMatcher(
+        given.group(1), given.group(2), hasQuotes ? value.substring(1, value.length() - 1) : value);
+  }
+
+  /** Escapes a text so that a regular expression matches exactly that text. */
+  static String literal(String text) {
+    StringBuilder escaped = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (RE2_SPECIAL.indexOf(c) >= 0) {
+        escaped.append('\\');
+      }
+      escaped.append(c);
+    }
+    return escaped.toString();
+  }
+
+  /** Returns the condition of a regular expression: an equality, if that matches only one text. */
+  static LabelMatcher matching(String label, String regex) {
+    String text = regex.replace("\\", "");
+    return literal(text).equals(regex)
+        ? new LabelMatcher(label, "=", text)
+        : new LabelMatcher(label, "=~", regex);
+  }
+
+  /** Writes a PromQL string. */
+  static String quoted(String text) {
+    String escaped =
+        text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\r", "\\r");
+    return '"' + escaped + '"';
+  }
+}

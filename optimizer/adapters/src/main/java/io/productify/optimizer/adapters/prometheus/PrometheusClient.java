@@ -1,0 +1,306 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.netty.handler.codec.http.QueryStringEncoder;
+import io.productify.optimizer.adapters.http.BoundedBody;
+import io.productify.optimizer.adapters.time.SystemScheduler;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.time.Scheduler;
+import io.smallrye.mutiny.CompositeException;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.vertx.UniHelper;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.DecodeException;
+import io.vertx.ext.web.client.HttpRequest;
+import io.vertx.ext.web.client.HttpResponse;
+import io.vertx.ext.web.client.WebClient;
+import io.vertx.ext.web.client.WebClientOptions;
+import io.vertx.mutiny.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * HTTP client of the query API. Every fault becomes a {@link MetricsUnavailableException}, whose
+ * message holds no credential and no text from the server.
+ */
+final class PrometheusClient implements QueryApi {
+
+  /** Further queries wait for a connection. */
+  static final int CONNECTIONS = 64;
+
+  /** Shorter than the idle limit of Prometheus (5 minutes) and of common proxies (60 seconds). */
+  private static final int KEEP_ALIVE_SECONDS = 30;
+
+  /** To compress a shorter answer costs Prometheus a third more time, and saves few bytes. */
+  private static final int MIN_COMPRESSED_POINTS = 100;
+
+  /**
+   * Proxies refuse an address above 8 kB, and the rest of it needs room beside the escaped query.
+   */
+  private static final int LONGEST_QUERY_IN_ADDRESS = 7000;
+
+  /** Time after which the newest dialect is tried again, because a store may be upgraded. */
+  private static final Duration DIALECT_LIFETIME = Duration.ofHours(1);
+
+  private static final String INVALID =
+      "status 400, the query or a regular expression in it is invalid there";
+
+  private static final String NOT_EVALUATED = "status 422, the query is invalid there or too large";
+
+  private static final Pattern REFUSAL =
+      Pattern.compile(": (status (400|405|413|414|422)|the answer is too large)");
+
+  private static final Pattern BUSY = Pattern.compile("(status 429|\\(Retry-After\\))$");
+
+  /** No count changes during a pause, so a longer one is cut short. */
+  private static final int LONGEST_PAUSE_SECONDS = 60;
+
+  private final AtomicInteger pauses = new AtomicInteger();
+  private final Scheduler scheduler;
+  private final AtomicReference<Dialect> dialect = new AtomicReference<>(Dialect.NEWEST);
+  private final Endpoint endpoint;
+  private final WebClient web;
+  private final Runnable onAnswer;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusClient.class));
+
+  PrometheusClient(Vertx vertx, Endpoint endpoint, Runnable onAnswer) {
+    this(vertx, endpoint, onAnswer, SystemScheduler.DEFAULT);
+  }
+
+  PrometheusClient(Vertx vertx, Endpoint endpoint, Runnable onAnswer, Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.endpoint = endpoint;
+    this.onAnswer = onAnswer;
+    WebClientOptions options =
+        new WebClientOptions()
+            .setUserAgent("productify-optimizer")
+            .setFollowRedirects(false)
+            .setDecompressionSupported(true)
+            .setConnectTimeout(endpoint.timeoutMs())
+            .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
+            .setIdleTimeout(1 + endpoint.timeoutMs() / 1000)
+            .setMaxPoolSize(CONNECTIONS);
+    options.setSslHandshakeTimeout(
+        Math.max(options.getSslHandshakeTimeout(), options.getIdleTimeout()));
+    endpoint.connection().configure(options);
+    this.web = WebClient.create(vertx.getDelegate(), options);
+  }
+
+  @Override
+  public Dialect dialect() {
+    return Objects.requireNonNull(dialect.get());
+  }
+
+  /**
+   * Runs queries, and runs them again if the store turns out to lack a part of their dialect. A
+   * store that calls them invalid in words of its own gets them once without native histograms.
+   */
+  @Override
+  public <T> Uni<T> inDialect(Function<Dialect, Uni<T>> queries) {
+    Dialect assumed = dialect();
+    return queries
+        .apply(assumed)
+        .onFailure()
+        .recoverWithUni(
+            failure -> {
+              if (!dialect().equals(assumed)) {
+                return inDialect(queries);
+              }
+              return assumed.nativeHistograms()
+                      && String.valueOf(failure.getMessage()).endsWith(INVALID)
+                  ? queries.apply(assumed.classic()).invoke(() -> learnDialect(Dialect::classic))
+                  : Uni.createFrom().failure(failure);
+            });
+  }
+
+  private void learnDialect(UnaryOperator<Dialect> lesson) {
+    Dialect before = dialect.getAndUpdate(lesson);
+    if (Dialect.NEWEST.equals(before) && !Dialect.NEWEST.equals(dialect())) {
+      scheduler.schedule(DIALECT_LIFETIME, () -> dialect.set(Dialect.NEWEST));
+    }
+  }
+
+  /** Another status than 200, or another kind of answer, is a failure. */
+  @Override
+  public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
+    Map<String, String> parameters =
+        Map.of(
+            "query", promQl,
+            "start", Long.toString(grid.startEpochSecond()),
+            "end", Long.toString(grid.endEpochSecond()),
+            "step", Integer.toString(grid.stepSeconds()));
+    return Uni.createFrom()
+        .deferred(() -> ask(asked, true, grid.length() >= MIN_COMPRESSED_POINTS, parameters));
+  }
+
+  @Override
+  public Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
+    return Uni.createFrom()
+        .deferred(
+            () ->
+                ask(
+                    asked,
+                    false,
+                    true,
+                    Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()))));
+  }
+
+  private Uni<PrometheusAnswer> ask(
+      List<String> asked, boolean range, boolean compressed, Map<String, String> parameters) {
+    if (pauses.get() > 0) {
+      return Uni.createFrom().failure(unusable(asked, "it has asked us to wait (Retry-After)"));
+    }
+    String path = range ? "/api/v1/query_range" : "/api/v1/query";
+    String form = form(parameters);
+    boolean inAddress = form.length() <= LONGEST_QUERY_IN_ADDRESS;
+    HttpRequest<Buffer> request =
+        web.requestAbs(inAddress ? HttpMethod.GET : HttpMethod.POST, endpoint.url() + path)
+            .timeout(endpoint.timeoutMs());
+    endpoint.access().get().headers().forEach(request::putHeader);
+    if (!compressed) {
+      request.putHeader("Accept-Encoding", "identity");
+    }
+    endpoint
+        .furtherParameters()
+        .forEach(each -> request.addQueryParam(each.getKey(), each.getValue()));
+    if (inAddress) {
+      parameters.forEach(request::addQueryParam);
+    } else {
+      request.putHeader("Content-Type", "application/x-www-form-urlencoded");
+    }
+    Duration limit = Duration.ofMillis(endpoint.timeoutMs());
+    return UniHelper.toUni(
+            BoundedBody.read(
+                body ->
+                    inAddress
+                        ? request.as(body).send()
+                        : request.as(body).sendBuffer(Buffer.buffer(form)),
+                limit,
+                scheduler,
+                response -> answerOf(asked, range, response)))
+        .onFailure(cause -> !(cause instanceof MetricsUnavailableException))
+        .transform(cause -> unanswered(asked, cause));
+  }
+
+  /** Netty escapes as the address will be, and several times as fast as the JDK. */
+  private static String form(Map<String, String> parameters) {
+    QueryStringEncoder encoder = new QueryStringEncoder("");
+    parameters.forEach(encoder::addParam);
+    return encoder.toString().substring("?".length());
+  }
+
+  private MetricsUnavailableException unanswered(List<String> asked, Throwable cause) {
+    if (cause instanceof BoundedBody.TooLargeException) {
+      return new MetricsUnavailableException(
+          String.valueOf(unusable(asked, cause.getMessage()).getMessage()), asked, cause);
+    }
+    String failure =
+        cause instanceof TimeoutException
+            ? "Prometheus did not answer within " + endpoint.timeoutMs() + " ms"
+            : "Prometheus cannot be reached";
+    return new MetricsUnavailableException(failure + ", asked for " + asked.get(0), asked, cause);
+  }
+
+  private PrometheusAnswer answerOf(
+      List<String> asked, boolean range, HttpResponse<Buffer> response) {
+    if (response.statusCode() == 400 || response.statusCode() == 422) {
+      learnDialect(known -> known.without(String.valueOf(response.bodyAsString())));
+    }
+    if (response.statusCode() == 429 || response.statusCode() == 503) {
+      pause(String.valueOf(response.getHeader("Retry-After")).strip());
+    }
+    if (response.statusCode() != 200) {
+      throw unusable(asked, meaningOf(response.statusCode()));
+    }
+    try {
+      String body = response.bodyAsString();
+      PrometheusAnswer answer = PrometheusAnswer.parse(asked, range, body == null ? "" : body);
+      answer.warnings().forEach(text -> log.warn(text, "Prometheus warns: " + text));
+      onAnswer.run();
+      return answer;
+    } catch (DecodeException e) {
+      throw unusable(asked, e.getMessage());
+    }
+  }
+
+  /** Sends no query for the seconds that a store has named. A date is not read. */
+  private void pause(String retryAfter) {
+    if (retryAfter.matches("0*[1-9][0-9]{0,8}")) {
+      pauses.incrementAndGet();
+      long seconds = Math.min(LONGEST_PAUSE_SECONDS, Long.parseLong(retryAfter));
+      scheduler.schedule(Duration.ofSeconds(seconds), pauses::decrementAndGet);
+    }
+  }
+
+  private static String meaningOf(int status) {
+    if (status >= 300 && status < 400) {
+      return "it redirects (" + status + "), as a login page does";
+    }
+    if (status == 400 || status == 422) {
+      return status == 400 ? INVALID : NOT_EVALUATED;
+    }
+    return status == 401 || status == 403
+        ? "it refuses our credentials (" + status + ")"
+        : "status " + status;
+  }
+
+  /** Tells whether the store could not evaluate a query, or its answer was too large. */
+  static boolean isTooMuch(Throwable failure) {
+    return String.valueOf(failure.getMessage()).endsWith(NOT_EVALUATED)
+        || failure.getCause() instanceof BoundedBody.TooLargeException;
+  }
+
+  /**
+   * Tells whether the store or a proxy has turned down a query, as for its length or its method.
+   */
+  static boolean isRefusal(Throwable failure) {
+    return REFUSAL.matcher(String.valueOf(failure.getMessage())).find();
+  }
+
+  /** Tells whether the store has asked for a pause. */
+  static boolean isBusy(Throwable failure) {
+    return BUSY.matcher(String.valueOf(failure.getMessage())).find();
+  }
+
+  /** Returns the failure of an answer that cannot be used. */
+  static MetricsUnavailableException unusable(List<String> asked, @Nullable String why) {
+    return new MetricsUnavailableException(
+        "Prometheus does not answer the query for " + asked.get(0) + ": " + why, asked);
+  }
+
+  /** Joins the failures of concurrent queries into one that names every missing series. */
+  static Throwable joined(Throwable failure) {
+    if (!(failure instanceof CompositeException several)) {
+      return failure;
+    }
+    Set<String> series = new LinkedHashSet<>();
+    for (Throwable cause : several.getCauses()) {
+      if (!(cause instanceof MetricsUnavailableException unavailable)) {
+        return cause;
+      }
+      series.addAll(unavailable.series());
+    }
+    Throwable first = several.getCauses().get(0);
+    return new MetricsUnavailableException(
+        String.valueOf(first.getMessage()), List.copyOf(series), first);
+  }
+
+  @Override
+  public void close() {
+    web.close();
+  }
+}

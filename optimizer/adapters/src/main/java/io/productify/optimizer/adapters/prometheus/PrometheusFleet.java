@@ -1,0 +1,212 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.FleetSource;
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads a fleet from Prometheus. Each call sends one query after the other, at a limited rate, and
+ * a query over time is about one service. A partial answer is a failure.
+ */
+public final class PrometheusFleet implements FleetSource, AutoCloseable {
+
+  /** Half a week in steps of five minutes. */
+  private static final int POINTS_PER_QUERY = 1008;
+
+  /** A query that is too large for the store is halved down to some hours. */
+  private static final int MIN_POINTS = 63;
+
+  private static final String AT_CALLERS = "failed at callers";
+
+  /** The scrape interval that Prometheus has by default. */
+  private static final int SCRAPE_SECONDS = 60;
+
+  private final SeriesSettings series;
+  private final QueryApi client;
+  private final List<LabelMatcher> scope;
+
+  /** Opens no connection yet. */
+  public PrometheusFleet(
+      QueryApi.Connector connector, PrometheusSettings settings, double queriesPerSecond) {
+    this.series = settings.series();
+    this.scope = WorkloadQueries.scope(series.matchers());
+    this.client = new ThrottledClient(connector, settings.endpoint(), queriesPerSecond);
+  }
+
+  @Override
+  public List<FoundLoad> loads(Instant at) {
+    return awaited(Uni.createFrom().completionStage(new PrometheusLoads(client, series).find(at)));
+  }
+
+  @Override
+  public List<Workload> workloads(Instant at) {
+    return Arrays.stream(Workload.Kind.values())
+        .flatMap(
+            kind ->
+                whole(
+                        client.instant(
+                            List.of(WorkloadQueries.readyMetric(kind)),
+                            WorkloadQueries.list(kind, scope),
+                            at))
+                    .series()
+                    .stream()
+                    .map(one -> WorkloadQueries.workloadOf(kind, one)))
+        .distinct()
+        .sorted(Comparator.comparing(Workload::id).thenComparing(Workload::cluster))
+        .toList();
+  }
+
+  @Override
+  public Workload.Spec spec(Workload workload, Instant at) {
+    return WorkloadQueries.specOf(
+        whole(
+            client.instant(
+                List.of("the size of a replica"),
+                new WorkloadQueries(workload, scope).spec(),
+                at)));
+  }
+
+  @Override
+  public UsageHistory history(FoundLoad found, Optional<Workload> workload, TimeGrid grid) {
+    String namespace =
+        found.namespace().isEmpty()
+            ? workload.map(Workload::namespace).orElse("")
+            : found.namespace();
+    Identity identity =
+        new Identity(
+            found.load().name(), namespace, "", Optional.of(found.load()), found.matchers());
+    ScalingTarget target = ScalingTarget.of("", identity, "").withRefusalsApart();
+    RateSpans spans = new RateSpans(found.scrapeIntervalSeconds().orElse(SCRAPE_SECONDS), 1);
+    List<UsageHistory> parts = new ArrayList<>();
+    for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
+      TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
+      Load load =
+          new Load(target, awaited(ConventionFinder.within(client, series, target, part)), spans);
+      parts.add(readOrSplit(load, workload.map(known -> new WorkloadQueries(known, scope)), part));
+    }
+    return UsageHistory.joined(grid, parts);
+  }
+
+  private UsageHistory readOrSplit(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+    try {
+      return read(load, workload, grid);
+    } catch (MetricsUnavailableException e) {
+      int half = grid.length() / 2;
+      if (half < MIN_POINTS || !PrometheusClient.isTooMuch(e)) {
+        throw e;
+      }
+      return UsageHistory.joined(
+          grid,
+          List.of(
+              readOrSplit(load, workload, grid.part(0, half)),
+              readOrSplit(load, workload, grid.part(half, grid.length()))));
+    }
+  }
+
+  private UsageHistory read(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+    double[] rates =
+        awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect)));
+    LoadQueries ofLoad = load.queries(client.dialect());
+    int span = Math.max(grid.stepSeconds(), load.spans().seconds());
+    Map<Usage, String> asked = queries(ofLoad, workload, span);
+    Map<String, String> named = new LinkedHashMap<>();
+    asked.forEach((usage, query) -> named.put(usage.label(), query));
+    failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
+    PrometheusAnswer answer =
+        named.isEmpty()
+            ? PrometheusAnswer.NONE
+            : whole(client.range(List.of("outcomes and replicas"), PromQl.together(named), grid));
+    Map<Usage, double[]> columns = new EnumMap<>(Map.of(Usage.REQUEST_RATE, rates));
+    asked
+        .keySet()
+        .forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
+    return withFailed(
+        new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+  }
+
+  private static Optional<String> failedAtCallers(LoadQueries load, int span) {
+    return load instanceof SourceQueries source
+        ? Optional.of(
+                source.candidates().get(0).endings().callers().stream()
+                    .flatMap(source::series)
+                    .map(each -> each.sumOfRates(each.requests(), span))
+                    .toList())
+            .filter(rates -> !rates.isEmpty())
+            .map(PromQl::sumOf)
+        : Optional.empty();
+  }
+
+  /** Adds requests that failed before they reached the counter of the load. */
+  private static UsageHistory withFailed(UsageHistory counted, double[] further) {
+    double[] rates = counted.points(Usage.REQUEST_RATE);
+    double[] shares = counted.points(Usage.FAILED_SHARE);
+    return counted
+        .with(Usage.REQUEST_RATE, i -> further[i] > 0 ? rates[i] + further[i] : rates[i])
+        .with(
+            Usage.FAILED_SHARE,
+            i ->
+                further[i] > 0
+                    ? ((shares[i] > 0 ? shares[i] * rates[i] : 0) + further[i])
+                        / (rates[i] + further[i])
+                    : shares[i]);
+  }
+
+  private static Map<Usage, String> queries(
+      LoadQueries load, Optional<WorkloadQueries> workload, int span) {
+    Map<Usage, String> queries = SignalQueries.badShares(load, span);
+    load.responseTime(span).ifPresent(query -> queries.put(Usage.RESPONSE_SECONDS, query));
+    workload
+        .map(known -> known.ready(span))
+        .or(() -> ownReplicas(load).map(count -> ReplicaCounts.meanOf(count, span)))
+        .ifPresent(query -> queries.put(Usage.RUNNING, query));
+    ownReplicas(load)
+        .filter(any -> workload.isPresent() && !load.isCountedByProxy())
+        .ifPresent(count -> queries.put(Usage.SERVING, ReplicaCounts.meanOf(count, span)));
+    workload
+        .flatMap(known -> known.desired(span))
+        .ifPresent(query -> queries.put(Usage.ASKED, query));
+    return queries;
+  }
+
+  private static Optional<String> ownReplicas(LoadQueries load) {
+    return load.isCountedByProxy()
+        ? load.ready("max")
+        : load.ofCounters(
+            counter ->
+                "count(count %s (%s))"
+                    .formatted(
+                        PromQl.by(PromQl.REPORTER_LABELS),
+                        PromQl.classicOrNative(counter, load.dialect(), PromQl::selector)));
+  }
+
+  private static PrometheusAnswer whole(Uni<PrometheusAnswer> query) {
+    return awaited(query.invoke(PrometheusAnswer::requireWhole));
+  }
+
+  /** Each query has its own time limit. */
+  private static <T> T awaited(Uni<T> answer) {
+    return answer.await().indefinitely();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,34 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.TimeGrid;
+import java.time.Instant;
+
+/**
+ * Settings for reading Prometheus.
+ *
+ * @param endpoint address, time limit and credentials
+ * @param window length and resolution of the load window
+ * @param series names and labels of the load metrics
+ * @param limits of reads in the background, of the newest load, and of the cache
+ */
+public record PrometheusSettings(
+    Endpoint endpoint, WindowSettings window, SeriesSettings series, ReadLimits limits) {
+
+  private static final int APPLICATIONS = 1000;
+
+  /** Settings with one time limit for all queries, and without an offset. */
+  public PrometheusSettings(Endpoint endpoint, WindowSettings window, SeriesSettings series) {
+    this(endpoint, window, series, new ReadLimits(endpoint.timeoutMs(), 0, APPLICATIONS));
+  }
+
+  /** The default settings for an address. */
+  public static PrometheusSettings of(String url) {
+    return new PrometheusSettings(
+        Endpoint.of(url), WindowSettings.defaults(), SeriesSettings.defaults());
+  }
+
+  /** Returns the points of the window that a request reads. */
+  TimeGrid windowAt(Instant now) {
+    return window.gridEndingAt(now.minusSeconds(limits.offsetSeconds()));
+  }
+}

@@ -1,0 +1,273 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.NodeSource;
+import io.productify.optimizer.load.NodeSource.ClusterNode;
+import io.productify.optimizer.load.NodeUsageSource;
+import io.productify.optimizer.load.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Signal;
+import io.productify.optimizer.load.SignalReading;
+import io.productify.optimizer.load.SignalSource;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.time.Scheduler;
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.core.Vertx;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads signals, nodes and usage histories from Prometheus. One query reads all signals; if it
+ * fails they are missing, and a partial answer is marked. For nodes and usage histories a partial
+ * answer is a failure. The stages complete on a Vert.x event loop.
+ */
+public final class PrometheusSignals
+    implements SignalSource, NodeSource, NodeUsageSource, AutoCloseable {
+
+  private static final double SECONDS_PER_MILLI = 1e-3;
+  private static final double SHARE_PER_PERCENT = 1e-2;
+
+  private final SignalSettings settings;
+  private final PrometheusSettings prometheus;
+  private final QueryApi client;
+  private final BackgroundClient background;
+  private final SignalReader signals;
+  private final NodeReader nodes;
+  private final ScrapeIntervals intervals;
+  private final ConventionFinder conventions;
+  private final Duration soon;
+  private final Scheduler scheduler;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
+
+  /** Opens no connection yet. */
+  public PrometheusSignals(
+      Vertx vertx, PrometheusSettings prometheus, SignalSettings settings, Runnable onAnswer) {
+    this(QueryApi.Connector.http(vertx, onAnswer), prometheus, settings);
+  }
+
+  /** Creates a source that reads through a connector. */
+  public PrometheusSignals(
+      QueryApi.Connector connector, PrometheusSettings prometheus, SignalSettings settings) {
+    this.scheduler = connector.scheduler();
+    this.settings = settings;
+    this.prometheus = prometheus;
+    this.client = connector.open(prometheus.endpoint());
+    this.background = new BackgroundClient(connector, prometheus);
+    this.signals = new SignalReader(prometheus, settings);
+    this.nodes = new NodeReader(client, settings);
+    this.intervals = new ScrapeIntervals(prometheus);
+    this.conventions = new ConventionFinder(prometheus);
+    this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
+  }
+
+  Executor patience() {
+    return prometheus.endpoint().patience(scheduler);
+  }
+
+  private SignalQueries queries(Dialect dialect) {
+    return new SignalQueries(prometheus, settings, dialect);
+  }
+
+  @Override
+  public CompletionStage<SignalReading> read(ScalingTarget target, Instant now) {
+    return readWarm(target, Duration.ZERO, now);
+  }
+
+  @Override
+  public CompletionStage<SignalReading> readWarm(
+      ScalingTarget target, Duration warmUp, Instant now) {
+    boolean due = intervals.isDue(target.app(), now);
+    Uni<PrometheusAnswer> all =
+        conventions
+            .current(client, target, now)
+            .onFailure()
+            .recoverWithItem(() -> conventions.known(target.app()))
+            .flatMap(
+                series ->
+                    signals.ask(
+                        client,
+                        List.of("the signals"),
+                        dialect -> {
+                          Load load = new Load(target, series, intervals.spans(target.app()));
+                          Map<String, String> queries = signals.queries(load, dialect, warmUp);
+                          ScrapeIntervals.query(load.queries(dialect))
+                              .filter(query -> due)
+                              .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
+                          return queries;
+                        },
+                        now));
+    return signals
+        .orNothing("the signals", all)
+        .map(
+            answer -> {
+              if (due) {
+                intervals.learn(target.app(), answer, now);
+              }
+              if (Double.isNaN(answer.value(Signal.REQUEST_RATE.label()))) {
+                conventions.doubt(target.app());
+              }
+              return signals.reading(target, answer, now);
+            })
+        .subscribeAsCompletionStage();
+  }
+
+  /** One query, with a third of the usual time limit, because a plan waits for the answer. */
+  @Override
+  public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
+    SignalQueries queries = queries(client.dialect());
+    String ofOneJob =
+        SignalReader.OF_ALLOCATIONS.contains(signal)
+            ? " unless %s > 1".formatted(queries.jobs(target))
+            : "";
+    CompletableFuture<OptionalDouble> read =
+        Optional.ofNullable(queries.of(target).get(signal))
+            .map(query -> find(signal.label(), query + ofOneJob, now))
+            .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
+            .map(
+                answer -> {
+                  double value = value(answer.series());
+                  return answer.whole() && value >= 0
+                      ? OptionalDouble.of(value)
+                      : OptionalDouble.empty();
+                })
+            .subscribeAsCompletionStage();
+    return scheduler.within(soon, read).exceptionally(late -> OptionalDouble.empty());
+  }
+
+  /** Returns the first value of some series; {@code NaN} if there is none. */
+  private static double value(List<SampleSeries> series) {
+    return PrometheusAnswer.finite(series).findFirst().orElse(Double.NaN);
+  }
+
+  private Uni<PrometheusAnswer> find(String name, String query, Instant now) {
+    return signals.orNothing(name, client.instant(List.of(name), query, now));
+  }
+
+  /**
+   * Reads a usage history; columns without samples are absent.
+   *
+   * <p>The stage fails with {@link MetricsUnavailableException} if any query cannot be read, or is
+   * answered only in part.
+   *
+   * @param grid at most 11,000 points, the limit of Prometheus
+   */
+  public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
+    return history(target, queries -> queries.usage(target), grid).subscribeAsCompletionStage();
+  }
+
+  /** Reads the count, the rate of one replica and its latency; fails like {@link #usage}. */
+  public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
+    return answers(
+        target,
+        queries -> {
+          Map<Usage, String> asked =
+              queries.latencies(target, grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT);
+          asked.put(Usage.RUNNING, queries.meanReplicas(target, grid.stepSeconds()));
+          return asked;
+        },
+        grid);
+  }
+
+  /** Reads a history of how replicas answered. */
+  CompletionStage<UsageHistory> answers(
+      ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
+    return history(target, asked, grid)
+        .onFailure()
+        .invoke(
+            failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
+        .subscribeAsCompletionStage();
+  }
+
+  /** Reads the error budget that a team records itself; empty if there is none, or no answer. */
+  CompletionStage<OptionalDouble> errorBudgetLeft(String app, Instant now) {
+    return find("error budget", queries(client.dialect()).errorBudgetLeft(app), now)
+        .map(answer -> PrometheusAnswer.finite(answer.series()).findFirst())
+        .subscribeAsCompletionStage();
+  }
+
+  private Uni<UsageHistory> history(
+      ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
+    return background.run(
+        (slow, dialect) ->
+            ConventionFinder.within(slow, prometheus.series(), target, grid)
+                .flatMap(
+                    series ->
+                        columns(
+                            slow,
+                            asked.apply(new SignalQueries(prometheus, series, settings, dialect)),
+                            grid)));
+  }
+
+  private static Uni<UsageHistory> columns(
+      QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
+    List<Uni<Map.Entry<Usage, List<SampleSeries>>>> answers =
+        asked.entrySet().stream()
+            .map(
+                query ->
+                    client
+                        .range(List.of(query.getKey().label()), query.getValue(), grid)
+                        .map(answer -> Map.entry(query.getKey(), answer.requireWhole())))
+            .toList();
+    return Uni.join()
+        .all(answers)
+        .usingConcurrencyOf(1)
+        .andCollectFailures()
+        .onFailure()
+        .transform(PrometheusClient::joined)
+        .map(read -> onto(grid, read));
+  }
+
+  private static UsageHistory onto(
+      TimeGrid grid, List<Map.Entry<Usage, List<SampleSeries>>> answers) {
+    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
+    List<SampleSeries> buckets = List.of();
+    for (Map.Entry<Usage, List<SampleSeries>> answer : answers) {
+      if (answer.getKey() == Usage.LATENCY_BUCKETS) {
+        buckets = answer.getValue();
+      } else {
+        columns.put(answer.getKey(), column(answer.getKey(), answer.getValue(), grid));
+      }
+    }
+    return new UsageHistory(grid, columns, SlowShareQueries.histograms(buckets, grid));
+  }
+
+  private static double[] column(Usage usage, List<SampleSeries> series, TimeGrid grid) {
+    double unit =
+        switch (usage) {
+          case RESPONSE_SECONDS -> SECONDS_PER_MILLI;
+          case PROCESSOR -> SHARE_PER_PERCENT;
+          default -> 1;
+        };
+    return Arrays.stream(SampleSeries.sum(series, grid)).map(value -> value * unit).toArray();
+  }
+
+  @Override
+  public CompletionStage<List<ClusterNode>> nodes(Instant now) {
+    return nodes.nodes(now).subscribeAsCompletionStage();
+  }
+
+  @Override
+  public CompletionStage<Map<String, NodeUsage>> usage(String pool, Instant now) {
+    return nodes.usage(pool, now).subscribeAsCompletionStage();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    background.close();
+  }
+}

@@ -1,0 +1,64 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Adds up series so that each scrape target counts once, however many jobs or servers scrape it.
+ *
+ * @param copyLabels the labels in which two scrapes of one target differ
+ */
+record ScrapeTargets(List<String> copyLabels) {
+
+  /** Scrape jobs, and the external labels of a pair of servers. */
+  static final ScrapeTargets ANY =
+      new ScrapeTargets(List.of("job", "prometheus", "prometheus_replica", "replica"));
+
+  /** Series that differ in one of these are never the same. */
+  private static final List<String> TARGET_LABELS =
+      List.of("instance", "exported_instance", "pod", "alloc_id", "namespace", "cluster");
+
+  /** Returns the targets of series whose label {@code service} is that of a Kubernetes Service. */
+  ScrapeTargets behindServices() {
+    return new ScrapeTargets(Stream.concat(copyLabels.stream(), Stream.of("service")).toList());
+  }
+
+  /** Returns targets whose series add up if they differ in a label. */
+  ScrapeTargets namedBy(String label) {
+    return new ScrapeTargets(copyLabels.stream().filter(each -> !each.equals(label)).toList());
+  }
+
+  /**
+   * Adds up rates. Of two copies the higher counts, because the rate of a new or late one is too
+   * low.
+   */
+  String sumBy(List<String> labels, String rates) {
+    return once("max", labels, rates);
+  }
+
+  /**
+   * Drops copies that differ in no other label. This is shorter, so that many series still fit into
+   * a GET request.
+   */
+  String withoutCopies(String series) {
+    return "max without (%s) (%s)".formatted(String.join(",", copyLabels), series);
+  }
+
+  /**
+   * Adds up increases. Two copies see a burst at different times, so only their mean adds up to it.
+   */
+  String sumOfMeansBy(List<String> labels, String increases) {
+    return once("avg", labels, increases);
+  }
+
+  private String once(String merge, List<String> labels, String series) {
+    List<String> target = Stream.concat(labels.stream(), TARGET_LABELS.stream()).toList();
+    return "sum %s (%s %s (sum %s (%s)))"
+        .formatted(
+            PromQl.by(labels),
+            merge,
+            PromQl.by(target),
+            PromQl.by(Stream.concat(target.stream(), copyLabels.stream()).toList()),
+            series);
+  }
+}

@@ -1,0 +1,139 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.source.Endings;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.LoadSource.Convention;
+import io.productify.optimizer.load.source.LoadSource.ResponseTime;
+import io.productify.optimizer.load.source.Selector;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The series of one application in one convention, selected by one name label.
+ *
+ * @param matchers select the application, that on its name first
+ * @param refusalsApart whether the load leaves out the refused requests
+ */
+record SourceSeries(
+    Convention convention,
+    List<LabelMatcher> matchers,
+    ScrapeTargets targets,
+    Dialect dialect,
+    boolean refusalsApart) {
+
+  /**
+   * Returns the convention for a load that was found in it. A single name has then passed the other
+   * conditions on its label, which the store would try on all names again.
+   */
+  Convention asFound() {
+    LabelMatcher name = matchers.get(0);
+    return name.operator().equals("=") ? convention.withoutMatchersOn(name.label()) : convention;
+  }
+
+  Endings endings() {
+    return convention.endings();
+  }
+
+  /** Returns the counter of all requests. */
+  Selector requests() {
+    return convention.requests().where(matchers);
+  }
+
+  Selector presence() {
+    return convention.presence().where(matchers);
+  }
+
+  List<String> statusLabels() {
+    return endings().statusLabels(convention.requests());
+  }
+
+  boolean countsErrors() {
+    return dialect.selectsErrors(convention);
+  }
+
+  private List<LabelMatcher> readable(List<LabelMatcher> statuses) {
+    return statuses.stream()
+        .filter(each -> dialect.dottedLabels() || !each.hasDottedLabel())
+        .toList();
+  }
+
+  List<LabelMatcher> refused() {
+    return countsErrors() ? endings().refused() : List.of();
+  }
+
+  List<LabelMatcher> withoutWork() {
+    return readable(endings().withoutWork());
+  }
+
+  /** Returns the series of a metric whose requests are surely load. */
+  Selector ofLoad(Selector metric) {
+    return metric
+        .where(matchers)
+        .where(
+            Stream.concat(refused().stream().filter(any -> refusalsApart), withoutWork().stream())
+                .map(LabelMatcher::negated)
+                .toList());
+  }
+
+  String sum(String rates) {
+    return targets.sumBy(List.of(), rates);
+  }
+
+  String sumOfRates(Selector counter, int span) {
+    return sum(PromQl.rate(counter, span, dialect));
+  }
+
+  /** Adds up an expression of the series of a metric that have one of some statuses. */
+  Optional<String> sumOf(
+      Selector metric, List<LabelMatcher> statuses, Function<Selector, String> expression) {
+    return sumOf(
+        statuses.stream().map(status -> metric.where(List.of(status))).toList(), expression);
+  }
+
+  /** Adds up an expression of the series that one of some selectors has. */
+  Optional<String> sumOf(List<Selector> selectors, Function<Selector, String> expression) {
+    return selectors.stream()
+        .map(each -> expression.apply(each.where(matchers)))
+        .reduce("%s or %s"::formatted)
+        .map(this::sum);
+  }
+
+  /** Returns the series that exist if its histograms are native ones. */
+  Stream<Selector> nativeHistograms() {
+    return Stream.concat(
+            Stream.concat(Stream.of(convention.requests()), endings().errors().stream())
+                .flatMap(counter -> PromQl.nativeHistogram(counter).stream()),
+            histogram().map(time -> time.series().get(0)).stream())
+        .map(series -> new Selector(series.metric(), matchers));
+  }
+
+  Optional<ResponseTime> histogram() {
+    return convention.responseTime().filter(ResponseTime::histogram);
+  }
+
+  /**
+   * Returns the arrivals beyond the answers. Arrivals have no status, so there are none if the
+   * policy selects by one.
+   *
+   * @param total makes the rate or the increase of a counter
+   * @param further further queries to take away
+   */
+  Optional<String> unanswered(Function<Selector, String> total, List<String> further) {
+    Endings.Arrivals arrivals = endings().arrivals();
+    if (arrivals.counters().isEmpty()
+        || matchers.stream().map(LabelMatcher::label).anyMatch(statusLabels()::contains)) {
+      return Optional.empty();
+    }
+    Function<List<Selector>, Stream<String>> totals =
+        counters -> counters.stream().map(each -> total.apply(each.where(matchers)));
+    List<String> parts =
+        Stream.concat(
+                totals.apply(arrivals.counters()),
+                Stream.concat(totals.apply(arrivals.retries()), further.stream())
+                    .map(query -> "-" + query))
+            .toList();
+    return Optional.of("(%s - %s > 0)".formatted(PromQl.sumOf(parts), total.apply(requests())));
+  }
+}

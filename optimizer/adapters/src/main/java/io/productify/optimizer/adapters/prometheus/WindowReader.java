@@ -1,0 +1,188 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads the window of an application with one query, usually only its end. If the store needs more
+ * than half of the time limit for a whole window, or refuses it, the plan gets the newest minutes,
+ * and the rest follows in parts in the background. The same holds while other whole windows are
+ * being read: after a restart, thousands of them would all take too long.
+ */
+final class WindowReader {
+
+  private static final int NEWEST_POINTS = 20;
+  private static final int PART_POINTS = 240;
+  private static final int WHOLE_READS_AT_ONCE = 3;
+
+  /**
+   * Enough for those that ask in each step: the first of each batch, and the applications without
+   * one.
+   */
+  private static final int KEPT_QUERIES = 256;
+
+  private final QueryApi client;
+  private final BackgroundClient background;
+
+  private final WindowCache windows;
+  private final Uni<Void> patience;
+  private final Map<List<Object>, String> written =
+      Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(KEPT_QUERIES));
+  private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
+
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
+
+  WindowReader(
+      QueryApi client,
+      BackgroundClient background,
+      PrometheusSettings settings,
+      QueryApi.Connector connector) {
+    this.client = client;
+    this.background = background;
+
+    this.windows =
+        new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
+    this.patience =
+        connector.delay(Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2));
+  }
+
+  /** Returns the part of a window that is not known yet, or may still change. */
+  TimeGrid toRead(Load load, TimeGrid whole) {
+    return windows.toRead(load.app(), whole, load.spans().memorySteps(whole.stepSeconds()) - 1);
+  }
+
+  /**
+   * @param batched saves the query, if it reaches back far enough
+   */
+  Uni<ScrapedLoad> read(Load load, TimeGrid whole, Optional<FleetReader.Result> batched) {
+    if (windows.isAheadOf(whole)) {
+      List<String> requests = load.queries(client.dialect()).counterNames();
+      return Uni.createFrom()
+          .failure(
+              new MetricsUnavailableException(
+                  "The clock of this machine was set back: it is behind the newest sample of "
+                      + requests.get(0),
+                  requests));
+    }
+
+    TimeGrid part = toRead(load, whole);
+    if (part.equals(whole)) {
+      return readWhole(load, whole);
+    }
+    return batched
+        .filter(result -> result.tail().length() >= part.length())
+        .map(result -> Uni.createFrom().item(() -> scraped(load, part, result.load())))
+        .orElseGet(() -> query(load, part))
+        .flatMap(
+            tail ->
+                windows
+                    .join(load.app(), tail, whole)
+                    .map(joined -> Uni.createFrom().item(joined))
+                    .orElseGet(() -> readWhole(load, whole)));
+  }
+
+  /** Reads the whole window, as when its rates need another range. */
+  Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
+    Uni<ScrapedLoad> atOnce = query(load, whole).invoke(read -> windows.keep(load.app(), read));
+    if (whole.length() <= NEWEST_POINTS) {
+      return atOnce;
+    }
+    TimeGrid newest = whole.part(whole.length() - NEWEST_POINTS, whole.length());
+    Uni<ScrapedLoad> inParts =
+        Uni.createFrom()
+            .deferred(() -> query(load, newest))
+            .map(part -> windows.begin(load.app(), part, whole))
+            .invoke(() -> fill(load, whole.part(0, whole.length() - NEWEST_POINTS)));
+    Uni<ScrapedLoad> whicheverIsFirst =
+        Uni.combine()
+            .any()
+            .of(
+                atOnce.onFailure(PrometheusClient::isTooMuch).recoverWithUni(inParts),
+                patience.replaceWith(inParts));
+    return Uni.createFrom()
+        .deferred(
+            () ->
+                !background.hasBacklog() && wholeReads.tryAcquire()
+                    ? whicheverIsFirst.onTermination().invoke(() -> wholeReads.release())
+                    : inParts);
+  }
+
+  private void fill(Load load, TimeGrid older) {
+    if (windows.startsFilling(load.app())) {
+      background
+          .run((slow, dialect) -> parts(slow, load, older, dialect))
+          .eventually(() -> windows.endFilling(load.app()))
+          .subscribe()
+          .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
+    }
+  }
+
+  /** Reads the older parts of a window one after the other, the newest first. */
+  private Uni<Void> parts(QueryApi by, Load load, TimeGrid older, Dialect dialect) {
+    Uni<Void> parts = Uni.createFrom().voidItem();
+    for (int end = older.length(); end > 0; end -= PART_POINTS) {
+      TimeGrid part = older.part(Math.max(0, end - PART_POINTS), end);
+      parts =
+          parts
+              .chain(() -> query(by, load, part, dialect))
+              .invoke(read -> windows.fill(load.app(), read))
+              .replaceWithVoid();
+    }
+    return parts;
+  }
+
+  private void warnOfPart(String why) {
+    log.warn("part " + why, "The older load cannot be read, plans use the newest minutes: " + why);
+  }
+
+  private Uni<ScrapedLoad> query(Load load, TimeGrid grid) {
+    return client.inDialect(dialect -> query(client, load, grid, dialect));
+  }
+
+  private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid, Dialect dialect) {
+    LoadQueries ofLoad = load.queries(dialect);
+    List<String> asked =
+        ofLoad instanceof DefaultSeriesQueries
+            ? Series.allMetrics().map(load.series()::nameOf).distinct().toList()
+            : ofLoad.counterNames();
+    Uni<PrometheusAnswer> sent = by.range(asked, queryOf(load, ofLoad), grid);
+    // Mutiny would log the failure of a read that another has overtaken; an emitter ignores it.
+    return Uni.createFrom()
+        .<PrometheusAnswer>emitter(read -> sent.subscribe().with(read::complete, read::fail))
+        .map(answer -> scraped(load, grid, answer));
+  }
+
+  /** Returns the query of all series of a window. */
+  String queryOf(Load load, LoadQueries ofLoad) {
+    return written.computeIfAbsent(List.of(load, ofLoad.dialect()), any -> write(load, ofLoad));
+  }
+
+  private static String write(Load load, LoadQueries ofLoad) {
+    Map<String, String> queries = new LinkedHashMap<>();
+    ofLoad
+        .window(load.spans().seconds())
+        .forEach((metric, text) -> queries.put(load.series().nameOf(metric), text));
+    queries.putAll(ScrapedLoad.queries(ofLoad, load.spans()));
+    return PromQl.together(queries);
+  }
+
+  private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {
+    ScrapedLoad read =
+        ScrapedLoad.of(
+            answer, load.series(), grid, load.spans(), windows.pointBefore(load.app(), grid));
+    return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
+        ? read.ofAccepted(answer, load.series())
+        : read;
+  }
+}

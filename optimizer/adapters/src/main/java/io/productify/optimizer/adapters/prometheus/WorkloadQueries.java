@@ -1,0 +1,289 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.fleet.Workload.Kind;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.Naming;
+import io.productify.optimizer.load.source.Selector;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes the queries about one workload, for the series of kube-state-metrics, Nomad and cAdvisor.
+ * Each takes the maximum over copies of an exporter, so that no replica counts twice.
+ *
+ * @param scope conditions on all series, from {@link #scope(List)}
+ */
+record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
+
+  private static final String CLUSTER = "cluster";
+
+  private static final String MIN = "min";
+  private static final String MAX = "max";
+  private static final String CORES = "cores";
+  private static final String BYTES = "bytes";
+  private static final String STARTUP = "startup";
+
+  private static final String SWARM_SERVICE = "container_label_com_docker_swarm_service_name";
+  private static final String SWARM_TASK = "container_label_com_docker_swarm_task_id";
+  private static final String NOMAD_SUMMARY = "nomad_nomad_job_summary_";
+  private static final String HPA = "kube_horizontalpodautoscaler_";
+
+  /** Nomad allocates megahertz, and tells no cores. */
+  private static final int MHZ_PER_CORE = 2500;
+
+  private static String nameLabel(Kind kind) {
+    return switch (kind) {
+      case DEPLOYMENT -> "deployment";
+      case STATEFULSET -> "statefulset";
+      case NOMAD -> "job";
+      case SWARM -> SWARM_SERVICE;
+    };
+  }
+
+  /** Returns the metric that tells the replicas which serve. */
+  static String readyMetric(Kind kind) {
+    return switch (kind) {
+      case DEPLOYMENT -> "kube_deployment_status_replicas_available";
+      case STATEFULSET -> "kube_statefulset_status_replicas_ready";
+      case NOMAD -> NOMAD_SUMMARY + "running";
+      case SWARM -> "container_last_seen";
+    };
+  }
+
+  /**
+   * Returns the configured matchers for those series that have their labels, such as that of a
+   * cluster. The labels of a scrape target name the exporter.
+   */
+  static List<LabelMatcher> scope(List<String> configured) {
+    return configured.stream()
+        .map(PromQl::configured)
+        .filter(matcher -> !isOfTarget(matcher.label()))
+        .map(
+            matcher ->
+                matcher.isNegative()
+                    ? matcher
+                    : new LabelMatcher(
+                        matcher.label(),
+                        "=~",
+                        (matcher.operator().equals("=")
+                                ? PromQl.literal(matcher.value())
+                                : matcher.value())
+                            + "|"))
+        .toList();
+  }
+
+  private static boolean isOfTarget(String label) {
+    return Naming.withExported(List.of(label)).size() > 1;
+  }
+
+  /** Returns the query that lists the workloads of a kind. */
+  static String list(Kind kind, List<LabelMatcher> scope) {
+    String name = nameLabel(kind);
+    String by =
+        PromQl.by(
+            Naming.withExported(
+                List.of(CLUSTER, NomadSeries.NAMESPACE, name, MetricNames.TASK_GROUP_LABEL)));
+    return (kind == Kind.NOMAD
+            ? Stream.of(readyMetric(kind), MetricNames.ALLOCS_CPU_ALLOCATED)
+            : Stream.of(readyMetric(kind)))
+        .map(metric -> new Selector(metric, scope).where(List.of(new LabelMatcher(name, "!=", ""))))
+        .map(series -> "count %s (%s)".formatted(by, PromQl.selector(series)))
+        .collect(Collectors.joining(" or "));
+  }
+
+  /** Reads a series of that list. */
+  static Workload workloadOf(Kind kind, SampleSeries series) {
+    UnaryOperator<String> own =
+        label -> series.labels().getOrDefault(Naming.EXPORTED + label, series.label(label));
+    return new Workload(
+        kind,
+        series.label(CLUSTER),
+        kind == Kind.SWARM ? "" : own.apply(NomadSeries.NAMESPACE),
+        own.apply(nameLabel(kind)),
+        kind == Kind.NOMAD ? series.label(MetricNames.TASK_GROUP_LABEL) : "");
+  }
+
+  /** Returns the mean number of replicas that served within a span. */
+  String ready(int span) {
+    String metric = readyMetric(workload.kind());
+    return switch (workload.kind()) {
+      case DEPLOYMENT, STATEFULSET -> mean(metric, span);
+      case NOMAD ->
+          mean(metric, span)
+              + " or "
+              + ReplicaCounts.meanOf(
+                  count("alloc_id", own(MetricNames.ALLOCS_CPU_ALLOCATED)), span);
+      // cAdvisor dates its samples, so those of a stopped task stay visible for five minutes.
+      case SWARM -> ReplicaCounts.meanOf(count(SWARM_TASK, own(metric) + " > time() - 120"), span);
+    };
+  }
+
+  /** Returns the mean number that was ordered; empty if no series tells it. */
+  Optional<String> desired(int span) {
+    return switch (workload.kind()) {
+      case DEPLOYMENT -> Optional.of(mean("kube_deployment_spec_replicas", span));
+      case STATEFULSET -> Optional.of(mean("kube_statefulset_replicas", span));
+      case NOMAD ->
+          Stream.of("running", "starting", "queued")
+              .map(state -> mean(NOMAD_SUMMARY + state, span))
+              .reduce("%s + %s"::formatted);
+      case SWARM -> Optional.empty();
+    };
+  }
+
+  /** Returns the query whose answer {@link #specOf} reads. */
+  String spec() {
+    return PromQl.together(
+        new TreeMap<>(
+            switch (workload.kind()) {
+              case DEPLOYMENT, STATEFULSET ->
+                  Map.of(
+                      MIN,
+                      ofHpa("spec_min_replicas"),
+                      MAX,
+                      ofHpa("spec_max_replicas"),
+                      CORES,
+                      requested("cpu"),
+                      BYTES,
+                      requested("memory"),
+                      STARTUP,
+                      "quantile(0.5, max by (pod) (%s) - max by (pod) (%s))"
+                          .formatted(
+                              ofPods("kube_pod_status_ready_time"), ofPods("kube_pod_created")));
+              case NOMAD ->
+                  Map.of(
+                      CORES,
+                      size("alloc_id", "task", own(MetricNames.ALLOCS_CPU_ALLOCATED))
+                          + " / "
+                          + MHZ_PER_CORE,
+                      BYTES,
+                      size("alloc_id", "task", own(MetricNames.ALLOCS_MEMORY_ALLOCATED)));
+              case SWARM ->
+                  Map.of(
+                      CORES,
+                          "avg(%s / %s)"
+                              .formatted(
+                                  own("container_spec_cpu_quota"),
+                                  own("container_spec_cpu_period")),
+                      BYTES, "avg(%s > 0)".formatted(own("container_spec_memory_limit_bytes")));
+            }));
+  }
+
+  static Workload.Spec specOf(PrometheusAnswer answer) {
+    ToDoubleFunction<String> value =
+        name -> answer.value(name) >= 0 ? answer.value(name) : Double.NaN;
+    return new Workload.Spec(
+        value.applyAsDouble(MIN),
+        value.applyAsDouble(MAX),
+        value.applyAsDouble(CORES),
+        value.applyAsDouble(BYTES) / (1 << 30),
+        value.applyAsDouble(STARTUP));
+  }
+
+  private String ofHpa(String gauge) {
+    return "max(%s and on (horizontalpodautoscaler) %s)"
+        .formatted(
+            inNamespace(HPA + gauge),
+            inNamespace(
+                HPA + "info",
+                equal("scaletargetref_name", workload.name()),
+                new LabelMatcher(
+                    "scaletargetref_kind", "=~", "(?i)" + nameLabel(workload.kind()))));
+  }
+
+  private String requested(String resource) {
+    return size(
+        "pod",
+        "container",
+        renamedBack(
+            ofPods("kube_pod_container_resource_requests", equal("resource", resource)),
+            "container"));
+  }
+
+  /** A ReplicaSet has the name of its Deployment, and a hash. */
+  private String ofPods(String metric, LabelMatcher... further) {
+    boolean stateful = workload.kind() == Kind.STATEFULSET;
+    String owned =
+        inNamespace(
+            "kube_pod_owner",
+            equal("owner_kind", stateful ? "StatefulSet" : "ReplicaSet"),
+            PromQl.matching(
+                "owner_name", PromQl.literal(workload.name()) + (stateful ? "" : "-[^-]+")));
+    return "%s and on (pod) %s"
+        .formatted(renamedBack(inNamespace(metric, further), "pod"), renamedBack(owned, "pod"));
+  }
+
+  private static String renamedBack(String series, String label) {
+    return "label_replace(%s,\"%s\",\"$1\",\"%s\",\"(.+)\")"
+        .formatted(series, label, Naming.EXPORTED + label);
+  }
+
+  private static String size(String replica, String part, String series) {
+    return "avg(sum by (%1$s) (max by (%1$s,%2$s) (%3$s)))".formatted(replica, part, series);
+  }
+
+  private static String count(String replica, String series) {
+    return "count(count by (%s) (%s))".formatted(replica, series);
+  }
+
+  private String mean(String gauge, int span) {
+    return "max"
+        + union(ownSeries(gauge), series -> "avg_over_time(%s[%ds])".formatted(series, span));
+  }
+
+  private String own(String metric) {
+    return union(ownSeries(metric), UnaryOperator.identity());
+  }
+
+  private String inNamespace(String metric, LabelMatcher... further) {
+    return union(
+        seriesOfNamespace(metric).map(series -> series.where(List.of(further))),
+        UnaryOperator.identity());
+  }
+
+  private Stream<Selector> ownSeries(String metric) {
+    return seriesOfNamespace(metric)
+        .flatMap(series -> with(series, nameLabel(workload.kind()), workload.name()))
+        .flatMap(series -> with(series, MetricNames.TASK_GROUP_LABEL, workload.group()));
+  }
+
+  private Stream<Selector> seriesOfNamespace(String metric) {
+    return with(
+        new Selector(metric, scope).where(List.of(equal(CLUSTER, workload.cluster()))),
+        NomadSeries.NAMESPACE,
+        workload.namespace());
+  }
+
+  /** Selects by a label, also where a scrape has renamed it. An empty value selects all. */
+  private static Stream<Selector> with(Selector series, String label, String value) {
+    if (value.isEmpty()) {
+      return Stream.of(series);
+    }
+    String exported = Naming.EXPORTED + label;
+    Selector plain = series.where(List.of(equal(label, value)));
+    return isOfTarget(label)
+        ? Stream.of(
+            series.where(List.of(equal(exported, value))),
+            plain.where(List.of(equal(exported, ""))))
+        : Stream.of(plain);
+  }
+
+  private static String union(Stream<Selector> series, UnaryOperator<String> expression) {
+    return series
+        .map(PromQl::selector)
+        .map(expression)
+        .collect(Collectors.joining(" or ", "(", ")"));
+  }
+
+  private static LabelMatcher equal(String label, String value) {
+    return new LabelMatcher(label, "=", value);
+  }
+}

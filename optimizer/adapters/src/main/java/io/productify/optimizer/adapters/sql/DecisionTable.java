@@ -1,0 +1,386 @@
+package io.productify.optimizer.adapters.sql;
+
+import io.productify.optimizer.forecast.accuracy.ForecastHealth;
+import io.productify.optimizer.learn.headroom.SloStatus;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.PluginSamples;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.pipeline.Decision.Mode;
+import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.pipeline.ErrorCode;
+import io.productify.optimizer.pipeline.ShadowPlan;
+import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.DecisionStamp;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanRequest.Check;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The tables {@code decisions}, and {@code decision_shadows} with the plans of shadow engines. */
+final class DecisionTable {
+
+  /** Most rows that are deleted at once. */
+  static final int DELETED = 1000;
+
+  /**
+   * A row of one of the two tables, before it is written.
+   *
+   * @param decision a decision, or empty
+   * @param shadow the plan of a shadow engine, or empty
+   * @param outcome the outcome of the decision with an id, or empty
+   * @param atMillis when it was made, epoch milliseconds
+   */
+  record Row(
+      Optional<DecisionSummary> decision,
+      Optional<ShadowPlan> shadow,
+      Optional<Map.Entry<String, DecisionSummary.Outcome>> outcome,
+      long atMillis) {
+
+    static Row of(DecisionSummary decision) {
+      long atMillis = decision.stamp().now().toEpochMilli();
+      return new Row(Optional.of(decision), Optional.empty(), Optional.empty(), atMillis);
+    }
+
+    static Row of(ShadowPlan shadow, long atMillis) {
+      return new Row(Optional.empty(), Optional.of(shadow), Optional.empty(), atMillis);
+    }
+
+    static Row of(String id, DecisionSummary.Outcome outcome, long atMillis) {
+      return new Row(
+          Optional.empty(), Optional.empty(), Optional.of(Map.entry(id, outcome)), atMillis);
+    }
+  }
+
+  /**
+   * A column of the table {@code decisions}.
+   *
+   * @param name as in the schema
+   * @param value its value for a decision
+   */
+  private record Column(String name, Function<DecisionSummary, @Nullable Object> value) {}
+
+  /** All columns; the key is the first one. */
+  private static final List<Column> COLUMNS =
+      List.of(
+          new Column("id", d -> d.stamp().decisionId()),
+          new Column("at_millis", d -> d.stamp().now().toEpochMilli()),
+          new Column("task_group", d -> d.target().group()),
+          new Column("app", d -> d.target().app()),
+          new Column("task", d -> d.target().task()),
+          identity("app_name", Identity::name),
+          identity("namespace", Identity::namespace),
+          identity("job", Identity::job),
+          identity("named_load", identity -> identity.load().map(NamedLoad::text).orElse("")),
+          identity("load_matchers", identity -> LabelMatcher.text(identity.matchers())),
+          new Column("check_name", d -> d.check().name()),
+          new Column("check_source", d -> d.check().source()),
+          new Column("engine", d -> d.method().route().engine()),
+          new Column("route", d -> d.method().route().origin().label()),
+          new Column("mode", d -> d.method().mode().label()),
+          new Column("parameters_hash", d -> d.method().parametersHash()),
+          new Column("current_replicas", d -> d.counts().current()),
+          new Column("pending_replicas", d -> d.counts().pending()),
+          new Column("min_replicas", d -> d.counts().limits().min()),
+          new Column("max_replicas", d -> d.counts().limits().max()),
+          new Column("asked_before", d -> Cells.orNull(d.askedBefore())),
+          new Column("desired", d -> d.desired().stream().findFirst().orElse(null)),
+          new Column("direction", d -> d.direction().label()),
+          answer("planned", answer -> Cells.counts(answer.planned())),
+          answer("whole_plan", answer -> Cells.counts(answer.wholePlan())),
+          answer("step_seconds", DecisionSummary.Answer::stepSeconds),
+          answer("fallback", DecisionSummary.Answer::fallback),
+          new Column("reason", DecisionSummary::reason),
+          new Column("error", d -> d.error().map(ErrorCode::label).orElse(null)),
+          new Column(
+              "limits",
+              d -> Cells.words(d.answer().map(DecisionSummary.Answer::limits).orElse(List.of()))),
+          new Column("blocked_by", d -> d.triggers().blockedBy().orElse(null)),
+          new Column("score", d -> Cells.orNull(d.triggers().score())),
+          load("observed_rps", load -> Cells.finite(load.observed())),
+          load("forecast_rps", load -> Cells.finite(load.expected())),
+          load("upper_rps", load -> Cells.finite(load.upper())),
+          load("regime", load -> load.health().regime()),
+          load("drift", load -> Cells.orNull(load.health().driftScore())),
+          load("demand", load -> Cells.finite(load.demand())),
+          load("capacity", load -> Cells.finite(load.capacity())),
+          slo("service_level", SloStatus::serviceLevel),
+          slo("service_level_days", SloStatus::windowDays),
+          slo("served_percent", slo -> Cells.finite(slo.served())),
+          slo("error_budget_left", slo -> Cells.finite(slo.budgetLeft())),
+          slo("service_level_learning", SloStatus::learning),
+          slo("lost_percent", slo -> slo.measured().map(SloStatus.Counted::lost).orElse(null)),
+          new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
+          new Column("stage_millis", d -> Cells.millis(d.method().stageMillis())));
+
+  private static final List<String> OUTCOME_COLUMNS =
+      List.of("outcome_before", "outcome_asked", "outcome_after", "outcome_error");
+
+  /** Replaces a row that exists already, because a write that failed half-way is repeated. */
+  private static final String UPSERT =
+      Cells.upsert("decisions", List.of("id"), COLUMNS.stream().skip(1).map(Column::name).toList());
+
+  private static final String UPSERT_SHADOW =
+      Cells.upsert(
+          "decision_shadows",
+          List.of("decision_id", "engine"),
+          List.of("at_millis", "outcome", "planned", "failure", "millis"));
+
+  private DecisionTable() {}
+
+  private static Column identity(String name, Function<Identity, String> value) {
+    return new Column(
+        name, d -> d.target().identity().isQualified() ? value.apply(d.target().identity()) : null);
+  }
+
+  private static Column answer(
+      String name, Function<DecisionSummary.Answer, @Nullable Object> value) {
+    return new Column(name, d -> d.answer().map(value).orElse(null));
+  }
+
+  private static Column load(String name, Function<DecisionSummary.Load, @Nullable Object> value) {
+    return new Column(name, d -> d.load().map(value).orElse(null));
+  }
+
+  private static Column slo(String name, Function<SloStatus, @Nullable Object> value) {
+    return new Column(name, d -> d.slo().map(value).orElse(null));
+  }
+
+  static void write(Connection connection, List<Row> rows) throws SQLException {
+    try (PreparedStatement decisions = connection.prepareStatement(UPSERT);
+        PreparedStatement shadows = connection.prepareStatement(UPSERT_SHADOW)) {
+      for (Row row : rows) {
+        if (row.decision().isPresent()) {
+          bind(decisions, row.decision().get());
+          decisions.addBatch();
+        }
+        if (row.shadow().isPresent()) {
+          bind(shadows, row.shadow().get(), row.atMillis());
+          shadows.addBatch();
+        }
+      }
+      decisions.executeBatch();
+      shadows.executeBatch();
+    }
+    for (Row row : rows) {
+      if (row.outcome().isPresent()) {
+        write(connection, row.outcome().get().getKey(), row.outcome().get().getValue());
+      }
+    }
+  }
+
+  private static void write(Connection connection, String id, DecisionSummary.Outcome outcome)
+      throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "update decisions set outcome_before = ?, outcome_asked = ?, outcome_after = ?,"
+                + " outcome_error = ? where id = ?")) {
+      statement.setInt(1, outcome.before());
+      statement.setInt(2, outcome.asked());
+      statement.setInt(3, outcome.after());
+      statement.setString(4, outcome.error());
+      statement.setString(5, id);
+      statement.executeUpdate();
+    }
+  }
+
+  private static Optional<DecisionSummary.Outcome> outcome(ResultSet row) throws SQLException {
+    String error = row.getString("outcome_error");
+    return error == null
+        ? Optional.empty()
+        : Optional.of(
+            new DecisionSummary.Outcome(
+                row.getInt("outcome_before"),
+                row.getInt("outcome_asked"),
+                row.getInt("outcome_after"),
+                error));
+  }
+
+  private static void bind(PreparedStatement statement, DecisionSummary decision)
+      throws SQLException {
+    for (int i = 0; i < COLUMNS.size(); i++) {
+      statement.setObject(i + 1, COLUMNS.get(i).value().apply(decision));
+    }
+  }
+
+  private static void bind(PreparedStatement statement, ShadowPlan shadow, long atMillis)
+      throws SQLException {
+    statement.setString(1, shadow.decisionId());
+    statement.setString(2, shadow.engine());
+    statement.setLong(3, atMillis);
+    statement.setString(4, shadow.outcome().label());
+    statement.setString(5, Cells.counts(shadow.planned()));
+    statement.setString(6, shadow.failure());
+    statement.setDouble(7, shadow.millis());
+  }
+
+  /** Deletes a batch of rows from before a time, and returns whether there may be more. */
+  static boolean deleteBefore(Connection connection, long millis) throws SQLException {
+    int decisions = delete(connection, "decisions", "id", millis);
+    int shadows = delete(connection, "decision_shadows", "decision_id", millis);
+    return decisions >= DELETED || shadows >= DELETED;
+  }
+
+  private static int delete(Connection connection, String table, String key, long beforeMillis)
+      throws SQLException {
+    String sql =
+        "delete from %1$s where %2$s in"
+            + " (select %2$s from %1$s where at_millis < ? order by at_millis limit %3$d)";
+    try (PreparedStatement statement =
+        connection.prepareStatement(sql.formatted(table, key, DELETED))) {
+      statement.setLong(1, beforeMillis);
+      return statement.executeUpdate();
+    }
+  }
+
+  /**
+   * Returns the table for a query. A reader changes no schema, so the columns that the store of an
+   * earlier release lacks are added as nulls.
+   */
+  static String withAllColumns(Connection connection) throws SQLException {
+    Set<String> present = Schema.columns(connection, "decisions");
+    String nulls =
+        Stream.concat(COLUMNS.stream().map(Column::name), OUTCOME_COLUMNS.stream())
+            .filter(name -> !present.contains(name))
+            .map(name -> ", null as " + name)
+            .collect(Collectors.joining());
+    return nulls.isEmpty()
+        ? "decisions"
+        : "(select *%s from decisions) as decisions".formatted(nulls);
+  }
+
+  /** Reads the current row of {@code decisions}; the plans of shadow engines are added later. */
+  static DecisionSummary read(ResultSet row) throws SQLException {
+    return new DecisionSummary(
+        new DecisionStamp(row.getString("id"), Instant.ofEpochMilli(row.getLong("at_millis"))),
+        target(row),
+        new Check(
+            row.getString("check_name"),
+            row.getString("check_source"),
+            new PluginSamples("", List.of())),
+        new PlanRequest.Counts(
+            row.getInt("current_replicas"),
+            row.getInt("pending_replicas"),
+            new Limits(row.getInt("min_replicas"), row.getInt("max_replicas"))),
+        Cells.optionalInt(row, "asked_before"),
+        method(row),
+        answer(row),
+        load(row),
+        new DecisionSummary.Triggers(
+            Cells.optionalText(row, "blocked_by"),
+            Cells.optionalDouble(row, "score"),
+            Cells.optionalText(row, "host_signal")),
+        row.getString("reason"),
+        Cells.optionalText(row, "error").flatMap(ErrorCode::of),
+        List.of());
+  }
+
+  /** The log does not keep the text of a query. */
+  private static ScalingTarget target(ResultSet row) throws SQLException {
+    String app = row.getString("app");
+    Identity identity =
+        row.getString("app_name") == null
+            ? Identity.named(app)
+            : new Identity(
+                row.getString("app_name"),
+                row.getString("namespace"),
+                row.getString("job"),
+                Optional.of(row.getString("named_load"))
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> text.split(":", 2))
+                    .map(parts -> new NamedLoad(parts[0], parts.length > 1 ? parts[1] : "")),
+                LabelMatcher.parseAll(row.getString("load_matchers")));
+    return new ScalingTarget(row.getString("task_group"), app, row.getString("task"), identity);
+  }
+
+  private static DecisionSummary.Method method(ResultSet row) throws SQLException {
+    return new DecisionSummary.Method(
+        new EngineRoute(
+            row.getString("engine"),
+            Cells.constant(EngineRoute.Origin.class, row.getString("route"))),
+        Cells.constant(Mode.class, row.getString("mode")),
+        row.getString("parameters_hash"),
+        Cells.millis(row.getString("stage_millis")));
+  }
+
+  private static Optional<DecisionSummary.Answer> answer(ResultSet row) throws SQLException {
+    OptionalInt step = Cells.optionalInt(row, "step_seconds");
+    if (step.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new DecisionSummary.Answer(
+            step.getAsInt(),
+            Cells.counts(row.getString("planned")),
+            Cells.counts(row.getString("whole_plan")),
+            row.getBoolean("fallback"),
+            Cells.words(row.getString("limits")),
+            List.of(),
+            outcome(row)));
+  }
+
+  private static Optional<DecisionSummary.Load> load(ResultSet row) throws SQLException {
+    Optional<String> regime = Cells.optionalText(row, "regime");
+    if (regime.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new DecisionSummary.Load(
+            Cells.number(row, "observed_rps"),
+            Cells.number(row, "forecast_rps"),
+            Cells.number(row, "upper_rps"),
+            new ForecastHealth(regime.get(), Cells.optionalDouble(row, "drift")),
+            Cells.number(row, "demand"),
+            Cells.number(row, "capacity"),
+            Double.NaN,
+            Optional.empty(),
+            Set.of(),
+            slo(row)));
+  }
+
+  private static Optional<SloStatus> slo(ResultSet row) throws SQLException {
+    OptionalDouble level = Cells.optionalDouble(row, "service_level");
+    if (level.isEmpty()) {
+      return Optional.empty();
+    }
+    SloStatus slo =
+        new SloStatus(
+            level.getAsDouble(),
+            row.getInt("service_level_days"),
+            Cells.number(row, "served_percent"),
+            Cells.number(row, "error_budget_left"),
+            row.getBoolean("service_level_learning"));
+    OptionalDouble lost = Cells.optionalDouble(row, "lost_percent");
+    return Optional.of(
+        lost.isPresent()
+            ? slo.measuredAs(new SloStatus.Counted(lost.getAsDouble(), Optional.empty(), 100))
+            : slo);
+  }
+
+  /** Reads the current row of {@code decision_shadows}. */
+  static ShadowPlan readShadow(ResultSet row, ScalingTarget target) throws SQLException {
+    return new ShadowPlan(
+        row.getString("decision_id"),
+        target,
+        row.getString("engine"),
+        Cells.constant(ShadowPlan.Outcome.class, row.getString("outcome")),
+        Cells.counts(row.getString("planned")),
+        row.getString("failure"),
+        row.getDouble("millis"));
+  }
+}

@@ -1,0 +1,186 @@
+package io.productify.optimizer.adapters.sql;
+
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.state.StateRecord;
+import io.productify.optimizer.view.decisions.LogUnavailableException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the tables over one connection. It opens the connection when needed, updates the schema,
+ * and closes the connection after any error. Not thread-safe.
+ */
+final class Store implements AutoCloseable {
+
+  private static final Logger LOG = Logger.getLogger(LogWriter.class);
+
+  private final Database database;
+  private final String writtenBy;
+  private final List<StateRecord> conflicts = new ArrayList<>();
+  private @Nullable Connection open;
+
+  /** Creates the store of a new instance. */
+  Store(Database database) {
+    this(database, UUID.randomUUID().toString());
+  }
+
+  private Store(Database database, String writtenBy) {
+    this.database = database;
+    this.writtenBy = writtenBy;
+  }
+
+  /** Returns a store of the same instance with its own connection, for another thread. */
+  Store another() {
+    return new Store(database, writtenBy);
+  }
+
+  /** The statements of one transaction. */
+  @FunctionalInterface
+  private interface Work<T> {
+    T in(Connection connection) throws SQLException;
+  }
+
+  /**
+   * Runs statements in one transaction.
+   *
+   * @throws LogUnavailableException after any error; the connection is closed then
+   */
+  private <T> T transaction(Work<T> work) {
+    try {
+      Connection connection = connection();
+      begin(connection);
+      T result = work.in(connection);
+      commit(connection);
+      return result;
+    } catch (SQLException e) {
+      close();
+      throw database.unavailable(e);
+    } catch (RuntimeException | AssertionError e) {
+      // PostgreSQL's driver failed with an assertion when its server was killed during a batch.
+      close();
+      throw database.unavailable(new SQLException("the driver failed: " + e.getMessage(), e));
+    }
+  }
+
+  private Connection connection() throws SQLException {
+    Connection current = open;
+    if (current == null) {
+      current = database.openForWriting();
+      open = current;
+      begin(current);
+      Schema.bringUpToDate(current, database.isSqlite());
+      commit(current);
+    }
+    return current;
+  }
+
+  /**
+   * Starts SQLite's transactions by statement. Its driver would start the next transaction as soon
+   * as one ends, so that an idle instance would lock the file for all others.
+   */
+  private void begin(Connection connection) throws SQLException {
+    if (database.isSqlite()) {
+      execute(connection, "begin immediate");
+    } else {
+      connection.setAutoCommit(false);
+    }
+  }
+
+  private void commit(Connection connection) throws SQLException {
+    if (database.isSqlite()) {
+      execute(connection, "commit");
+    } else {
+      connection.commit();
+    }
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /**
+   * Writes rows and facts in one transaction. If the database refuses them, it writes the rows one
+   * by one, so that a bad row does not hold up the others.
+   *
+   * @return number of refused rows
+   */
+  int write(List<DecisionTable.Row> rows, List<LastKnownTable.Known> facts) {
+    if (accepts(rows, facts)) {
+      return 0;
+    }
+    if (!accepts(List.of(), facts)) {
+      LOG.warn("decision log: the store refuses the last known values, which are dropped");
+    }
+    int refused = 0;
+    for (DecisionTable.Row row : rows) {
+      refused += accepts(List.of(row), List.of()) ? 0 : 1;
+    }
+    return refused;
+  }
+
+  private boolean accepts(List<DecisionTable.Row> rows, List<LastKnownTable.Known> facts) {
+    try {
+      conflicts.addAll(
+          transaction(
+              connection -> {
+                DecisionTable.write(connection, rows);
+                return LastKnownTable.write(connection, facts, writtenBy);
+              }));
+      return true;
+    } catch (LogUnavailableException e) {
+      if (e.getCause() instanceof SQLException error && database.isAboutData(error)) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /** Returns the stored documents that have refused a write since the last call. */
+  List<StateRecord> takeConflicts() {
+    List<StateRecord> taken = List.copyOf(conflicts);
+    conflicts.clear();
+    return taken;
+  }
+
+  /**
+   * Returns the newest facts of each kind, with the oldest first.
+   *
+   * @param limit largest number of facts of a kind
+   */
+  List<LastKnownTable.Known> facts(int limit) {
+    return transaction(connection -> LastKnownTable.read(connection, limit));
+  }
+
+  /** Returns the facts of a target that other instances wrote last. */
+  List<LastKnownTable.Known> factsOfOthers(ScalingTarget target) {
+    return transaction(connection -> LastKnownTable.ofOthers(connection, target, writtenBy));
+  }
+
+  /** Deletes a batch of decisions from before a time, and returns whether there may be more. */
+  boolean deleteBefore(long millis) {
+    return transaction(connection -> DecisionTable.deleteBefore(connection, millis));
+  }
+
+  /** Closes the connection; the next use opens a new one. */
+  @Override
+  public void close() {
+    Connection current = open;
+    open = null;
+    if (current != null) {
+      try {
+        current.close();
+      } catch (SQLException e) {
+        // The connection is broken or no longer needed.
+        return;
+      }
+    }
+  }
+}

@@ -1,0 +1,223 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.MetricsSource;
+import io.productify.optimizer.load.MetricsSource.MetricsQuery;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.testing.Await;
+import io.productify.optimizer.time.VirtualScheduler;
+import io.smallrye.mutiny.Uni;
+import io.vertx.mutiny.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No disturbance makes a whole fleet ask alone. The answers are real, and take virtual time. */
+@Tag("real-prometheus")
+class RealFleetLoadTest {
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
+  private static final int APPLICATIONS = 30;
+  private static final int TIMEOUT_MS = Await.LIMIT_MILLIS;
+
+  @TempDir private static Path directory;
+  private static RealPrometheus prometheus;
+  private static Vertx vertx;
+
+  private final VirtualScheduler time = new VirtualScheduler(NOW);
+  private final List<String> queries = new ArrayList<>();
+  private PrometheusMetricsSource source;
+  private int batchMillis;
+  private int kinds = 1;
+  private boolean onlyBatches;
+  private int second = -630;
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(Store.PROMETHEUS_2, directory);
+    RemoteWrite series = new RemoteWrite(NOW);
+    for (int app = 0; app < APPLICATIONS; app++) {
+      for (int at = -1500; at <= 0; at += 15) {
+        series.sample(
+            "traefik_router_requests_total{code=200,service=app" + app + "}", at, 1e6 + 10 * at);
+      }
+    }
+    series.to(prometheus);
+    vertx = Vertx.vertx();
+  }
+
+  @AfterAll
+  static void stop() {
+    vertx.closeAndAwait();
+    prometheus.close();
+  }
+
+  @BeforeEach
+  void settle() {
+    source =
+        new PrometheusMetricsSource(
+            new QueryApi.Connector(
+                endpoint -> new Delayed(QueryApi.Connector.http(vertx, () -> {}).open(endpoint)),
+                time),
+            new PrometheusSettings(
+                new Endpoint(prometheus.url(), TIMEOUT_MS, Optional.empty(), Access.open()),
+                new WindowSettings(15, 4, 3600),
+                SeriesSettings.defaults()),
+            SignalSettings.defaults());
+    step(app -> 15);
+    step(app -> 15);
+  }
+
+  @AfterEach
+  void close() {
+    source.close();
+  }
+
+  private final class Delayed implements QueryApi {
+    private final QueryApi real;
+
+    Delayed(QueryApi real) {
+      this.real = real;
+    }
+
+    private Uni<PrometheusAnswer> delayed(String query, Uni<PrometheusAnswer> answer) {
+      return Uni.createFrom()
+          .item(
+              () -> {
+                queries.add(query);
+                if (onlyBatches && !query.contains("|app")) {
+                  throw new MetricsUnavailableException("too slow", List.of("all series"));
+                }
+                return answer.await().atMost(Await.LIMIT);
+              })
+          .emitOn(
+              time.after(
+                  Duration.ofMillis(query.contains("|app") ? batchMillis : TIMEOUT_MS / 10)));
+    }
+
+    @Override
+    public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
+      return delayed(promQl, real.range(asked, promQl, grid));
+    }
+
+    @Override
+    public Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
+      return delayed(promQl, real.instant(asked, promQl, at));
+    }
+
+    @Override
+    public Dialect dialect() {
+      return real.dialect();
+    }
+
+    @Override
+    public void close() {
+      real.close();
+    }
+  }
+
+  /**
+   * Reads all applications at once, each with the outcomes of some seconds, and returns the
+   * queries.
+   */
+  private List<String> step(IntUnaryOperator seconds) {
+    queries.clear();
+    second += 15;
+    IntStream.range(0, APPLICATIONS)
+        .mapToObj(app -> source.read(query(app, seconds.applyAsInt(app))))
+        .toList()
+        .forEach(
+            reading ->
+                assertThat(time.await(reading).outcomes().orElseThrow().rates().answered())
+                    .isCloseTo(10, within(0.01)));
+    return List.copyOf(queries);
+  }
+
+  private MetricsQuery query(int app, int seconds) {
+    return new MetricsQuery(
+        ScalingTarget.of(
+            "web",
+            new Identity(
+                "app", "", "", Optional.of(NamedLoad.parse("traefik:app" + app, "")), List.of()),
+            ""),
+        2,
+        NOW.plusSeconds(second),
+        MetricsSource.Size.OPTIONAL,
+        false,
+        Optional.of(
+            new Outcomes.Query(
+                seconds,
+                kinds == 1 ? OptionalDouble.empty() : OptionalDouble.of(1 + app % kinds),
+                0,
+                0,
+                0,
+                Optional.empty())));
+  }
+
+  @Test
+  void missedPlansCostTheirBatchOneMoreQuery() {
+    assertThat(step(app -> app < 20 ? 30 : 15)).hasSize(3);
+    assertThat(step(app -> 15)).hasSize(3);
+    assertThat(step(app -> 15)).hasSize(2);
+  }
+
+  @Test
+  void aSearchThatFailsCostsNoReadingWhichItsBatchServes() {
+    onlyBatches = true;
+
+    assertThat(IntStream.range(0, 40).mapToObj(i -> step(app -> 15)).flatMap(List::stream))
+        .anyMatch(query -> query.contains("convention 0"));
+  }
+
+  @Test
+  void atMostTenBatchesAreUnderWay() {
+    kinds = APPLICATIONS / 2;
+    step(app -> 15);
+
+    assertThat(step(app -> 15)).filteredOn(query -> query.contains("|app")).hasSize(10 * 2);
+  }
+
+  @Test
+  void aLateBatchServesAllButTheEightReadingsThatHaveBegunAlone() {
+    batchMillis = TIMEOUT_MS * 4 / 5;
+
+    assertThat(step(app -> 15)).hasSize(2 + 8 * 2);
+  }
+
+  @Test
+  void applicationsThatBeganTogetherLookForTheirSeriesAgainAtDifferentTimes() {
+    LongSummaryStatistics searches =
+        LongStream.generate(
+                () ->
+                    step(app -> 15).stream()
+                        .filter(query -> query.contains("convention 0"))
+                        .count())
+            .limit(40)
+            .summaryStatistics();
+
+    assertThat(searches.getSum()).isGreaterThanOrEqualTo(APPLICATIONS);
+    assertThat(searches.getMax()).isLessThan(APPLICATIONS / 4);
+  }
+}

@@ -1,0 +1,56 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** The stores on which the tests of reading run. */
+public enum Store {
+  PROMETHEUS_2("/usr/bin/prometheus"),
+  PROMETHEUS_3("../../e2e/.parts/prometheus3"),
+  VICTORIA_METRICS("/usr/bin/victoria-metrics");
+
+  /** For {@code MethodSource}. */
+  public static final String TESTED = "io.productify.optimizer.adapters.prometheus.Store#tested";
+
+  private final String program;
+
+  Store(String program) {
+    this.program = program;
+  }
+
+  /** Returns all with {@code -Dstores}, after {@code e2e/parts stores}; else Prometheus 2. */
+  public static List<Store> tested() {
+    return System.getProperty("stores") == null ? List.of(PROMETHEUS_2) : List.of(values());
+  }
+
+  /**
+   * Returns the command that serves under the prefix {@code /prom}, and takes samples of any age.
+   *
+   * @param scrapes a configuration file of Prometheus
+   */
+  List<String> command(Path scrapes, Path data, int port) {
+    return this == VICTORIA_METRICS
+        ? List.of(
+            program,
+            "-promscrape.config=" + scrapes,
+            "-storageDataPath=" + data,
+            "-httpListenAddr=127.0.0.1:" + port,
+            "-http.pathPrefix=/prom",
+            "-retentionPeriod=100y",
+            "-search.latencyOffset=1s",
+            "-memory.allowedBytes=128MB",
+            "-loggerLevel=ERROR")
+        : List.of(
+            program,
+            "--config.file=" + scrapes,
+            "--storage.tsdb.path=" + data,
+            "--storage.tsdb.min-block-duration=60d",
+            "--storage.tsdb.max-block-duration=60d",
+            "--storage.tsdb.retention.time=100y",
+            "--web.listen-address=127.0.0.1:" + port,
+            "--web.external-url=http://127.0.0.1:" + port + "/prom",
+            "--web.enable-remote-write-receiver",
+            "--enable-feature=native-histograms",
+            "--log.level=error");
+  }
+}

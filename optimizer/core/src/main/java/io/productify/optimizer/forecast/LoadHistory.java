@@ -1,0 +1,121 @@
+package io.productify.optimizer.forecast;
+
+import io.productify.optimizer.load.ShortFloat;
+import io.productify.optimizer.load.TimeGrid;
+import java.util.Arrays;
+
+/**
+ * The request rate of the last days or weeks on a coarse grid. Each point is the mean over the step
+ * that ends there. Immutable: the same object means that no newer history was read.
+ *
+ * <p>Each rate is a {@link ShortFloat}, because the service may hold ten thousand histories.
+ */
+public final class LoadHistory {
+
+  /** No history: it is switched off, missing, or not read yet. */
+  public static final LoadHistory NONE = new LoadHistory(new TimeGrid(0, 1, 1), new double[0]);
+
+  private final TimeGrid grid;
+  private final char[] requestsPerSecond;
+
+  /**
+   * Copies the rates.
+   *
+   * @param grid time of each rate
+   * @param requestsPerSecond {@code NaN} where missing; as long as the grid, or empty for none
+   */
+  public LoadHistory(TimeGrid grid, double[] requestsPerSecond) {
+    if (requestsPerSecond.length != 0 && requestsPerSecond.length != grid.length()) {
+      throw new IllegalArgumentException(
+          "a history must have none or one rate for each of "
+              + grid.length()
+              + " points, had "
+              + requestsPerSecond.length);
+    }
+    this.grid = grid;
+    this.requestsPerSecond = new char[requestsPerSecond.length];
+    for (int i = 0; i < requestsPerSecond.length; i++) {
+      float rate = (float) requestsPerSecond[i];
+      this.requestsPerSecond[i] = ShortFloat.pack(Float.isFinite(rate) ? rate : Double.NaN);
+    }
+  }
+
+  /** Returns the history from its first rate on; {@link #NONE} if all are missing. */
+  public static LoadHistory fromFirstRate(TimeGrid grid, double[] requestsPerSecond) {
+    int first = 0;
+    while (first < requestsPerSecond.length && !Float.isFinite((float) requestsPerSecond[first])) {
+      first++;
+    }
+    int length = requestsPerSecond.length - first;
+    if (length == 0) {
+      return NONE;
+    }
+    return new LoadHistory(
+        new TimeGrid(grid.epochSecondAt(first), grid.stepSeconds(), length),
+        Arrays.copyOfRange(requestsPerSecond, first, requestsPerSecond.length));
+  }
+
+  /** Returns the time of each rate; meaningless if there is no history. */
+  public TimeGrid grid() {
+    return grid;
+  }
+
+  /** Returns a copy of the rates, requests per second, {@code NaN} where missing. */
+  public double[] requestsPerSecond() {
+    double[] rates = new double[requestsPerSecond.length];
+    for (int i = 0; i < rates.length; i++) {
+      rates[i] = rateAt(i);
+    }
+    return rates;
+  }
+
+  /** Returns one rate, requests per second; {@code NaN} if it is missing or outside the history. */
+  public double rateAt(int index) {
+    return index >= 0 && index < length()
+        ? ShortFloat.unpack(requestsPerSecond[index])
+        : Double.NaN;
+  }
+
+  /**
+   * Returns the highest rate of the steps that touch a time span, requests per second; {@code NaN}
+   * if none is known.
+   */
+  public double highest(long fromEpochSecond, long untilEpochSecond) {
+    long step = grid.stepSeconds();
+    long first = Math.floorDiv(fromEpochSecond - grid.startEpochSecond(), step) + 1;
+    long last = -Math.floorDiv(grid.startEpochSecond() - untilEpochSecond, step);
+    return ShortFloat.highest(requestsPerSecond, inside(first), inside(last + 1));
+  }
+
+  private int inside(long index) {
+    return (int) Math.max(0, Math.min(length(), index));
+  }
+
+  /** Returns the seconds between two rates. */
+  public int stepSeconds() {
+    return grid.stepSeconds();
+  }
+
+  /** Returns the number of rates, missing ones included; 0 if there is no history. */
+  public int length() {
+    return requestsPerSecond.length;
+  }
+
+  /** Returns the number of rates that are not missing. */
+  public int observations() {
+    int count = 0;
+    for (char rate : requestsPerSecond) {
+      count += Double.isNaN(ShortFloat.unpack(rate)) ? 0 : 1;
+    }
+    return count;
+  }
+
+  public boolean isEmpty() {
+    return requestsPerSecond.length == 0;
+  }
+
+  @Override
+  public String toString() {
+    return "LoadHistory[" + (isEmpty() ? "none" : grid) + "]";
+  }
+}

@@ -1,0 +1,29 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.time.Duration;
+
+/** The time for which a finding holds before it is tried again. It grows with each repetition. */
+record Backoff(long sinceEpochSecond, long seconds) {
+
+  static final Backoff NONE = new Backoff(0, 0);
+
+  /** A coincidence holds for ten minutes, and what was found four times for a day. */
+  private static final int FACTOR = 8;
+
+  /** It ends also if the clock is set back. */
+  boolean holds(long epochSecond) {
+    return Math.abs(epochSecond - sinceEpochSecond) < seconds;
+  }
+
+  /** Returns the backoff after the same finding. One that still holds stays as it is. */
+  Backoff repeated(long epochSecond, long firstSeconds) {
+    long longer = Math.min(Duration.ofDays(1).toSeconds(), FACTOR * seconds);
+    return holds(epochSecond) ? this : new Backoff(epochSecond, Math.max(firstSeconds, longer));
+  }
+
+  Backoff exchange(Checkpoint state) {
+    return new Backoff(
+        state.whole("since", sinceEpochSecond), state.whole("hold_seconds", seconds));
+  }
+}

@@ -1,0 +1,98 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.load.Slowness;
+
+/**
+ * Tells whether a sample is beyond the knee: whether more of its requests wait or fail than those
+ * of an unloaded replica.
+ *
+ * @param unloaded requests that were served without waiting
+ */
+record Knee(Sample unloaded, Objective objective) {
+
+  /** Chance exceeds so many standard deviations once in a thousand times. */
+  static final double SIGNIFICANT = 3;
+
+  /**
+   * Returns the response time of a sample as a multiple of the unloaded one. It is less where the
+   * queue is too short to matter.
+   */
+  double stretch(Sample sample) {
+    double working = sample.rate() * unloaded.responseSeconds();
+    return 1 + (sample.inProgress() - working) / queueScale(working);
+  }
+
+  /** Returns the requests in progress beside some that are worked on, at a {@link #stretch}. */
+  static double inProgress(double working, double stretch) {
+    return working + (stretch - 1) * queueScale(working);
+  }
+
+  /**
+   * A single worker makes requests wait while it is half idle, so the knee takes a queue of one.
+   */
+  private static double queueScale(double working) {
+    return Math.max(working, 1 / (Slowness.KNEE - 1));
+  }
+
+  /** Tells whether the stretch exceeds a factor. A latency that can be met replaces this test. */
+  boolean waits(Sample sample, double factor) {
+    return stretch(sample) > factor
+        && (objective.latency().isEmpty()
+            || objective.slowWeight() * unloaded.slowShare() > objective.allowed());
+  }
+
+  /** Returns the share of bad requests beyond those that come at any load. */
+  double excess(Sample sample) {
+    return sample.badShare(objective) - unloaded.badShare(objective);
+  }
+
+  /** The load may spend the error budget that the usual errors leave, and at least half of it. */
+  private double tolerated() {
+    return Math.max(objective.allowed() / 2, objective.allowed() - unloaded.badShare(objective));
+  }
+
+  /** Returns the excess that one sample in forty has by chance, if the load adds none. */
+  private double noise(Sample sample) {
+    return 2
+        * Math.sqrt(unloaded.variance(objective) * (1 + unloaded.requests() / sample.requests()));
+  }
+
+  /** Tells whether the excess is surely above a share. */
+  boolean fails(Sample sample, double share) {
+    return excess(sample) - share
+        > SIGNIFICANT * Math.sqrt(sample.variance(objective) + unloaded.variance(objective));
+  }
+
+  /** Errors that come at any load vary, so only twice their odds make a sample worse. */
+  boolean failsFarMore(Sample sample) {
+    double usual = unloaded.badShare(objective);
+    return fails(sample, usual * (1 - usual) / (1 + usual));
+  }
+
+  /** Tells whether a sample is beyond the knee by more than a dependency's errors vary. */
+  boolean isClearlyPassed(Sample sample) {
+    return failsFarMore(sample) || waits(sample, Slowness.KNEE);
+  }
+
+  /** Tells whether a sample is below the knee. */
+  boolean isHealthy(Sample sample) {
+    return !waits(sample, Slowness.KNEE) && excess(sample) <= Math.max(tolerated(), noise(sample));
+  }
+
+  /** Tells whether a sample is beyond the knee, though this may pass. */
+  boolean isPassed(Sample sample) {
+    return !isHealthy(sample) && (waits(sample, Slowness.KNEE) || fails(sample, 0));
+  }
+
+  /** Tells whether a sample is so far or so long beyond the knee that something must be done. */
+  boolean isDegraded(Sample sample) {
+    return fails(sample, tolerated())
+        || waits(
+            sample, sample.seconds() < Trial.DEADLINE_SECONDS ? Slowness.FACTOR : Slowness.KNEE);
+  }
+
+  /** Returns the requests of the excess, unless chance explains them. */
+  double lost(Sample sample) {
+    return excess(sample) > noise(sample) ? excess(sample) * sample.requests() : 0;
+  }
+}

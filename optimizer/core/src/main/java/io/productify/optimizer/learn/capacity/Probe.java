@@ -1,0 +1,94 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * A count below the plan's, to prove a higher rate: headroom and rounding keep replicas from ever
+ * seeing one. Immutable.
+ *
+ * @param replicas 0 between two probes
+ * @param sinceEpochSecond when this step or this pause began
+ * @param peak the load that this step was chosen for
+ */
+public record Probe(int replicas, long sinceEpochSecond, double peak) {
+
+  static final Probe NONE = new Probe(0, 0, 0);
+
+  /**
+   * The replicas and their load, requests per second.
+   *
+   * @param lowest the fewest that the limits allow
+   * @param spare those that must be able to fail
+   * @param newest the load of the last step, which shows a rise first
+   * @param peak the highest load of two minutes in the last half hour
+   */
+  public record Situation(
+      long epochSecond,
+      int running,
+      int lowest,
+      int spare,
+      double load,
+      double newest,
+      double peak) {}
+
+  Probe ended(long epochSecond) {
+    return replicas > 0 ? new Probe(0, epochSecond, 0) : this;
+  }
+
+  /**
+   * Takes the next step if the last was served well, and the load has not risen since.
+   *
+   * @param served the healthy window that has just ended, if there is one
+   */
+  Probe next(Situation now, Optional<Sample> served, CapacityModel model, Objective objective) {
+    long age = Math.abs(now.epochSecond - sinceEpochSecond);
+    if (replicas > 0 && (age > 2 * Trial.DEADLINE_SECONDS || rises(peak, now.load))) {
+      return ended(now.epochSecond);
+    }
+    double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
+    boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(model);
+    return due && served.isPresent() && !rises(load, now.load, now.newest)
+        ? step(now, served.get(), model, objective)
+        : this;
+  }
+
+  /** Ends the probe unless the fewest replicas that are safe would prove more than is known. */
+  private Probe step(Situation now, Sample served, CapacityModel model, Objective objective) {
+    double load = Math.min(now.peak, served.rate() * served.replicas());
+    double reach = Math.min(objective.ceiling(), model.reachAfter(served, objective));
+    int fewest = Math.max(now.lowest, replicasFor(now, reach));
+    double known =
+        Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven());
+    if (fewest >= now.running || load / fewest <= CapacityModel.SAME * known) {
+      return ended(now.epochSecond);
+    }
+    int step = (int) Math.ceil(model.margin(objective) * now.running);
+    int next = Math.min(replicasFor(now, model.proven()), now.running - step);
+    return new Probe(Math.max(fewest, next), now.epochSecond, now.peak);
+  }
+
+  private static int replicasFor(Situation now, double rate) {
+    return Math.max(1, (int) Math.ceil(now.peak / rate)) + now.spare;
+  }
+
+  /** The pause is as long as probes had proven nothing before it, so it doubles up to a day. */
+  private long pauseSeconds(CapacityModel model) {
+    long inVain = sinceEpochSecond - model.evidence().sinceEpochSecond();
+    return Math.max(Trial.DEADLINE_SECONDS, Math.min(Duration.ofDays(1).toSeconds(), inVain));
+  }
+
+  /** Tells whether a load or a need rises too far for a probe. */
+  public static boolean rises(double present, double... later) {
+    return Arrays.stream(later).anyMatch(step -> step > (1 + CapacityModel.STEP) * present);
+  }
+
+  Probe exchange(Checkpoint state) {
+    return new Probe(
+        (int) state.whole("replicas", replicas),
+        state.whole("since", sinceEpochSecond),
+        state.number("peak", peak));
+  }
+}

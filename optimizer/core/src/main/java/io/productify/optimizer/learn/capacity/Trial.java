@@ -1,0 +1,135 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.learn.Checkpoint;
+
+/**
+ * The experiment that answers "do more replicas help?". They help if the symptom falls, or the
+ * throughput rises, by half of what their number promises. Immutable.
+ *
+ * @param before the reading that started it
+ * @param to the count that is tried
+ * @param completeEpochSecond since when so many serve
+ * @param newestEpochSecond time of the newest reading
+ */
+public record Trial(
+    Reading before, int to, long completeEpochSecond, long newestEpochSecond, Verdict verdict) {
+
+  /** At this share of the rate that filled it, a replica has next to no queue. */
+  public static final double RELIEF = 0.65;
+
+  /** At this share it has room again. */
+  public static final double RELIEVED = 0.8;
+
+  /** The time for which anything is awaited. It is enough for a new node. */
+  public static final int DEADLINE_SECONDS = 600;
+
+  /** The state of a trial. It has expired if its replicas did not come in time. */
+  public enum Verdict {
+    OPEN,
+    HELPED,
+    IN_VAIN,
+    EXPIRED
+  }
+
+  /**
+   * A look at the serving replicas.
+   *
+   * @param throughput their work per second, such as good answers
+   * @param symptom what more of them should lower, such as a response time
+   */
+  public record Reading(long epochSecond, int replicas, double throughput, double symptom) {}
+
+  public Trial(Reading before, int to) {
+    this(before, to, before.epochSecond, before.epochSecond, Verdict.OPEN);
+  }
+
+  public int from() {
+    return before.replicas;
+  }
+
+  public boolean isOpen() {
+    return verdict == Verdict.OPEN && to > from();
+  }
+
+  public boolean hasHelped() {
+    return verdict == Verdict.HELPED;
+  }
+
+  public boolean isIneffective() {
+    return verdict == Verdict.IN_VAIN || verdict == Verdict.EXPIRED;
+  }
+
+  /**
+   * Judges a reading.
+   *
+   * @param settlingSeconds time until a reading shows the new replicas
+   * @param patienceSeconds time in which they must help
+   */
+  public Trial after(Reading now, int settlingSeconds, int patienceSeconds) {
+    boolean complete = now.replicas >= to;
+    long since = complete ? completeEpochSecond : now.epochSecond;
+    long served = now.epochSecond - since;
+    boolean late =
+        complete ? served >= patienceSeconds : isOverdue(now.epochSecond, patienceSeconds);
+    Verdict next = verdict;
+    if (isOpen() && (late || (complete && served >= settlingSeconds)) && helps(now)) {
+      next = Verdict.HELPED;
+    } else if (isOpen() && late) {
+      next = complete ? Verdict.IN_VAIN : Verdict.EXPIRED;
+    }
+    double throughput =
+        Math.max(before.throughput, isOpen() && now.replicas <= from() ? now.throughput : 0);
+    return new Trial(
+        new Reading(before.epochSecond, from(), throughput, before.symptom),
+        to,
+        since,
+        now.epochSecond,
+        next);
+  }
+
+  private boolean helps(Reading now) {
+    double growth = (double) Math.min(now.replicas, to) / from();
+    return growth > 1
+        && (now.throughput > before.throughput * (1 + Math.min(2, growth)) / 2
+            || now.symptom <= before.symptom * (1 + 1 / growth) / 2);
+  }
+
+  /** Tells whether the deadline has passed, or is as far off because the clock was set back. */
+  public boolean isOverdue(long epochSecond, long patienceSeconds) {
+    return Math.abs(epochSecond - before.epochSecond) > DEADLINE_SECONDS + 2 * patienceSeconds;
+  }
+
+  /** Tells whether the symptom has been gone for so long that the next one has another cause. */
+  public boolean isForgotten(long epochSecond, int patienceSeconds) {
+    return Math.abs(epochSecond - newestEpochSecond) > DEADLINE_SECONDS + patienceSeconds;
+  }
+
+  /** Tells whether the work has grown by half, so that the verdict says nothing about it. */
+  public boolean isOutgrownBy(Reading now) {
+    return now.throughput - before.throughput >= before.throughput / 2;
+  }
+
+  /** Returns this trial with the throughput of a later reading before its replicas have come. */
+  Trial since(Reading later) {
+    Reading first = new Reading(before.epochSecond, from(), later.throughput, later.symptom);
+    return new Trial(first, to, completeEpochSecond, newestEpochSecond, verdict);
+  }
+
+  /** Returns this trial with a verdict from outside, and the replicas that stay. */
+  public Trial ended(Verdict result, int replicas, long epochSecond) {
+    return new Trial(before, replicas, completeEpochSecond, epochSecond, result);
+  }
+
+  Trial exchange(Checkpoint state) {
+    return new Trial(
+        new Reading(
+            state.whole("since", before.epochSecond),
+            (int) state.whole("from", from()),
+            state.number("throughput", before.throughput),
+            1),
+        (int) state.whole("to", to),
+        state.whole("complete", completeEpochSecond),
+        state.whole("newest", newestEpochSecond),
+        state.choice("verdict", verdict));
+  }
+}

@@ -1,0 +1,320 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.load.Slowness;
+import java.util.Objects;
+
+/**
+ * The items that one worker of a queue finishes in a second. Workers with a backlog show it.
+ * Without one they show only a lower bound, which then rises step by step, so that the plan tries
+ * fewer of them. Not thread-safe; each request works on a copy.
+ *
+ * <p>Each scale-up under a backlog is a {@link Trial}. If it is in vain, something else sets the
+ * pace, and what the workers finish tells nothing of them.
+ */
+public final class WorkerCapacity {
+
+  /** With fewer items, chance moves a rate by over a fifth. */
+  public static final int MIN_ITEMS = 25;
+
+  /**
+   * A lower bound may exceed the proven rate by this factor: enough to try half of the workers,
+   * with their headroom.
+   */
+  private static final int REACH = 3;
+
+  private static final Trial NO_TRIAL = new Trial(new Trial.Reading(0, 0, 0, 1), 0);
+
+  private double capacity;
+  private double proven;
+
+  /** The capacity when workers last kept up, or a higher one since. */
+  private double usual;
+
+  /** The shortest time that items have taken. */
+  private double itemSeconds;
+
+  /** While it holds, the capacity is that of a backlog. */
+  private Backoff measured = Backoff.NONE;
+
+  private Trial trial = NO_TRIAL;
+  private Work window = Work.NONE;
+
+  /** The last window, unless workers have kept up since. */
+  private Work behind = Work.NONE;
+
+  /**
+   * The work of some seconds.
+   *
+   * @param workerSeconds the sum of the workers over that time
+   * @param backlogSeconds the sum of the backlog over that time
+   * @param lowestBacklog the fewest items that were not done
+   */
+  public record Work(
+      int seconds, double done, double workerSeconds, double backlogSeconds, double lowestBacklog) {
+    private static final Work NONE = new Work(0, 0, 0, 0, Double.POSITIVE_INFINITY);
+
+    private Work plus(Work next) {
+      return new Work(
+          seconds + next.seconds,
+          done + next.done,
+          workerSeconds + next.workerSeconds,
+          backlogSeconds + next.backlogSeconds,
+          Math.min(lowestBacklog, next.lowestBacklog));
+    }
+
+    private double throughput() {
+      return done / seconds;
+    }
+
+    private double workers() {
+      return workerSeconds / seconds;
+    }
+
+    private double rate() {
+      return done / workerSeconds;
+    }
+
+    /** Returns the mean time of an item from its arrival until it is done, by Little's law. */
+    private double responseSeconds() {
+      return backlogSeconds / Math.max(1, done);
+    }
+
+    private Trial.Reading reading(long epochSecond) {
+      return new Trial.Reading(epochSecond, (int) Math.round(workers()), throughput(), 1);
+    }
+  }
+
+  /**
+   * The circumstances of a step.
+   *
+   * @param ordered the workers that run or start
+   * @param counted whether the number of workers is known well enough for a rate
+   * @param mayProbe whether fewer workers may be tried
+   */
+  public record Situation(
+      long epochSecond,
+      int ordered,
+      boolean counted,
+      boolean mayProbe,
+      int maxWaitSeconds,
+      int patienceSeconds) {}
+
+  public WorkerCapacity copy() {
+    WorkerCapacity copy = new WorkerCapacity();
+    copy.capacity = capacity;
+    copy.proven = proven;
+    copy.usual = usual;
+    copy.itemSeconds = itemSeconds;
+    copy.measured = measured;
+    copy.trial = trial;
+    copy.window = window;
+    copy.behind = behind;
+    return copy;
+  }
+
+  /**
+   * Saves what was learned, or returns the saved state. An application without a queue has none.
+   */
+  public WorkerCapacity exchange(Checkpoint state) {
+    if (capacity == 0 && !state.has("capacity")) {
+      return this;
+    }
+    WorkerCapacity next = copy();
+    next.capacity = state.number("capacity", capacity);
+    next.proven = state.number("proven", proven);
+    next.usual = state.number("usual", usual);
+    next.itemSeconds = state.number("item_seconds", itemSeconds);
+    next.measured = measured.exchange(state.part("measured"));
+    next.trial = trial.exchange(state.part("trial"));
+    return next;
+  }
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return Objects.hash(
+        Math.round(Math.log(capacity) / CapacityModel.STEP), measured, trial.isIneffective());
+  }
+
+  /** Begins, unless it has, with a rate that workers reach, and with room for the headroom. */
+  public void begin(double rate) {
+    if (!(capacity > 0) && rate > 0) {
+      proven = rate;
+      capacity = rate / Trial.RELIEVED;
+      usual = capacity;
+    }
+  }
+
+  /** Learns from one step with at least one worker. */
+  public void observe(Work step, Situation now) {
+    boolean busy = hasBacklog(step, step.seconds());
+    window = busy == hasBacklog(window, step.seconds()) ? window.plus(step) : step;
+    if (!busy) {
+      behind = Work.NONE;
+      trial = NO_TRIAL;
+    }
+    int shortest = busy ? 2 * step.seconds() : 2 * Conditions.SETTLING_SECONDS;
+    if (window.seconds()
+        >= (window.done() >= MIN_ITEMS
+            ? shortest
+            : Math.max(
+                2 * Conditions.SETTLING_SECONDS,
+                Math.min(Trial.DEADLINE_SECONDS, now.maxWaitSeconds())))) {
+      if (window.done() > 0) {
+        itemSeconds =
+            Math.min(
+                itemSeconds > 0 ? itemSeconds : now.maxWaitSeconds() / Slowness.FACTOR,
+                Math.max(Float.MIN_NORMAL, window.responseSeconds()));
+      }
+      if (busy) {
+        fellBehind(now);
+      } else {
+        keptUp(now);
+      }
+      window = Work.NONE;
+    }
+  }
+
+  /**
+   * The backlog includes the items in progress, and samples cannot show a wait that is short beside
+   * their step.
+   */
+  private boolean hasBacklog(Work work, int stepSeconds) {
+    return work.lowestBacklog()
+        > Math.max(
+            work.workers(),
+            work.throughput() * Math.max(Slowness.FACTOR * itemSeconds, stepSeconds / 4.0));
+  }
+
+  private void keptUp(Situation now) {
+    if (now.counted()) {
+      proven = Math.max(proven, window.rate());
+      capacity = Math.max(capacity, window.rate());
+    }
+    if (now.mayProbe() && !measured.holds(now.epochSecond())) {
+      capacity = Math.max(capacity, Math.min(REACH * proven, (1 + CapacityModel.STEP) * capacity));
+    }
+    usual = capacity;
+  }
+
+  private void fellBehind(Situation now) {
+    long at = now.epochSecond();
+    Trial.Reading reading = window.reading(at);
+    behind = window;
+    if (trial.isOpen()) {
+      judge(reading, now);
+    }
+    // The verdict was wrong if the work has fallen with the workers, as when items became slower
+    // during the trial.
+    boolean refuted =
+        reading.replicas() < trial.to()
+            && reading.throughput()
+                < trial.before().throughput() * (1 + (double) reading.replicas() / trial.to()) / 2;
+    if (isInVain(at) && isSlow() && !refuted) {
+      return;
+    }
+    boolean grown =
+        trial.verdict() == Trial.Verdict.OPEN
+            && trial.from() > 0
+            && reading.replicas() > trial.from();
+    if (!trial.isOpen() && !(grown && isSlow())) {
+      trial = new Trial(reading, 0);
+    }
+    if (now.counted() && window.done() > 0 && !(trial.isOpen() && grown)) {
+      measure(at);
+    }
+  }
+
+  private void judge(Trial.Reading reading, Situation now) {
+    trial =
+        (reading.replicas() <= trial.from() ? trial.since(reading) : trial)
+            .after(reading, 0, patienceSeconds(now));
+    if (trial.verdict() == Trial.Verdict.IN_VAIN) {
+      trial = trial.since(reading);
+      capacity = Math.max(capacity, usual);
+      // These items may take so long without waiting for any worker.
+      itemSeconds = Math.min(now.maxWaitSeconds() / Slowness.FACTOR, window.responseSeconds());
+    }
+  }
+
+  /** A new worker finishes nothing during its first item. */
+  private int patienceSeconds(Situation now) {
+    return now.patienceSeconds() + (int) itemSeconds;
+  }
+
+  private void measure(long epochSecond) {
+    double noise = CapacityModel.STEP + 1 / Math.sqrt(window.done());
+    boolean confirms =
+        Math.abs(window.rate() / proven - 1) <= noise && !measured.equals(Backoff.NONE);
+    proven = confirms ? proven + (window.rate() - proven) / 4 : window.rate();
+    measured = (confirms ? measured : Backoff.NONE).repeated(epochSecond, Trial.DEADLINE_SECONDS);
+    capacity = proven;
+    usual = confirms && !isSlow() ? capacity : Math.max(usual, capacity);
+  }
+
+  /**
+   * Begins a trial if clearly more workers were ordered under a backlog, and ends one that is
+   * overdue or was taken back.
+   */
+  public void follow(Situation now) {
+    long at = now.epochSecond();
+    if (trial.isOpen()
+        && (trial.isOverdue(at, patienceSeconds(now))
+            || Trial.RELIEVED * now.ordered() < trial.from())) {
+      trial = NO_TRIAL;
+    } else if (trial.verdict() == Trial.Verdict.OPEN
+        && trial.from() > 0
+        && Trial.RELIEVED * now.ordered() >= trial.from()
+        && (!trial.isOpen() || now.ordered() < trial.to())) {
+      trial =
+          new Trial(
+              new Trial.Reading(at, trial.from(), trial.before().throughput(), 1), now.ordered());
+    }
+  }
+
+  /** Returns the items per second of a worker; 0 while nothing is known. */
+  public double capacity() {
+    return capacity;
+  }
+
+  /** Tells whether a backlog has lately shown it. */
+  public boolean isMeasured(long epochSecond) {
+    return measured.holds(epochSecond);
+  }
+
+  /** Returns the time of an item that waits for no worker. */
+  public double itemSeconds() {
+    return itemSeconds;
+  }
+
+  /** Tells whether more workers were lately tried, and did not help. */
+  public boolean isInVain(long epochSecond) {
+    return trial.verdict() == Trial.Verdict.IN_VAIN
+        && Math.abs(epochSecond - trial.newestEpochSecond()) < Trial.DEADLINE_SECONDS;
+  }
+
+  private boolean isSlow() {
+    return !(usual > 0)
+        || (behind.seconds() > 0 ? behind.rate() : capacity) < (1 - CapacityModel.STEP) * usual;
+  }
+
+  /**
+   * Returns the most workers that are worth ordering. While they are slower than usual, or no
+   * backlog has measured them, each doubling must prove itself.
+   */
+  public int maxWorkers(int running, double arrivalsPerSecond, long epochSecond) {
+    if (isInVain(epochSecond)) {
+      // With a few more than are busy, a recovery shows.
+      double busy =
+          behind.seconds() > 0 ? behind.throughput() / (Trial.RELIEVED * usual) : trial.from();
+      return usual > 0
+          ? (int)
+              Math.max(
+                  1, Math.ceil(Math.max(busy, Math.min(trial.from(), arrivalsPerSecond / usual))))
+          : trial.from();
+    }
+    return isSlow() || measured.equals(Backoff.NONE)
+        ? Math.max(Math.max(1, running), 2 * (trial.from() > 0 ? trial.from() : running))
+        : Integer.MAX_VALUE;
+  }
+}

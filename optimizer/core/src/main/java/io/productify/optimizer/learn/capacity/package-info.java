@@ -1,0 +1,7 @@
+/**
+ * Learns what one replica serves and how long it takes to start. Start at {@code CapacityModel}.
+ */
+@NullMarked
+package io.productify.optimizer.learn.capacity;
+
+import org.jspecify.annotations.NullMarked;

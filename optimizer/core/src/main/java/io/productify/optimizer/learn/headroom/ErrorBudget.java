@@ -1,0 +1,230 @@
+package io.productify.optimizer.learn.headroom;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.load.LatencyObjective;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The load of the last 30 days, and the part of it that was not served, in slots of six hours.
+ * Where outcomes are counted, that part is the failed requests. Not thread-safe.
+ */
+public final class ErrorBudget {
+
+  private static final int SLOT_SECONDS = 6 * 3600;
+  private static final int SLOTS_PER_DAY = 4;
+  private static final int MAX_DAYS = 30;
+
+  private static final int COUNTED_NUMBERS = 2 * MAX_DAYS * SLOTS_PER_DAY;
+
+  private final float[] load = new float[MAX_DAYS * SLOTS_PER_DAY];
+  private final float[] unserved = new float[load.length];
+
+  /** The part of the unserved requests that more headroom would have served. */
+  private final float[] avoidable = new float[load.length];
+
+  /** The slow requests of each slot, then the lost ones; empty until outcomes are counted. */
+  private float[] counted = {};
+
+  private long newest = Long.MIN_VALUE;
+  private long newPeakSlot = Long.MIN_VALUE;
+  private double allRequests;
+  private double allMissed;
+
+  ErrorBudget copy() {
+    ErrorBudget copy = new ErrorBudget();
+    copy.takeOver(this);
+    return copy;
+  }
+
+  void takeOver(ErrorBudget other) {
+    System.arraycopy(other.load, 0, load, 0, load.length);
+    System.arraycopy(other.unserved, 0, unserved, 0, load.length);
+    System.arraycopy(other.avoidable, 0, avoidable, 0, load.length);
+    counted = other.counted.clone();
+    newest = other.newest;
+    newPeakSlot = other.newPeakSlot;
+    allRequests = other.allRequests;
+    allMissed = other.allMissed;
+  }
+
+  /**
+   * Adds a step.
+   *
+   * @param requests requests of the step
+   * @param missed requests for which no replica had capacity
+   * @param atFault the part of them that an allowed count could have served
+   */
+  void add(long epochSecond, double requests, double missed, double atFault) {
+    long slot = Math.floorDiv(epochSecond, SLOT_SECONDS);
+    if (newest == Long.MIN_VALUE) {
+      newest = slot;
+    }
+    for (long next = Math.max(newest + 1, slot - load.length + 1); next <= slot; next++) {
+      load[index(next)] = 0;
+      unserved[index(next)] = 0;
+      avoidable[index(next)] = 0;
+      for (int at = index(next); at < counted.length; at += load.length) {
+        counted[at] = 0;
+      }
+    }
+    newest = Math.max(newest, slot);
+    allRequests += requests;
+    allMissed += missed;
+    load[index(newest)] += (float) requests;
+    unserved[index(newest)] += (float) missed;
+    avoidable[index(newest)] += (float) atFault;
+  }
+
+  /** Adds to the last step its slow requests, and those that were bad for lack of replicas. */
+  void addCounted(double slow, double lost) {
+    counted = counted.length == 0 ? new float[COUNTED_NUMBERS] : counted;
+    counted[index(newest)] += (float) slow;
+    counted[load.length + index(newest)] += (float) lost;
+  }
+
+  /**
+   * Adds requests from before the last counted step. The two counts of this instance leave them
+   * out.
+   */
+  void backfill(long epochSecond, Measurement.Requests requests) {
+    long slot = Math.min(newest, Math.floorDiv(epochSecond, SLOT_SECONDS));
+    if (slot > newest - load.length) {
+      load[index(slot)] += (float) requests.all();
+      unserved[index(slot)] += (float) requests.failed();
+      counted[index(slot)] += (float) requests.slow();
+    }
+  }
+
+  /**
+   * Returns a number that changes when the avoidable misses have grown by a tenth: Prometheus
+   * cannot tell them later.
+   */
+  long revision() {
+    return Math.round(10 * Math.log1p(avoidable[index(newest)]));
+  }
+
+  /**
+   * Saves the slots, or takes over the saved ones. The two counts of all requests stay, because
+   * they belong to this instance.
+   */
+  void exchange(Checkpoint state) {
+    newest = state.whole("newest", newest);
+    newPeakSlot = state.whole("new_peak_slot", newPeakSlot);
+    state.all("load", load);
+    state.all("unserved", unserved);
+    state.all("avoidable", avoidable);
+    if (counted.length > 0 || state.has("slow_and_lost")) {
+      counted = Arrays.copyOf(counted, COUNTED_NUMBERS);
+      state.all("slow_and_lost", counted);
+    }
+  }
+
+  private double sum(float[] slots, int offset, int windowDays) {
+    double sum = 0;
+    for (int back = 0;
+        back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE && offset < slots.length;
+        back++) {
+      sum += slots[offset + index(newest - back)];
+    }
+    return sum;
+  }
+
+  /**
+   * Tells whether replicas were lacking for less than the budget of a whole window, at the load so
+   * far.
+   */
+  boolean hasSomeLeft(double serviceLevel, int windowDays) {
+    int known = 0;
+    for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
+      known += load[index(newest - back)] > 0 ? 1 : 0;
+    }
+    double whole = sum(load, 0, windowDays) * windowDays * SLOTS_PER_DAY / Math.max(1, known);
+    return sum(counted, load.length, windowDays) <= whole * (1 - serviceLevel / 100);
+  }
+
+  /** Returns a promise with the figures that only counted outcomes have. */
+  SloStatus withCounted(SloStatus slo, Optional<LatencyObjective> latency) {
+    double requests = Math.max(Double.MIN_NORMAL, slo.windowRequests());
+    double slow = sum(counted, 0, slo.windowDays()) / requests;
+    double lost = Math.min(1, sum(counted, load.length, slo.windowDays()) / requests);
+    return slo.measuredAs(new SloStatus.Counted(100 * lost, latency, 100 * (1 - slow)))
+        .withBudgetAtMost(
+            latency.map(objective -> 1 - slow / (1 - objective.percent() / 100)).orElse(1.0));
+  }
+
+  /** Notes that the newest step missed a load above all earlier ones. */
+  void missedNewPeak() {
+    newPeakSlot = newest;
+  }
+
+  /** Tells whether a load above all earlier ones was missed in the last days. */
+  boolean hasMissedNewPeak(int windowDays) {
+    return newPeakSlot + (long) windowDays * SLOTS_PER_DAY > newest;
+  }
+
+  private int index(long slot) {
+    return (int) Math.floorMod(slot, (long) load.length);
+  }
+
+  /**
+   * Returns the share of the error budget that was used for want of headroom, 0 for none, 1 for all
+   * of it. The days that are not known yet count as if they had used their part.
+   *
+   * @param serviceLevel percent
+   */
+  double used(double serviceLevel, int windowDays) {
+    double requests = 0;
+    double missed = 0;
+    int known = 0;
+    for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
+      requests += load[index(newest - back)];
+      missed += avoidable[index(newest - back)];
+      known += load[index(newest - back)] > 0 ? 1 : 0;
+    }
+    double share = (double) known / (windowDays * SLOTS_PER_DAY);
+    return requests > 0 ? 1 - share + share * missed / requests / (1 - serviceLevel / 100) : 1;
+  }
+
+  /**
+   * Returns the promise with what was kept of it.
+   *
+   * @param serviceLevel percent
+   * @param learning whether less than two days of load are known
+   */
+  SloStatus slo(double serviceLevel, int windowDays, boolean learning) {
+    double requests = sum(load, 0, windowDays);
+    double missed = sum(unserved, 0, windowDays);
+    double share = requests > 0 ? missed / requests : 0;
+    return new SloStatus(
+        serviceLevel,
+        windowDays,
+        100 * (1 - share),
+        1 - share / (1 - serviceLevel / 100),
+        learning,
+        allRequests,
+        allMissed,
+        requests,
+        Optional.empty());
+  }
+
+  /**
+   * Returns the unserved share of each day (UTC) up to a moment; {@code NaN} for a day without
+   * load.
+   */
+  double[] unservedByDay(int days, long epochSecond) {
+    double[] shares = new double[days];
+    long today = Math.floorDiv(epochSecond, SLOT_SECONDS * SLOTS_PER_DAY);
+    for (int day = 0; day < days; day++) {
+      long first = (today + 1 - days + day) * SLOTS_PER_DAY;
+      double requests = 0;
+      double missed = 0;
+      for (long slot = first; slot < first + SLOTS_PER_DAY && slot <= newest; slot++) {
+        requests += load[index(slot)];
+        missed += unserved[index(slot)];
+      }
+      shares[day] = missed / requests;
+    }
+    return shares;
+  }
+}

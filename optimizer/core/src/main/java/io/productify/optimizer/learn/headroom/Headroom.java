@@ -1,0 +1,57 @@
+package io.productify.optimizer.learn.headroom;
+
+import io.productify.optimizer.forecast.Forecast;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The load that replicas must be able to serve, so that the promised service level is kept.
+ *
+ * @param requestsPerSecond one value for each forecast step; 0 if no replica is needed
+ * @param slo the promise, and how much of it was kept
+ * @param grounds the rule behind the value of each step, for people
+ * @param budgetRemark why so little of the error budget is left, for people; may be empty
+ * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
+ *     to today; {@code NaN} for a day without load
+ * @param booked the budget with the outcomes of this request, which count only once it is committed
+ */
+public record Headroom(
+    double[] requestsPerSecond,
+    SloStatus slo,
+    List<String> grounds,
+    String budgetRemark,
+    double[] unservedByDay,
+    Optional<ErrorBudget> booked) {
+
+  /** Returns this headroom with at most some requests per second in each step. */
+  public Headroom atMost(double most, String why) {
+    return new Headroom(
+        Arrays.stream(requestsPerSecond).map(rate -> Math.min(rate, most)).toArray(),
+        slo,
+        IntStream.range(0, grounds.size())
+            .mapToObj(step -> requestsPerSecond[step] > most ? why : grounds.get(step))
+            .toList(),
+        budgetRemark,
+        unservedByDay,
+        booked);
+  }
+
+  /** Returns this headroom with other loads, which all have the same grounds. */
+  public Headroom with(double[] loads, String why) {
+    return new Headroom(
+        loads, slo, Collections.nCopies(loads.length, why), budgetRemark, unservedByDay, booked);
+  }
+
+  /** Returns this load as a forecast without any doubt. */
+  public Forecast forecast() {
+    double[][] scenarios =
+        Arrays.stream(requestsPerSecond)
+            .mapToObj(rate -> new double[] {rate})
+            .toArray(double[][]::new);
+    return new Forecast(
+        requestsPerSecond, requestsPerSecond, scenarios, new Forecast.Model("headroom", ""));
+  }
+}

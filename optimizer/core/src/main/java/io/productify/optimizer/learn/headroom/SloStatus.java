@@ -1,0 +1,81 @@
+package io.productify.optimizer.learn.headroom;
+
+import io.productify.optimizer.load.LatencyObjective;
+import java.util.Optional;
+
+/**
+ * The service level that was promised for an application, and how much of it was kept. Where it is
+ * measured, a request is served if it was not bad; else if a replica had the capacity for it.
+ *
+ * @param serviceLevel share of the load that must be served, percent, above 0 and below 100
+ * @param windowDays days over which the share is measured
+ * @param served share of the load of these days that was served, percent; 100 if there was none
+ * @param budgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less if it
+ *     was overspent
+ * @param learning whether less than two days of load are known, so that the headroom is a guess
+ * @param loadRequests requests that came since this instance started; never falls
+ * @param unservedRequests those of them that were not served; never falls
+ * @param windowRequests requests of the days over which the share is measured
+ * @param measured empty if the served share is estimated
+ */
+public record SloStatus(
+    double serviceLevel,
+    int windowDays,
+    double served,
+    double budgetLeft,
+    boolean learning,
+    double loadRequests,
+    double unservedRequests,
+    double windowRequests,
+    Optional<Counted> measured) {
+
+  /**
+   * The figures that only counted requests give.
+   *
+   * @param lost share of the requests that were bad for lack of replicas, percent
+   * @param latency the second objective
+   * @param withinLatency share of the requests that were not slower than it, percent
+   */
+  public record Counted(double lost, Optional<LatencyObjective> latency, double withinLatency) {}
+
+  /** Creates an estimated promise without counts of requests, as the decision log keeps it. */
+  public SloStatus(
+      double serviceLevel, int windowDays, double served, double budgetLeft, boolean learning) {
+    this(serviceLevel, windowDays, served, budgetLeft, learning, 0, 0, 0, Optional.empty());
+  }
+
+  /** Returns this promise with no more than a share of its error budget left. */
+  SloStatus withBudgetAtMost(double left) {
+    return new SloStatus(
+        serviceLevel,
+        windowDays,
+        served,
+        Math.min(left, budgetLeft),
+        learning,
+        loadRequests,
+        unservedRequests,
+        windowRequests,
+        measured);
+  }
+
+  /** Returns this promise as a measured one. */
+  public SloStatus measuredAs(Counted figures) {
+    return new SloStatus(
+        serviceLevel,
+        windowDays,
+        served,
+        budgetLeft,
+        learning,
+        loadRequests,
+        unservedRequests,
+        windowRequests,
+        Optional.of(figures));
+  }
+
+  public SloStatus {
+    if (!(serviceLevel > 0 && serviceLevel < 100)) {
+      throw new IllegalArgumentException(
+          "service_level must be above 0 and below 100 percent, was " + serviceLevel);
+    }
+  }
+}

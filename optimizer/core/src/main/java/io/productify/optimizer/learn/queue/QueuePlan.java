@@ -1,0 +1,171 @@
+package io.productify.optimizer.learn.queue;
+
+import io.productify.optimizer.learn.headroom.Headroom;
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * Finds the fewest workers that finish each item in time, if items come as the headroom says. It
+ * plays the queue ahead: added workers serve after their startup, removed ones stop at once, and a
+ * rebalance stops all. Items that a later order can still serve in time are left to it, so a long
+ * promise rides out a short peak.
+ *
+ * @param ceiling the highest count of the policy
+ */
+public record QueuePlan(QueueState queue, Timing timing, int running, int pending, int ceiling) {
+
+  /**
+   * The delays of a plan, seconds.
+   *
+   * @param reactionSeconds the time until the workers of the next plan would serve
+   */
+  public record Timing(int stepSeconds, int startupSeconds, int reactionSeconds) {}
+
+  private record Need(int workers, String grounds) {}
+
+  /**
+   * Returns the room that the workers must have, in place of that for the arrivals. The steps that
+   * no order of this plan reaches show the expected arrivals.
+   *
+   * @param expected items per second in each step
+   */
+  public Headroom applyTo(Headroom arrivals, double[] expected) {
+    Need need = need(arrivals.requestsPerSecond());
+    int reached = timing.reactionSeconds() / timing.stepSeconds();
+    double[] room = new double[expected.length];
+    Arrays.setAll(
+        room,
+        step ->
+            queue.capacity()
+                * (step <= reached || need.workers() == 0
+                    ? need.workers()
+                    : Math.min(queue.maxWorkers(), covering(expected[step]))));
+    return arrivals.with(room, need.grounds());
+  }
+
+  private Need need(double[] arrivals) {
+    if (queue.backlog().items() == 0
+        && queue.busy(running) == 0
+        && Arrays.stream(arrivals).allMatch(rate -> rate == 0)) {
+      return whileIdle();
+    }
+    // The running count needs no rebalance, so it may be enough where a higher one is not.
+    boolean keepsUp = running > 0 && isInTime(running, arrivals);
+    int enough = fewest(workers -> (keepsUp && workers >= running) || isInTime(workers, arrivals));
+    // A scale-down that the next minutes may undo would cost two rebalances.
+    int kept =
+        Math.max(
+            covering(queue.busy(running) * queue.capacity()),
+            queue.broker().rebalanceSeconds() > 0 ? covering(StatUtils.max(arrivals)) : 0);
+    int wanted = Math.max(enough, Math.min(running, kept));
+    if (wanted > queue.maxWorkers()) {
+      return new Need(
+          queue.maxWorkers(),
+          queue.inVain()
+              ? "more workers did not help, so the promise is out of our hands"
+              : "no more until these show what they finish");
+    }
+    if (wanted > enough) {
+      return new Need(
+          wanted,
+          wanted > queue.busy(running) ? "a rebalance would not pay" : "that many are busy");
+    }
+    return new Need(
+        wanted,
+        wanted == queue.broker().partitions()
+            ? "one for each partition"
+            : queue.broker().partitions() > 0
+                ? "a count that divides %d partitions well".formatted(queue.broker().partitions())
+                : "for the backlog and the items to come");
+  }
+
+  private Need whileIdle() {
+    if (!queue.broker().outlivesWorkers()) {
+      return new Need(
+          1,
+          "one stays in an idle queue, because without a worker no series would show the next item");
+    }
+    return timing.reactionSeconds() + queue.itemSeconds() < queue.maxWaitSeconds()
+        ? new Need(0, "no item for 15 minutes")
+        : new Need(
+            1,
+            "one stays in an idle queue, because a new one takes %d s to be ordered and to start"
+                .formatted(timing.reactionSeconds()));
+  }
+
+  private int covering(double itemsPerSecond) {
+    return fewest(workers -> rate(workers) >= itemsPerSecond);
+  }
+
+  /**
+   * Returns the lowest count from 1 on that passes a test. It may exceed the ceiling, so that the
+   * reason can name the need.
+   */
+  private int fewest(IntPredicate passes) {
+    int low = 1;
+    int high = Math.min(queue.broker().maxWorkers(), 2 * ceiling);
+    while (low < high) {
+      int middle = (low + high) / 2;
+      if (passes.test(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+
+  private double rate(int workers) {
+    return queue.capacity() * queue.broker().effective(workers);
+  }
+
+  /**
+   * Items that are late before added workers can help must be done by the end of the time that is
+   * played.
+   */
+  private boolean isInTime(int workers, double[] arrivals) {
+    int step = timing.stepSeconds();
+    double planned = queue.plannedSeconds();
+    int helped = timing.startupSeconds() + timing.reactionSeconds();
+    double[] came = new double[1 + (int) Math.ceil(Math.max(planned, helped) / step)];
+    came[0] = queue.backlog().items();
+    double done = 0;
+    for (int i = 1; i < came.length; i++) {
+      came[i] = came[i - 1] + step * arrivals[Math.min(i, arrivals.length) - 1];
+      done = Math.min(came[i], done + work(workers, i * step) - work(workers, (i - 1) * step));
+      double dueStep = i - planned / step;
+      int whole = (int) dueStep;
+      double due =
+          dueStep <= 0
+              ? queue.backlog().itemsUntil(dueStep * step)
+              : came[whole] + (dueStep - whole) * (came[whole + 1] - came[whole]);
+      if (due > done && (workers < running || i * step >= helped)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Returns the items that a count can finish within some seconds. Pending workers are half started
+   * on average.
+   */
+  private double work(int workers, int seconds) {
+    int startup = timing.startupSeconds();
+    double now = rate(Math.min(workers, running));
+    double soon = rate(Math.min(workers, running + pending));
+    double stopped =
+        workers == running
+            ? 0
+            : Math.max(
+                0,
+                Math.min(
+                    queue.broker().rebalanceSeconds(),
+                    seconds - (workers > running ? startup : 0)));
+    return now * seconds
+        + (soon - now) * Math.max(0, seconds - startup / 2.0)
+        + (rate(workers) - soon) * Math.max(0, seconds - startup)
+        - rate(workers) * stopped;
+  }
+}

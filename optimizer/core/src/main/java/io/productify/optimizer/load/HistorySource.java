@@ -1,0 +1,22 @@
+package io.productify.optimizer.load;
+
+import java.util.concurrent.CompletionStage;
+
+/** Port: reads the long history of the request rate. */
+public interface HistorySource {
+
+  /**
+   * Reads the request rate of the application on {@code grid} without blocking the caller; a window
+   * without {@link Series#REQUEST_RATE} means that there is no history.
+   *
+   * <p>The stage fails with {@link MetricsUnavailableException} when the source cannot be read.
+   */
+  CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid);
+
+  /**
+   * Reads like {@link #history}, but without checks that make sense only for a grid that ends now.
+   */
+  default CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
+    return history(target, grid);
+  }
+}

@@ -1,0 +1,75 @@
+package io.productify.optimizer.load;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Nomad task to scale, its task group, and the application whose load it serves. Two targets are
+ * equal if group, key and task are, so that stored state needs only these three.
+ *
+ * @param group Nomad task group; empty when unknown
+ * @param app key of the application, see {@link Identity#key}
+ * @param task Nomad task; empty for all tasks of the job or group
+ * @param identity name, namespace, job and load of the application
+ * @param refusalsApart whether its load is read without the refused requests, because a later stage
+ *     judges them
+ */
+public record ScalingTarget(
+    String group, String app, String task, Identity identity, boolean refusalsApart) {
+
+  /** Creates a target whose load has the refused requests too. */
+  public ScalingTarget(String group, String app, String task, Identity identity) {
+    this(group, app, task, identity, false);
+  }
+
+  /** Creates the target of an application that has only a name. */
+  public ScalingTarget(String group, String app, String task) {
+    this(group, app, task, Identity.named(app));
+  }
+
+  /** Returns a target whose task is named after the application where none is given. */
+  public static ScalingTarget of(String group, String app, String task) {
+    return of(group, Identity.named(app), task);
+  }
+
+  /**
+   * Returns a target whose task is named after the application where none is given, unless its
+   * policy names a job, or a load and a group: then all their tasks count.
+   */
+  public static ScalingTarget of(String group, Identity identity, String task) {
+    boolean selected =
+        !identity.job().isEmpty() || (identity.load().isPresent() && !group.isEmpty());
+    return new ScalingTarget(
+        group, identity.key(), task.isEmpty() && !selected ? identity.name() : task, identity);
+  }
+
+  public ScalingTarget withRefusalsApart() {
+    return new ScalingTarget(group, app, task, identity, true);
+  }
+
+  /** Returns the name by which the configuration knows the application. */
+  public String name() {
+    return identity.name();
+  }
+
+  /**
+   * Returns the key under which the size of a replica is kept beside group and task: empty for an
+   * application that has only a name, which shares it with the others of that group and task.
+   */
+  public String sizeOwner() {
+    return identity.isQualified() ? app : "";
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof ScalingTarget target
+        && group.equals(target.group)
+        && app.equals(target.app)
+        && task.equals(target.task);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(group, app, task);
+  }
+}

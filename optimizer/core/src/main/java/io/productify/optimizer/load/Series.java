@@ -1,0 +1,129 @@
+package io.productify.optimizer.load;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The load series of an application. This is the only table of them: a constant lists the metrics
+ * that Prometheus is asked for, and the weight with which the series enters the demand.
+ *
+ * <p>A gauge is read as it is, a counter as its rate per second, and two counters as the quotient
+ * of their rates. Only {@link #REQUEST_RATE} is required; the feature behind any other series that
+ * is absent is not in use.
+ */
+public enum Series {
+  /** Requests per second. */
+  REQUEST_RATE(
+      weight("request", 0.05, "Demand units per request in progress"),
+      counter("total-requests", "pfy_total_requests", "Counter of requests")),
+  /** Seconds of work per request. */
+  RESPONSE_TIME(
+      counter(
+          "response-time-sum",
+          "pfy_response_time_seconds_sum",
+          "Counter of seconds spent answering requests"),
+      counter(
+          "response-time-count",
+          "pfy_response_time_seconds_count",
+          "Counter of answered requests")),
+  /** Queue items arriving per second. */
+  QUEUE_ARRIVAL_RATE(
+      counter(
+          "queue-all", "pfy_executor_queue_all_total", "Counter of items that entered the queue")),
+  /** Queue items processed per second. */
+  QUEUE_PROCESSED_RATE(
+      counter(
+          "queue-processed",
+          "pfy_executor_queue_processed_total",
+          "Counter of items that left the queue")),
+  /** Queue items waiting. */
+  QUEUE_WAITING(
+      weight("backlog", 0.1, "Demand units per waiting queue item"),
+      gauge("queue-waiting", "pfy_executor_queue_waiting", "Gauge of items waiting")),
+  /** Seconds of work per queue item. */
+  QUEUE_PROCESS_TIME(
+      weight("processing", 0.1, "Demand units per second of work per queue item"),
+      counter(
+          "queue-process-time-sum",
+          "pfy_executor_queue_process_time_seconds_sum",
+          "Counter of seconds spent on queue items"),
+      counter(
+          "queue-process-time-count",
+          "pfy_executor_queue_process_time_seconds_count",
+          "Counter of processed queue items that were timed")),
+  /** Users waiting to log in. */
+  AUTHENTICATION_AWAITING_USERS(
+      weight("authentication", 0.2, "Demand units per user waiting to log in"),
+      gauge(
+          "authentication-awaiting-users",
+          "pfy_authentication_awaiting_users",
+          "Gauge of users waiting to log in")),
+  /** Requests held while the application starts from zero replicas. */
+  ACTIVATOR_PENDING_REQUESTS(
+      weight("activator", 1.0, "Demand units per request held through a cold start"),
+      gauge(
+          "activator-pending-requests",
+          "pfy_activator_pending_requests",
+          "Gauge of requests held through a cold start"));
+
+  private final Optional<Weight> weight;
+  private final List<Metric> metrics;
+
+  /**
+   * A metric of an application in Prometheus.
+   *
+   * @param key last part of the configuration key {@code optimizer.series.KEY}, which renames it
+   * @param defaultName name that the Productify exporters use
+   * @param counter whether its rate is wanted instead of its value
+   * @param meaning description for the reference page
+   */
+  public record Metric(String key, String defaultName, boolean counter, String meaning) {}
+
+  /**
+   * The weight of a series in the demand.
+   *
+   * @param key last part of the configuration key {@code optimizer.weight.KEY}, which changes it
+   * @param defaultValue demand units for one unit of the series
+   * @param meaning description for the reference page
+   */
+  public record Weight(String key, double defaultValue, String meaning) {}
+
+  Series(Metric... metrics) {
+    this.weight = Optional.empty();
+    this.metrics = List.of(metrics);
+  }
+
+  Series(Weight weight, Metric... metrics) {
+    this.weight = Optional.of(weight);
+    this.metrics = List.of(metrics);
+  }
+
+  private static Metric counter(String key, String defaultName, String meaning) {
+    return new Metric(key, defaultName, true, meaning);
+  }
+
+  private static Metric gauge(String key, String defaultName, String meaning) {
+    return new Metric(key, defaultName, false, meaning);
+  }
+
+  private static Weight weight(String key, double defaultValue, String meaning) {
+    return new Weight(key, defaultValue, meaning);
+  }
+
+  /** Returns the one gauge or counter that the series is read from, or the two counters. */
+  public List<Metric> metrics() {
+    return metrics;
+  }
+
+  /** Returns the weight in the demand; empty for a series that adds nothing to it. */
+  public Optional<Weight> weight() {
+    return weight;
+  }
+
+  /** Returns the metrics of all series. */
+  public static Stream<Metric> allMetrics() {
+    return Arrays.stream(values()).flatMap(series -> series.metrics.stream());
+  }
+}

@@ -1,0 +1,31 @@
+package io.productify.optimizer.load.fleet;
+
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.source.FoundLoad;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Port: the loads and workloads of an installation, and their past. Calls block, may come from
+ * several threads, and throw a {@code MetricsUnavailableException} if the store cannot be read.
+ */
+public interface FleetSource {
+
+  /** Returns the loads at a time, the highest first. */
+  List<FoundLoad> loads(Instant at);
+
+  List<Workload> workloads(Instant at);
+
+  Workload.Spec spec(Workload workload, Instant at);
+
+  /**
+   * Returns the means of the steps that end at the points of a grid: the load without refused
+   * requests, its response time, the failed and the unanswered share, and the replicas: running,
+   * desired, and with counters of their own.
+   *
+   * @param workload empty to count the replicas by the load's own series
+   */
+  UsageHistory history(FoundLoad load, Optional<Workload> workload, TimeGrid grid);
+}

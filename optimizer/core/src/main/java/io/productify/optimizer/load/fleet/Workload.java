@@ -1,0 +1,52 @@
+package io.productify.optimizer.load.fleet;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A set of replicas that an orchestrator scales.
+ *
+ * @param cluster the label {@code cluster} of its series; empty without one
+ * @param namespace empty on Swarm
+ * @param name on Nomad that of the job
+ * @param group Nomad's task group; else empty
+ */
+public record Workload(Kind kind, String cluster, String namespace, String name, String group) {
+
+  /** The kinds of workload, each with series of its own. */
+  public enum Kind {
+    DEPLOYMENT,
+    STATEFULSET,
+    NOMAD,
+    SWARM;
+
+    public boolean isOfKubernetes() {
+      return this == DEPLOYMENT || this == STATEFULSET;
+    }
+  }
+
+  /**
+   * The limits, size and startup time of a workload today; {@code NaN} where no series has them.
+   *
+   * @param minReplicas the minimum of its HPA
+   * @param cores the processor that one replica requests
+   * @param startupSeconds the median time from the creation of a replica until it was ready
+   */
+  public record Spec(
+      double minReplicas,
+      double maxReplicas,
+      double cores,
+      double gibibytes,
+      double startupSeconds) {
+    public static final Spec UNKNOWN =
+        new Spec(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+  }
+
+  /** Returns its name in options and reports, such as {@code deployment/prod/shop}. */
+  public String id() {
+    return Stream.of(kind.name().toLowerCase(Locale.ROOT), namespace, name, group)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining("/"));
+  }
+}

@@ -1,0 +1,170 @@
+package io.productify.optimizer.pipeline;
+
+import io.productify.optimizer.learn.capacity.ReplicaKnowledge;
+import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.pipeline.Decision.Mode;
+import io.productify.optimizer.plan.engine.reactive.ReactiveState;
+import io.productify.optimizer.plan.engine.reactive.RuleInput;
+import io.productify.optimizer.plan.overload.CountedState;
+import io.productify.optimizer.plan.overload.Overload;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.Stage;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.ApplicationState;
+import io.productify.optimizer.state.StateChanges;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * The stage {@code commit}: passes a decision to the listeners, and changes the state of its
+ * application. A dry run does neither.
+ *
+ * @param mode whether the answer is the plan or the current count
+ * @param listener receives every decision: gauges, log, {@code /serving}, shadow engines
+ */
+public record Committer(Mode mode, DecisionListener listener, ApplicationRegistry states) {
+
+  /** Returns the state that a request begins with. */
+  CompletionStage<ApplicationState> load(PlanningContext context) {
+    return states.load(context.target(), context.now(), context.request().options().dryRun());
+  }
+
+  /** Returns the answer, unless the request has been answered already. */
+  Decision commit(
+      PlanningContext context, CollectedMetrics metrics, Overload overload, Decision decision) {
+    decision.plan().faults().forEach(listener::engineFailed);
+    context.begin(Stage.COMMIT);
+    boolean raises =
+        decision.plan().desired()[0] > decision.problem().orElseThrow().fleet().withPending();
+    Optional<MetricsUnavailableException> error = metrics.loadError().filter(any -> !raises);
+    Optional<Decision> answer =
+        error.isPresent() ? Optional.empty() : Optional.of(inMode(decision));
+    UnaryOperator<ReactiveState> timers = metrics.cluster()::advance;
+    commit(
+        context,
+        answer,
+        new StateChanges(
+            Optional.of(metrics.state().lease()),
+            metrics.measurements(),
+            Optional.of(overload.next()),
+            before ->
+                answer
+                    .map(given -> after(given, timers.apply(before)))
+                    .orElseGet(() -> timers.apply(before)),
+            answer.stream().mapToInt(given -> given.desired()[0]).findAny(),
+            overload
+                .measured()
+                .map(
+                    measured ->
+                        counted(metrics.state(), answer.orElse(decision), measured.next()))));
+    return answer.orElseThrow(error::orElseThrow);
+  }
+
+  private static StateChanges.Counted counted(
+      ApplicationState read, Decision answer, CountedState next) {
+    return new StateChanges.Counted(
+        read.counted(),
+        next.with(after(answer, withoutOverruledProbe(answer, next.replicas()))),
+        answer.problem().flatMap(problem -> problem.terms().headroom()).flatMap(Headroom::booked));
+  }
+
+  /** Returns the answer to a request whose time is up. */
+  Decision commitLate(PlanningContext context, Decision held) {
+    Decision answer = inMode(held);
+    commit(context, Optional.of(answer), StateChanges.ofAnswer(answer.desired()[0]));
+    return answer;
+  }
+
+  private void commit(PlanningContext context, Optional<Decision> answer, StateChanges changes) {
+    if (!context.request().options().dryRun()) {
+      // The listeners come first, because the log names the answer before this one.
+      answer.ifPresent(listener::decided);
+      states.commit(context.target(), changes, context.now());
+    }
+    listener.timed(context.timer().millis());
+  }
+
+  private Decision inMode(Decision decision) {
+    return modeOf(decision.request()) == Mode.OBSERVE ? decision.observed() : decision;
+  }
+
+  /** Returns the context from which the stages know whether their plan will be followed. */
+  PlanningContext inMode(PlanningContext context) {
+    return mode == Mode.OBSERVE ? context.asObserved() : context;
+  }
+
+  private Mode modeOf(PlanRequest request) {
+    return request.reported().observed() ? Mode.OBSERVE : mode;
+  }
+
+  /** Starts the cooldowns from an answer. With no running replica nothing was scaled. */
+  private static ReactiveState after(Decision answer, ReactiveState state) {
+    int count = answer.desired()[0];
+    if (answer.ruleInput().isEmpty()) {
+      return answer.plan().plan().isPresent() ? state.restored(count) : state;
+    }
+    RuleInput input = answer.ruleInput().get();
+    int total = input.signals().total();
+    // In observe mode the answer is the current count, so nothing changes.
+    int target = count == answer.plan().desired()[0] ? count : total;
+    return input.signals().running() == 0
+        ? state
+        : state.answered(new ReactiveState.Acted(total, target, answer.stamp().now()), input);
+  }
+
+  private static ReplicaKnowledge withoutOverruledProbe(Decision answer, ReplicaKnowledge known) {
+    return answer.desired()[0] > answer.request().counts().current()
+        ? known.with(known.capacity().withoutProbe(answer.stamp().now().getEpochSecond()))
+        : known;
+  }
+
+  /**
+   * Follows the first order of an answer, or that of the observed autoscaler, to learn the startup
+   * time.
+   */
+  private static ReplicaKnowledge after(Decision answer, ReplicaKnowledge known) {
+    PlanRequest request = answer.request();
+    int running = request.counts().current();
+    boolean observed = request.reported().observed();
+    int[] desired = observed ? new int[] {running + request.counts().pending()} : answer.desired();
+    boolean open =
+        known
+            .startup()
+            .order()
+            .filter(
+                order -> !Instant.ofEpochSecond(order.epochSecond()).isAfter(answer.stamp().now()))
+            .isPresent();
+    if (request.reported().orderRefused()
+        || (!open && !observed && request.counts().pending() > 0)) {
+      return known.with(known.startup().withoutOrder());
+    }
+    int step =
+        open
+            ? 0
+            : IntStream.range(0, desired.length)
+                .filter(i -> desired[i] > running)
+                .findFirst()
+                .orElse(0);
+    long orderedAt = answer.stamp().now().getEpochSecond() + (long) step * answer.stepSeconds();
+    return known.with(
+        (open ? known.startup() : known.startup().withoutOrder())
+            .answered(running, desired[step], orderedAt));
+  }
+
+  /** Publishes a request that has no answer. */
+  void fail(PlanningContext context, Throwable cause) {
+    if (!context.request().options().dryRun()) {
+      listener.failed(DecisionSummary.ofFailure(context, modeOf(context.request()), cause));
+    }
+  }
+
+  /** Returns the answer as soon as the other instances can read it, or after a short time limit. */
+  CompletionStage<Decision> flush(Decision answer) {
+    return states.flush(answer.request().target()).thenApply(done -> answer);
+  }
+}

@@ -1,0 +1,248 @@
+package io.productify.optimizer.pipeline;
+
+import io.productify.control.Floors;
+import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.headroom.SloStatus;
+import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
+import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.engine.PlanPrice;
+import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.engine.binding.BindingLimits;
+import io.productify.optimizer.plan.engine.reactive.RuleInput;
+import io.productify.optimizer.plan.limits.EffectiveLimits;
+import io.productify.optimizer.plan.request.DecisionStamp;
+import io.productify.optimizer.plan.request.Horizon;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.request.Stage;
+import io.productify.optimizer.plan.safety.FallbackPolicy;
+import io.productify.optimizer.plan.safety.SafePlan;
+import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The answer to a planning request, with the results of all stages. Because of its size it lives
+ * only as long as the request; {@link DecisionSummary} is kept.
+ *
+ * @param request the request
+ * @param stamp time and id
+ * @param route the engine, and the rule that chose it
+ * @param mode whether the answer is the plan or the current count
+ * @param parameters the planning parameters
+ * @param stepSeconds length of a step, seconds
+ * @param served the answered steps
+ * @param load the forecast load; empty if the engine does not use it
+ * @param problem the engine's problem; empty for a late request
+ * @param plan the plan before and after the safety rules
+ * @param reason one sentence for an operator
+ * @param stageMillis milliseconds spent in each stage
+ */
+public record Decision(
+    PlanRequest request,
+    DecisionStamp stamp,
+    EngineRoute route,
+    Mode mode,
+    PlanningParameters parameters,
+    int stepSeconds,
+    ServedSteps served,
+    Optional<ExpectedLoad> load,
+    Optional<PlanProblem> problem,
+    SafePlan plan,
+    String reason,
+    Map<Stage, Double> stageMillis) {
+
+  static Decision of(
+      PlanningContext context,
+      EffectiveLimits limits,
+      Optional<ExpectedLoad> load,
+      PlanGuard.Guarded guarded) {
+    PlanProblem problem = guarded.problem();
+    ServedSteps served = guarded.served();
+    boolean promised = problem.terms().slo().isPresent();
+    PlanningParameters asked = context.parameters();
+    boolean pricesRaised = !promised && !problem.terms().prices().equals(asked.prices());
+    SafePlan noted =
+        limits
+            .note(
+                guarded.plan().desired()[0], asked.schedule().isPresent() ? "schedule" : "calendar")
+            .map(text -> guarded.plan().with(Plan.Note.grounds(text)))
+            .orElse(guarded.plan());
+    SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
+    SafePlan plan =
+        load.flatMap(expected -> expected.overload().note()).map(priced::with).orElse(priced);
+    String reason =
+        load.map(
+                expected ->
+                    (expected.overload().queue().isPresent()
+                            ? QueueReason.forPlan(expected, problem, served.first(), plan)
+                            : Reason.forPlan(expected, problem, served.first(), plan))
+                        + Reason.spare(context.parameters().spareReplicas(), problem, plan))
+            .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
+    return new Decision(
+        limits.request(),
+        context.stamp(),
+        context.route(),
+        Mode.SERVE,
+        promised ? asked : asked.with(problem.terms().prices()),
+        context.horizon().stepSeconds(),
+        served,
+        load,
+        Optional.of(problem),
+        plan,
+        reason,
+        context.timer().millis());
+  }
+
+  /**
+   * Returns the answer to a request that exceeded its time limit: the count of the fallback policy.
+   *
+   * @param limitMillis time limit, milliseconds
+   */
+  static Decision late(PlanningContext context, long limitMillis) {
+    PlanRequest request = context.request();
+    boolean demandPresent = request.check().demandPresent();
+    int held =
+        FallbackPolicy.count(request.counts().current(), demandPresent, request.counts().limits());
+    Horizon horizon = context.horizon();
+    int[] desired = new int[horizon.answerSteps()];
+    Arrays.fill(desired, held);
+    return new Decision(
+        request,
+        context.stamp(),
+        context.route(),
+        Mode.SERVE,
+        context.parameters(),
+        horizon.stepSeconds(),
+        new ServedSteps(horizon.firstStep(), horizon.answerSteps(), demandPresent),
+        Optional.empty(),
+        Optional.empty(),
+        SafePlan.unplanned(desired, List.of(), List.of()),
+        Reason.forLateStage(context.timer().current(), limitMillis, held),
+        context.timer().millis());
+  }
+
+  /** Returns the decision in observe mode, which answers the current count. */
+  Decision observed() {
+    return new Decision(
+        request,
+        stamp,
+        route,
+        Mode.OBSERVE,
+        parameters,
+        stepSeconds,
+        served,
+        load,
+        problem,
+        plan,
+        Reason.forObserving(plan.desired()[0], reason),
+        stageMillis);
+  }
+
+  /** Returns the answered counts, one for each step. */
+  public int[] desired() {
+    if (mode == Mode.SERVE) {
+      return plan.desired();
+    }
+    int[] held = new int[plan.desired().length];
+    Arrays.fill(held, request.counts().current());
+    return held;
+  }
+
+  /** Returns whether the rescue engine or the fallback policy answered; never in observe mode. */
+  public boolean fallback() {
+    return mode == Mode.SERVE && plan.fallback();
+  }
+
+  /** Returns whether the caller must not change the count, even if it has changed meanwhile. */
+  public boolean noChange() {
+    boolean lateAndHeld = problem.isEmpty() && plan.desired()[0] == request.counts().current();
+    return mode == Mode.OBSERVE
+        || lateAndHeld
+        || plan.plan().filter(Plan::changesNothing).isPresent();
+  }
+
+  /** Returns the floors for a caller without a plan; none in observe mode. */
+  public Optional<Floors> floors() {
+    return plan.floors().filter(any -> mode == Mode.SERVE);
+  }
+
+  /** Returns the cost of the plan; empty for an engine without prices. */
+  public Optional<PlanPrice> price() {
+    return plan.plan().flatMap(Plan::price);
+  }
+
+  /** Returns the problem; empty if it was made without the load. */
+  public Optional<PlanProblem> loadProblem() {
+    return load.flatMap(expected -> problem);
+  }
+
+  /** Returns the promised service level and its error budget; empty if prices decide. */
+  public Optional<SloStatus> slo() {
+    return loadProblem().flatMap(posed -> posed.terms().slo());
+  }
+
+  /** Returns the capacity of a replica, if it is learned. */
+  public Optional<Capacity> capacity() {
+    return load.flatMap(expected -> expected.overload().capacity());
+  }
+
+  /** Returns the backlog, if the load is a queue. */
+  public Optional<QueueState.Figures> queue() {
+    return load.flatMap(expected -> expected.overload().queue()).map(QueueState::figures);
+  }
+
+  /** Returns the signals and the verdict of an engine with triggers; empty for the others. */
+  public Optional<RuleInput> ruleInput() {
+    return problem.flatMap(posed -> posed.clusterSignals().ruleInput());
+  }
+
+  /**
+   * Returns the names of the limits that bind the plan; empty if there is no plan from the load.
+   */
+  public Optional<List<String>> bindingLimits() {
+    return loadProblem().flatMap(posed -> plan.plan().map(found -> BindingLimits.of(posed, found)));
+  }
+
+  /** Whether the optimizer answers its plans. */
+  public enum Mode {
+    /** The answer is the plan. */
+    SERVE,
+    /** The answer is the current count; plans are only recorded. */
+    OBSERVE;
+
+    /** Returns the name in lower case. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The direction in which a decision changes the count. */
+  public enum Direction {
+    /** More replicas than running. */
+    UP,
+    /** Fewer replicas than running. */
+    DOWN,
+    /** No change, or no answer. */
+    NONE;
+
+    /** Returns the name in lower case. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the direction with a label. */
+    public static Optional<Direction> of(String label) {
+      return Arrays.stream(values()).filter(each -> each.label().equals(label)).findFirst();
+    }
+
+    static Direction of(int current, int planned) {
+      return planned > current ? UP : planned < current ? DOWN : NONE;
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.productify.optimizer.pipeline;
+
+import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.accuracy.ForecastHealth;
+import io.productify.optimizer.plan.overload.Overload;
+
+/**
+ * The load to plan for.
+ *
+ * @param overload the conclusion from the response time
+ * @param health the kind of load, and the accuracy of earlier forecasts
+ * @param surging whether the load exceeds the forecast, so that the first steps were raised to it
+ */
+public record ExpectedLoad(
+    CollectedLoad collected,
+    Overload overload,
+    Forecast forecast,
+    ForecastHealth health,
+    boolean surging) {}

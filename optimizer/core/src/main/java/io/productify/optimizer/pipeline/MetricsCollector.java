@@ -1,0 +1,308 @@
+package io.productify.optimizer.pipeline;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.forecast.HistoryMemory;
+import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.objectives.LearnedLatency;
+import io.productify.optimizer.learn.objectives.Objectives;
+import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.MetricsSource;
+import io.productify.optimizer.load.MetricsSource.MetricsQuery;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsSource.Size;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.quality.LoadImputation;
+import io.productify.optimizer.load.quality.ReadingRules;
+import io.productify.optimizer.plan.demand.DemandModel.Levels;
+import io.productify.optimizer.plan.engine.Engine.Need;
+import io.productify.optimizer.plan.overload.CountedRequests;
+import io.productify.optimizer.plan.overload.LatencyBaseline;
+import io.productify.optimizer.plan.overload.OverloadDetector;
+import io.productify.optimizer.plan.overload.OverloadSignals;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.state.ApplicationState;
+import io.productify.optimizer.state.Measurements;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * The stage {@code metrics}: reads what the engine needs, adds the samples of the scaling check,
+ * which may be newer, and applies the rules for missing data.
+ *
+ * @param rules required series and their age
+ */
+public record MetricsCollector(Sources sources, ReadingRules rules, Defaults defaults) {
+
+  /**
+   * The sources of a reading.
+   *
+   * @param windows the recent load, read for every request
+   * @param histories the load of the last weeks, cached
+   * @param calendars the calendar of an application, by its name
+   * @param objectives latency and error budget of the team
+   */
+  public record Sources(
+      MetricsSource windows,
+      HistoryMemory histories,
+      Function<String, LocalCalendar> calendars,
+      SignalCollector signals,
+      Objectives.Source objectives) {}
+
+  /**
+   * The values for an application that was never measured.
+   *
+   * @param responseTimeSeconds seconds per request
+   * @param requestWeight demand units for one request in progress
+   * @param allocation size of a replica
+   */
+  public record Defaults(double responseTimeSeconds, double requestWeight, Allocation allocation) {
+
+    public Defaults {
+      if (!(responseTimeSeconds > 0) || Double.isInfinite(responseTimeSeconds)) {
+        throw new IllegalArgumentException(
+            "optimizer.default-response-time-seconds must be positive and finite, was "
+                + responseTimeSeconds);
+      }
+    }
+  }
+
+  private record LoadReading(CollectedLoad load, Measurements next) {}
+
+  /** If the load cannot be read, the stage fails at once, without waiting for the other reads. */
+  CompletionStage<CollectedMetrics> collectMetrics(
+      PlanningContext context, ApplicationState state) {
+    DataQuality quality = state.lease().quality();
+    if (!context.engine().needs().contains(Need.LOAD)) {
+      return sources
+          .signals()
+          .collect(context, state, Optional.empty())
+          .thenApply(
+              cluster ->
+                  new CollectedMetrics(
+                      state,
+                      Optional.empty(),
+                      Optional.empty(),
+                      cluster,
+                      Optional.empty(),
+                      quality));
+    }
+    MetricsQuery query = sources.signals().withWarmUp(query(context, state), context.request());
+    CompletionStage<MetricsReading> window = sources.windows().read(query);
+    CompletionStage<SignalCollector.Collected> signals =
+        query.signals()
+            ? window.thenCompose(read -> sources.signals().collect(context, state, read.signals()))
+            : sources.signals().collect(context, state, Optional.empty());
+    return load(context, state, query, window)
+        .thenCompose(
+            read ->
+                signals.thenApply(
+                    cluster ->
+                        new CollectedMetrics(
+                            state,
+                            Optional.of(read.load()),
+                            Optional.of(read.next()),
+                            cluster,
+                            Optional.empty(),
+                            quality)))
+        .exceptionallyCompose(
+            failure ->
+                failure.getCause() instanceof MetricsUnavailableException error
+                        && context.engine().standIn().isPresent()
+                    ? signals.thenApply(cluster -> withoutLoad(context, state, cluster, error))
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  /**
+   * Signals of the store may only raise the count, so that a misnamed load stays an error. Those of
+   * the caller decide alone, but keep the headroom of a promise, which only the load can explain.
+   */
+  private static CollectedMetrics withoutLoad(
+      PlanningContext context,
+      ApplicationState state,
+      SignalCollector.Collected cluster,
+      MetricsUnavailableException error) {
+    boolean reported = context.request().reported().signals().isPresent();
+    boolean promised =
+        context.parameters().serviceLevel() > 0 && state.measurements().baseline().isPresent();
+    Optional<String> doubt =
+        Optional.of("the load could not be read").filter(why -> !reported || promised);
+    return new CollectedMetrics(
+        state,
+        Optional.empty(),
+        Optional.empty(),
+        cluster,
+        reported ? Optional.empty() : Optional.of(error),
+        DataQuality.ofInput(doubt).and(state.lease().quality()));
+  }
+
+  private MetricsQuery query(PlanningContext context, ApplicationState state) {
+    PlanRequest request = context.request();
+    PlanningParameters parameters = context.parameters();
+    boolean counted =
+        parameters.serviceLevel() > 0 && sources.windows().countsErrors(request.target());
+    Size size =
+        parameters.capacityPerReplica(1).isPresent()
+                || (counted && parameters.learnsCapacity())
+                || isQueue(context)
+            ? Size.OPTIONAL
+            : Size.REQUIRED;
+    return new MetricsQuery(
+        context.target(),
+        request.counts().current(),
+        context.now(),
+        request.reported().allocation().isPresent() ? Size.REPORTED : size,
+        context.engine().needs().contains(Need.SIGNALS) && request.reported().signals().isEmpty(),
+        counted ? Optional.of(CountedRequests.query(context, state.counted())) : Optional.empty());
+  }
+
+  private CompletionStage<LoadReading> load(
+      PlanningContext context,
+      ApplicationState state,
+      MetricsQuery query,
+      CompletionStage<MetricsReading> window) {
+    ScalingTarget target = context.target();
+    LocalCalendar calendar = sources.calendars().apply(target.name());
+    CompletionStage<ForecastTask.Past> past =
+        sources
+            .histories()
+            .history(target, context.now())
+            .thenApply(history -> new ForecastTask.Past(history, calendar));
+    boolean learns = query.outcomes().isPresent() && context.parameters().learnsCapacity();
+    Optional<LatencyObjective> latency =
+        context.parameters().latency().filter(any -> !learns && !isQueue(context));
+    Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
+    CompletionStage<Objectives> objectives =
+        sources.objectives().read(target, latency, learned, context.now());
+    return window
+        .thenApply(reading -> admit(context, query, state.measurements(), reading))
+        .thenCompose(
+            read ->
+                overloadSignals(context, state, read)
+                    .thenCompose(signals -> withOutcomes(context, state, read, signals))
+                    .thenCompose(
+                        slow ->
+                            past.thenCombine(
+                                objectives,
+                                (known, own) -> measured(context, read, slow, known, own))));
+  }
+
+  /**
+   * A reading that has passed the rules.
+   *
+   * @param present the series that Prometheus has
+   * @param next the measurements after it
+   */
+  private record Admitted(
+      MetricsQuery query, MetricsReading reading, Set<Series> present, Measurements next) {}
+
+  private boolean isQueue(PlanningContext context) {
+    return context.parameters().maxWaitSeconds().isPresent()
+        && sources.windows().isQueue(context.target());
+  }
+
+  private CompletionStage<OverloadSignals> withOutcomes(
+      PlanningContext context, ApplicationState state, Admitted read, OverloadSignals signals) {
+    OutcomeCollector outcomes = new OutcomeCollector(sources.objectives(), context, state);
+    if (isQueue(context)) {
+      return outcomes.items(sources.windows(), read.reading()).thenApply(signals::with);
+    }
+    return read.query().outcomes().isPresent()
+        ? outcomes.counted(read.reading()).thenApply(signals::with)
+        : CompletableFuture.completedStage(signals);
+  }
+
+  private Admitted admit(
+      PlanningContext context, MetricsQuery query, Measurements known, MetricsReading reading) {
+    PlanRequest request = context.request();
+    LoadImputation.Imputed whole =
+        reading
+            .reporters()
+            .map(
+                reporters ->
+                    known
+                        .imputation()
+                        .impute(reading.window(), reporters, request.counts().current()))
+            .orElseGet(() -> new LoadImputation.Imputed(reading.window(), known.imputation()));
+    MetricsWindow joined =
+        request
+            .check()
+            .samples()
+            .joinedTo(whole.window(), request.target().identity(), rules.requestRateMetric());
+    MetricsReading admitted =
+        rules.admit(
+            query, reading.with(joined, request.reported().allocation().or(reading::allocation)));
+    return new Admitted(
+        query, admitted, reading.window().present(), known.after(admitted, whole.next()));
+  }
+
+  /** Reads the processor use of the replicas only if requests may be waiting. */
+  private CompletionStage<OverloadSignals> overloadSignals(
+      PlanningContext context, ApplicationState state, Admitted read) {
+    MetricsWindow window = read.reading().window();
+    double baseline =
+        read.next()
+            .baseline()
+            .map(LatencyBaseline::seconds)
+            .or(() -> window.level(Series.RESPONSE_TIME).filter(seconds -> seconds > 0))
+            .orElse(defaults.responseTimeSeconds());
+    double work = baseline * defaults.requestWeight();
+    OptionalDouble capacity = context.parameters().capacityPerReplica(work);
+    OverloadSignals signals =
+        OverloadSignals.of(
+            window,
+            baseline,
+            capacity.isPresent() ? capacity.getAsDouble() / work : Double.POSITIVE_INFINITY);
+    boolean learns = read.query().outcomes().isPresent() && context.parameters().learnsCapacity();
+    return !learns && new OverloadDetector(context, signals, state.overload()).mayQueue()
+        ? sources
+            .signals()
+            .cpuPercent(context, read.reading().signals())
+            .thenApply(signals::withCpu)
+        : CompletableFuture.completedStage(signals);
+  }
+
+  private LoadReading measured(
+      PlanningContext context,
+      Admitted read,
+      OverloadSignals slow,
+      ForecastTask.Past past,
+      Objectives objectives) {
+    MetricsWindow window = read.reading().window();
+    double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
+    // A latency is learned from the number of allocations, also where the capacity is given.
+    boolean sized = read.query().size() == Size.REQUIRED || objectives.capacity().isPresent();
+    Optional<String> doubt =
+        window.negative().stream()
+            .findFirst()
+            .map(series -> "the series %s is negative".formatted(series.metrics().get(0).key()))
+            .or(() -> read.reading().sizeDoubt().filter(why -> sized))
+            .or(objectives::doubt)
+            .or(() -> sources.histories().doubt(context.target()));
+    return new LoadReading(
+        new CollectedLoad(
+            new MeasuredLoad(
+                window.grid(),
+                MetricsWindow.filled(samples),
+                samples,
+                past,
+                window.quality().and(DataQuality.ofInput(doubt))),
+            Levels.of(window, slow.baselineSeconds()),
+            read.reading().allocation().or(read.next()::size).orElse(defaults.allocation()),
+            read.present(),
+            slow,
+            objectives),
+        read.next().with(context.target(), objectives.learned()));
+  }
+}

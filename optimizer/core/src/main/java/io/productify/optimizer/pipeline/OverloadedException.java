@@ -1,0 +1,9 @@
+package io.productify.optimizer.pipeline;
+
+/** Thrown if there are too many concurrent requests. */
+public final class OverloadedException extends RuntimeException {
+
+  public OverloadedException(String message) {
+    super(message);
+  }
+}

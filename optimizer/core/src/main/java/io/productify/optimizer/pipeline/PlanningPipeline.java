@@ -1,0 +1,63 @@
+package io.productify.optimizer.pipeline;
+
+import io.productify.optimizer.pipeline.PlanGuard.Guarded;
+import io.productify.optimizer.pipeline.PlanSolver.Solved;
+import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.limits.EffectiveLimits;
+import io.productify.optimizer.plan.limits.LimitsResolver;
+import io.productify.optimizer.plan.overload.Overload;
+import io.productify.optimizer.plan.overload.OverloadDetector;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningSettings;
+import io.productify.optimizer.plan.request.Stage;
+import io.productify.optimizer.state.ApplicationState;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/**
+ * Answers a planning request. Each line of {@link #decide} is a stage: it reads the state of the
+ * application and returns a value, and only the last one changes that state.
+ *
+ * @param settings engines and parameters
+ * @param compute threads for the stages after the metrics, one a core
+ */
+public record PlanningPipeline(
+    PlanningSettings settings,
+    MetricsCollector collector,
+    LimitsResolver resolver,
+    TrackingForecaster forecaster,
+    Sizer sizer,
+    PlanGuard guard,
+    FloorPlanner floors,
+    Committer committer,
+    Executor compute) {
+
+  /**
+   * Returns the decision. Fails with {@code MetricsUnavailableException} without metrics, and with
+   * {@code InvalidCapacityException} if the size of a replica is unusable.
+   */
+  CompletionStage<Decision> plan(PlanningContext asked) {
+    PlanningContext context = resolver.withPolicy(committer.inMode(asked));
+    context.begin(Stage.METRICS);
+    return committer
+        .load(context)
+        .thenCompose(state -> collector.collectMetrics(context, state))
+        .whenComplete((metrics, failure) -> context.timer().enter(Stage.QUEUE))
+        .thenApplyAsync(
+            metrics -> decide(metrics.learned(context), metrics.state(), metrics), compute);
+  }
+
+  private Decision decide(PlanningContext context, ApplicationState state, CollectedMetrics read) {
+    EffectiveLimits limits = resolver.resolveLimits(context, state.lastCount());
+    Overload overload =
+        OverloadDetector.detectOverload(
+            context, read.overloadSignals(), limits.fleet(), state.overload());
+    Optional<ExpectedLoad> load = forecaster.forecast(context, read, overload);
+    PlanProblem problem = sizer.size(context, read, limits.fleet(), load);
+    Solved solved = PlanSolver.solve(context, problem, load.isPresent());
+    Guarded safe = guard.guard(context, solved, load, read.quality());
+    Guarded plan = floors.addFloors(context, limits, load, safe);
+    return committer.commit(context, read, overload, Decision.of(context, limits, load, plan));
+  }
+}

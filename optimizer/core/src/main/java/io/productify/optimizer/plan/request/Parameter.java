@@ -1,0 +1,155 @@
+package io.productify.optimizer.plan.request;
+
+import static io.productify.optimizer.plan.engine.policy.SettingType.flag;
+import static io.productify.optimizer.plan.engine.policy.SettingType.number;
+import static io.productify.optimizer.plan.engine.policy.SettingType.oneOf;
+import static io.productify.optimizer.plan.engine.policy.SettingType.positive;
+import static io.productify.optimizer.plan.engine.policy.SettingType.whole;
+import static io.productify.optimizer.plan.engine.policy.SettingType.zeroOr;
+import static java.time.temporal.ChronoUnit.DAYS;
+import static java.time.temporal.ChronoUnit.MILLIS;
+import static java.time.temporal.ChronoUnit.SECONDS;
+
+import io.productify.optimizer.plan.demand.DemandModel.Demand.Risk;
+import io.productify.optimizer.plan.engine.policy.NearestName;
+import io.productify.optimizer.plan.engine.policy.PolicyField;
+import io.productify.optimizer.plan.engine.policy.SettingType;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The planning parameters with their types, ranges and defaults. Requests, configuration and
+ * explanation all use this table.
+ */
+public enum Parameter {
+  /** Share of the requests that must be served, percent; 0 for no promise. */
+  SERVICE_LEVEL(zeroOr(1, 99.999).inPercent(), 0.0),
+  /** Days over which the served share is measured. */
+  SERVICE_LEVEL_WINDOW_DAYS(whole(1, 30).in(DAYS), 7),
+  /** Cost units per demand unit of soft shortfall. */
+  SLA_SOFT(number(0, 1e6), 20.0),
+  /** Cost units per demand unit of hard shortfall. */
+  SLA_HARD(number(0, 1e6), 200.0),
+  /** Share of the covered demand that is priced as soft shortfall, 0 to 1. */
+  SOFT_FRACTION(number(0, 1), 0.1),
+  /** Cost units per replica started. */
+  STARTUP_COST(number(0, 1e6), 0.5),
+  /** Cost units per replica stopped. */
+  SHUTDOWN_COST(number(0, 1e6), 0.1),
+  /** Cost units per demand unit of backlog and step; defaults to {@code sla_soft}. */
+  CARRY_COST(number(0, 1e6), null),
+  /** Maximum number of replicas added in one step; by default half of the count, at least 5. */
+  MAX_SCALE_UP(whole(0, 10_000), 5),
+  /**
+   * Maximum number of replicas removed in one step; by default a tenth of the count, at least 2.
+   */
+  MAX_SCALE_DOWN(whole(0, 10_000), 2),
+  /** Time until a replica ordered now serves load; learned where errors are counted. */
+  STARTUP_DELAY(whole(0, 120).stepsOr(Duration.ofMinutes(30)), 1),
+  /** Replicas that are kept on top of the plan: a count, or a percentage of it; none by default. */
+  SPARE_REPLICAS(whole(0, 10_000).orPercentage(), null),
+  /** Lowest and highest counts by time of day. */
+  SCHEDULE(Schedule.TYPE, null),
+  /** Minimum length of the plan, seconds. */
+  PLAN_LOOKAHEAD_SECONDS(whole(0, 7200).in(SECONDS), 600),
+  /** Whether the budget limits the spending rate, or the total cost of the horizon. */
+  BUDGET_SCOPE(oneOf("rate", "horizon"), "rate"),
+  /** Weight of a step's shortfall relative to the step before. */
+  TIME_DISCOUNT(number(0.5, 1), 1.0),
+  /** False plans for the mean forecast and ignores {@code risk}. */
+  RISK_AWARE(flag(), true),
+  /** Plan for the mean forecast, for its upper band, or for the expected cost over scenarios. */
+  RISK(oneOf("mean", "band", "expected"), "expected"),
+  /** Quantile of the forecast's upper band. */
+  FORECAST_QUANTILE(number(0.5, 0.999), 0.9),
+  /** Maximum cost of all replicas, cost units per hour; no budget by default. */
+  COST_BUDGET_PER_HOUR(positive(1e12), null),
+  /** Whether queue work is planned separately from interactive work. */
+  TWO_STREAM(flag(), false),
+  /** Requests per second that one replica serves; the ceiling where that is learned. */
+  REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
+  /** Time within which most responses must come, milliseconds; sets the capacity of a replica. */
+  LATENCY_MS(positive(1e6).in(MILLIS), null),
+  /** Share of the responses that must come within {@code latency_ms}, percent; by default 95. */
+  LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
+  /** Time within which the items of a queue must be done, seconds. */
+  MAX_WAIT(whole(1, 7200).in(SECONDS), null),
+  /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
+  LEARN_CAPACITY(flag(), null),
+  /**
+   * Whether refusals such as 429 come from full replicas, or never do; by default a trial tells.
+   */
+  REFUSALS_ARE_OVERLOAD(flag(), null),
+  /** Capacity of one replica, demand units; by default computed from its allocation. */
+  CAPACITY_PER_REPLICA(positive(1e9), null),
+  /** Time limit of the solver, milliseconds. */
+  MILP_TIME_LIMIT_MS(whole(10, 300_000).in(MILLIS), 1000);
+
+  private final SettingType type;
+  private final Optional<Object> standard;
+
+  Parameter(SettingType type, @Nullable Object standard) {
+    this.type = type;
+    this.standard = Optional.ofNullable(standard);
+  }
+
+  /** Returns the key in requests, configuration and explanation. */
+  public String key() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the default value, if there is one. */
+  public Optional<Object> standard() {
+    return standard;
+  }
+
+  /** Returns the parameter with a key. */
+  public static Optional<Parameter> of(String key) {
+    return Arrays.stream(values()).filter(parameter -> parameter.key().equals(key)).findFirst();
+  }
+
+  /** Returns the end of a message that proposes the nearest key of a parameter or policy field. */
+  public static String hint(String typed) {
+    return NearestName.hint(
+        typed,
+        Stream.concat(Arrays.stream(values()).map(Parameter::key), PolicyField.keys().stream())
+            .toList());
+  }
+
+  /** Returns all keys, for a message. */
+  public static String keys() {
+    return Arrays.stream(values()).map(Parameter::key).collect(Collectors.joining(", "));
+  }
+
+  /**
+   * Returns a value in the parameter's Java type: {@code Double}, {@code Integer}, {@code Boolean}
+   * or {@code String}; for a startup delay with a unit, {@code Duration}. The value may be a text.
+   *
+   * @throws IllegalArgumentException if the value has another type or is out of range; the message
+   *     states the legal values and the given one
+   */
+  public Object accept(Object value) {
+    return type.parse(value).orElseThrow(() -> new IllegalArgumentException(type.mistake(value)));
+  }
+
+  /** Returns the legal values in words. */
+  public String legal() {
+    return type.legal();
+  }
+
+  /** Returns the legal values as keywords of a JSON Schema. */
+  public Map<String, Object> schema() {
+    return type.schema();
+  }
+
+  /** Returns the value of {@link #RISK} as the demand's own type. */
+  static Risk risk(String name) {
+    return Risk.valueOf(name.toUpperCase(Locale.ROOT));
+  }
+}

@@ -1,0 +1,80 @@
+package io.productify.optimizer.plan.request;
+
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.plan.engine.Engine;
+import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * A request with everything that the stages need: engine, parameters, horizon and time.
+ *
+ * @param route the name of the engine, and the rule that chose it
+ * @param timer measures the stages
+ */
+public record PlanningContext(
+    PlanRequest request,
+    DecisionStamp stamp,
+    Engine engine,
+    EngineRoute route,
+    PlanningParameters parameters,
+    Horizon horizon,
+    StageTimer timer) {
+
+  /** Time to answer after the solver, which exceeds its limit by up to 80 ms. */
+  private static final long ROOM_TO_ANSWER_MILLIS = 150;
+
+  /**
+   * Returns the target. Without a service level nothing judges its refusals, so they are load
+   * unless the policy denies that.
+   */
+  public ScalingTarget target() {
+    return parameters.serviceLevel() > 0 || !parameters.refusalsAreOverload().orElse(true)
+        ? request.target().withRefusalsApart()
+        : request.target();
+  }
+
+  public Instant now() {
+    return stamp.now();
+  }
+
+  /** Returns this context with a learned startup time, unless the policy gives one. */
+  public PlanningContext withLearnedStartup(int seconds) {
+    int step = horizon.stepSeconds();
+    PlanningParameters learned = parameters.withLearnedStartup(Horizon.ceilDivide(seconds, step));
+    return new PlanningContext(
+        request,
+        stamp,
+        engine,
+        route,
+        learned,
+        Horizon.of(request.options().cacheSeconds(), step, learned),
+        timer);
+  }
+
+  public PlanningContext asObserved() {
+    return new PlanningContext(
+        request.asObserved(), stamp, engine, route, parameters, horizon, timer);
+  }
+
+  /** Starts a stage. Ends the request if its time is up, because it has been answered already. */
+  public void begin(Stage stage) {
+    if (timer.remainingMillis() <= 0) {
+      throw new LateException(timer.current());
+    }
+    timer.enter(stage);
+  }
+
+  /** Returns the steps from an order until the next one can take effect. */
+  public int orderSteps() {
+    return Horizon.ceilDivide(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
+  }
+
+  /** Returns the time limit of the solver, as far as the request has time left. */
+  public Duration solverTimeLimit() {
+    Duration bound =
+        Duration.ofMillis(Math.max(1, timer.remainingMillis() - ROOM_TO_ANSWER_MILLIS));
+    Duration limit = parameters.solverTimeLimit();
+    return limit.compareTo(bound) < 0 ? limit : bound;
+  }
+}

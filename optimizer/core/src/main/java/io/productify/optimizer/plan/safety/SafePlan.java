@@ -1,0 +1,149 @@
+package io.productify.optimizer.plan.safety;
+
+import io.productify.control.Floors;
+import io.productify.optimizer.plan.engine.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A plan after the safety rules.
+ *
+ * @param desired counts to serve, one for each step
+ * @param raw the same counts before the safety rules; equal to {@code desired} if no plan was
+ *     usable
+ * @param plan the engine's plan; empty if the fallback policy answered
+ * @param fallback whether the rescue engine or the fallback policy answered
+ * @param corrections the changes by safety rules, in the order of the rules
+ * @param faults engines that threw an exception
+ * @param floors the lowest counts of the next day, for a caller that gets no further plan
+ */
+public record SafePlan(
+    int[] desired,
+    int[] raw,
+    Optional<Plan> plan,
+    boolean fallback,
+    List<Correction> corrections,
+    List<EngineFault> faults,
+    Optional<Floors> floors) {
+
+  /** Creates a plan without floors. */
+  public SafePlan(
+      int[] desired,
+      int[] raw,
+      Optional<Plan> plan,
+      boolean fallback,
+      List<Correction> corrections,
+      List<EngineFault> faults) {
+    this(desired, raw, plan, fallback, corrections, faults, Optional.empty());
+  }
+
+  public SafePlan {
+    corrections = List.copyOf(corrections);
+    faults = List.copyOf(faults);
+  }
+
+  /** Returns counts of the fallback policy. */
+  public static SafePlan unplanned(
+      int[] desired, List<Correction> corrections, List<EngineFault> faults) {
+    return new SafePlan(desired, desired, Optional.empty(), true, corrections, faults);
+  }
+
+  /** Returns this plan with one more note; without an engine's plan there are no notes. */
+  public SafePlan with(Plan.Note note) {
+    return new SafePlan(
+        desired,
+        raw,
+        plan.map(planned -> planned.with(note)),
+        fallback,
+        corrections,
+        faults,
+        floors);
+  }
+
+  public SafePlan with(Floors added) {
+    return new SafePlan(desired, raw, plan, fallback, corrections, faults, Optional.of(added));
+  }
+
+  /** Returns this plan with other counts, and the correction that explains them. */
+  SafePlan corrected(int[] counts, Correction correction) {
+    List<Correction> all = new ArrayList<>(corrections);
+    all.add(correction);
+    return new SafePlan(counts, raw, plan, fallback, all, faults, floors);
+  }
+
+  /** Returns the engine's counts for the whole horizon; empty if the fallback policy answered. */
+  public int[] wholePlan() {
+    return plan.map(Plan::counts).orElseGet(() -> new int[0]);
+  }
+
+  /** Returns the engine's notes on its plan. */
+  public List<Plan.Note> notes() {
+    return plan.map(Plan::notes).orElse(List.of());
+  }
+
+  /**
+   * A change by a safety rule.
+   *
+   * @param kind the rule
+   * @param reason one sentence for an operator
+   */
+  public record Correction(Kind kind, String reason) {
+
+    /** The safety rules. */
+    public enum Kind {
+      /** There was no plan, or its counts or cost were invalid. */
+      UNUSABLE,
+      /** A change was larger than the ramp allows. */
+      RAMP,
+      /** A count was outside the limits. */
+      LIMITS,
+      /** A scale-down came before the load had fallen. */
+      REMOVAL,
+      /** A scale-down came while the load was in doubt. */
+      DOUBT,
+      /** The plan had too few replicas for answers that are slow, or were with fewer. */
+      SLOW_ANSWERS,
+      /** The plan had fewer replicas than last served well, and requests fail or failed. */
+      ROLLBACK,
+      /** A changed count was too low for the time until the next order can take effect. */
+      NEXT_ORDER
+    }
+  }
+
+  /**
+   * An exception in an engine: a bug, for the log.
+   *
+   * @param engine name of the engine
+   * @param cause the exception
+   */
+  public record EngineFault(String engine, Throwable cause) {}
+
+  /**
+   * The steps of a plan that are served.
+   *
+   * @param first index of the first served step
+   * @param count number of served steps, at least 1
+   * @param demandPresent whether there is load, for the fallback policy
+   * @param doubt why no replica may be removed, such as a partly read load; empty if there is no
+   *     doubt
+   * @param atLeast fewest replicas because answers are or were slow; 0 if the load alone decides
+   * @param knownGood fewest replicas by the {@link Rollback}; 0 if it asks for none
+   * @param orderSteps steps from an order until the next one can take effect; up to 1 if every step
+   *     can change the count
+   */
+  public record ServedSteps(
+      int first,
+      int count,
+      boolean demandPresent,
+      Optional<String> doubt,
+      int atLeast,
+      int knownGood,
+      int orderSteps) {
+
+    /** Creates steps without doubt and slow answers. */
+    public ServedSteps(int first, int count, boolean demandPresent) {
+      this(first, count, demandPresent, Optional.empty(), 0, 0, 0);
+    }
+  }
+}

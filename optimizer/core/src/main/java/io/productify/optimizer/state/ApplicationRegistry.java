@@ -1,0 +1,222 @@
+package io.productify.optimizer.state;
+
+import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
+import io.productify.optimizer.learn.objectives.LearnedLatency;
+import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.quality.LoadImputation;
+import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
+import io.productify.optimizer.plan.engine.reactive.ReactiveState;
+import io.productify.optimizer.plan.overload.LatencyBaseline;
+import io.productify.optimizer.plan.overload.OverloadState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * The state of all applications, and its only way to and from the store. When the registry is full,
+ * the least recently used application is dropped. Thread-safe.
+ */
+public final class ApplicationRegistry {
+
+  private final StateStore store;
+  private final Map<ScalingTarget, Entry> entries;
+
+  /** Applications share these two, so they have the keys of their records. */
+  private final Map<ScalingTarget, Allocation> sizes;
+
+  private final Map<String, LatencyBaseline> baselines;
+  private long created;
+
+  /** One application; guarded by the registry. */
+  private static final class Entry {
+    final AccuracyTracker accuracy = new AccuracyTracker();
+    final LearnedState learned;
+    final Map<String, ReactiveState> shadows = new TreeMap<>();
+    Lease lease = Lease.NONE;
+    LoadImputation imputation = LoadImputation.NEW;
+    Optional<StateRecord.LatencyLimit> latencyLimit = Optional.empty();
+    Optional<LearnedLatency> latency = Optional.empty();
+    OverloadState overload = OverloadState.NONE;
+    ReactiveState reactive = ReactiveState.NEW;
+    OptionalInt answered = OptionalInt.empty();
+
+    Entry(LearnedState learned) {
+      this.learned = learned;
+    }
+  }
+
+  public ApplicationRegistry(int capacity, StateStore store) {
+    if (capacity < 1) {
+      throw new IllegalArgumentException(
+          "optimizer.serving-capacity must be at least 1, was " + capacity);
+    }
+    this.store = store;
+    this.entries = BoundedMap.leastRecentlyUsed(capacity);
+    this.sizes = BoundedMap.leastRecentlyUsed(capacity);
+    this.baselines = BoundedMap.leastRecentlyUsed(capacity);
+  }
+
+  private synchronized Entry entry(ScalingTarget target) {
+    return entries.computeIfAbsent(
+        target, unknown -> new Entry(new LearnedState(target, ++created, store)));
+  }
+
+  private static ScalingTarget sizeKey(ScalingTarget target) {
+    return new ScalingTarget(target.group(), target.sizeOwner(), target.task());
+  }
+
+  /**
+   * Returns the state for a request, with what other instances have saved.
+   *
+   * @param dryRun whether the learners are frozen, and an unknown application stays unknown
+   */
+  public CompletionStage<ApplicationState> load(ScalingTarget target, Instant now, boolean dryRun) {
+    return store
+        .load(target, this::restore)
+        .thenApply(answers -> read(target, now, answers, dryRun));
+  }
+
+  private synchronized ApplicationState read(
+      ScalingTarget target, Instant now, boolean storeAnswers, boolean dryRun) {
+    Entry entry =
+        dryRun && !entries.containsKey(target)
+            ? new Entry(new LearnedState(target, 0, store))
+            : entry(target);
+    return new ApplicationState(
+        entry.lease.renew(now, storeAnswers),
+        new Measurements(
+            entry.imputation,
+            Optional.ofNullable(sizes.get(sizeKey(target))),
+            Optional.ofNullable(baselines.get(target.app())),
+            entry.latencyLimit,
+            entry.latency),
+        entry.overload,
+        entry.reactive,
+        new Learners(entry.accuracy, entry.learned.headroom(), dryRun),
+        entry.learned.counted());
+  }
+
+  /** Applies the changes of a request, and saves those that must survive a restart. */
+  public void commit(ScalingTarget target, StateChanges changes, Instant now) {
+    Consumer<StateRecord> save = record -> store.save(record, now);
+    Entry entry = entry(target);
+    MemoryByCount memory;
+    synchronized (this) {
+      entry.lease = changes.lease().orElse(entry.lease);
+      entry.overload = changes.overload().orElse(entry.overload);
+      changes.measurements().ifPresent(next -> commit(target, entry, next, save));
+
+      ReactiveState before = entry.reactive;
+      entry.reactive = changes.reactive().apply(before);
+      memory = entry.reactive.since().memory();
+      entry
+          .reactive
+          .acted()
+          .filter(change -> !before.acted().equals(Optional.of(change)))
+          .ifPresent(
+              change ->
+                  save.accept(
+                      new StateRecord.Acted(target, change, entry.reactive.firedAt(change.at()))));
+      if (changes.answered().isPresent() && !changes.answered().equals(entry.answered)) {
+        entry.answered = changes.answered();
+        save.accept(new StateRecord.AskedCount(target, entry.answered.getAsInt()));
+      }
+    }
+    if (changes.measurements().isPresent() || memory.before().isPresent()) {
+      entry.learned.commit(changes.counted(), memory, now);
+    }
+  }
+
+  private void commit(
+      ScalingTarget target, Entry entry, Measurements next, Consumer<StateRecord> save) {
+    entry.imputation = next.imputation();
+    if (next.size().isPresent()
+        && !next.size().get().equals(sizes.put(sizeKey(target), next.size().get()))) {
+      save.accept(
+          new StateRecord.ReplicaSize(
+              target.group(), target.sizeOwner(), target.task(), next.size().get()));
+    }
+    if (next.baseline().isPresent()) {
+      double seconds = next.baseline().get().seconds();
+      LatencyBaseline before = baselines.put(target.app(), next.baseline().get());
+      if (before == null || before.seconds() != seconds) {
+        save.accept(new StateRecord.ResponseTime(target.app(), seconds));
+      }
+    }
+    entry.latency = next.latency();
+    if (next.latencyLimit().isPresent() && !next.latencyLimit().equals(entry.latencyLimit)) {
+      entry.latencyLimit = next.latencyLimit();
+      save.accept(next.latencyLimit().get());
+    }
+  }
+
+  /** Ends when other instances can read the last change of a count, or after a short time. */
+  public CompletionStage<Void> flush(ScalingTarget target) {
+    return store.flush(target);
+  }
+
+  /** Takes over a record from before a restart, or from another instance. */
+  public void restore(StateRecord record) {
+    if (record instanceof StateRecord.Document stored) {
+      Entry entry = entry(stored.target());
+      entry.learned.restore(stored).ifPresent(memory -> restore(entry, memory));
+      return;
+    }
+    synchronized (this) {
+      if (record instanceof StateRecord.ReplicaSize size) {
+        sizes.put(new ScalingTarget(size.group(), size.owner(), size.task()), size.allocation());
+      } else if (record instanceof StateRecord.ResponseTime usual && usual.seconds() > 0) {
+        // All instances learn it from the same requests.
+        baselines.putIfAbsent(usual.app(), LatencyBaseline.restored(usual.seconds()));
+      } else if (record instanceof StateRecord.AskedCount asked) {
+        Entry entry = entry(asked.target());
+        entry.answered = OptionalInt.of(asked.count());
+        entry.reactive = entry.reactive.restored(asked.count());
+      } else if (record instanceof StateRecord.Acted acted) {
+        Entry entry = entry(acted.target());
+        entry.reactive = entry.reactive.restored(acted.change(), acted.triggers());
+      } else if (record instanceof StateRecord.LatencyLimit limit) {
+        entry(limit.target()).latencyLimit = Optional.of(limit);
+      }
+    }
+  }
+
+  private synchronized void restore(Entry entry, MemoryByCount memory) {
+    entry.reactive = entry.reactive.restored(memory);
+  }
+
+  /** Saves the documents that have changed, before a shutdown. */
+  public void saveAll() {
+    List<Entry> all;
+    synchronized (this) {
+      all = List.copyOf(entries.values());
+    }
+    all.forEach(entry -> entry.learned.save());
+  }
+
+  /** Returns the count of the last answer. */
+  public synchronized OptionalInt lastAnswer(ScalingTarget target) {
+    return entries.containsKey(target) ? entry(target).answered : OptionalInt.empty();
+  }
+
+  /** Returns the accuracy of the forecasts, to be shown. */
+  public AccuracyTracker accuracy(ScalingTarget target) {
+    return entry(target).accuracy;
+  }
+
+  /** Changes the timers of a shadow engine, and returns them as they were before. */
+  public synchronized ReactiveState updateShadow(
+      ScalingTarget target, String engine, UnaryOperator<ReactiveState> change) {
+    ReactiveState before = entry(target).shadows.getOrDefault(engine, ReactiveState.NEW);
+    entry(target).shadows.put(engine, change.apply(before));
+    return before;
+  }
+}

@@ -1,0 +1,117 @@
+package io.productify.optimizer.state;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.headroom.HeadroomEstimator;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
+import io.productify.optimizer.plan.overload.CountedState;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The parts of an application's state that its document holds. They are saved and restored
+ * together, so the error budget always ends where the next outcomes begin. Thread-safe; a read
+ * never waits.
+ */
+final class LearnedState {
+
+  private static final String HEADROOM = "headroom";
+  private static final String MEMORY = "memory";
+  private static final int HOUR_SECONDS = 3600;
+
+  private final ScalingTarget target;
+  private final long author;
+  private final StateStore store;
+  private final HeadroomEstimator headroom = new HeadroomEstimator();
+  private final AtomicReference<CountedState> counted = new AtomicReference<>(CountedState.NONE);
+  private MemoryByCount memory = MemoryByCount.UNKNOWN;
+  private long readVersion;
+  private int savedRevision;
+  private long lastHour;
+
+  /** The time of the last request, unless the state was saved or replaced since. */
+  private Optional<Instant> unsaved = Optional.empty();
+
+  LearnedState(ScalingTarget target, long author, StateStore store) {
+    this.target = target;
+    this.author = author;
+    this.store = store;
+  }
+
+  HeadroomEstimator headroom() {
+    return headroom;
+  }
+
+  CountedState counted() {
+    return Objects.requireNonNull(counted.get());
+  }
+
+  /** Ends a request, and saves the document if that is due. */
+  synchronized void commit(
+      Optional<StateChanges.Counted> changes, MemoryByCount readings, Instant now) {
+    memory = readings;
+    if (changes.isPresent() && counted.compareAndSet(changes.get().read(), changes.get().next())) {
+      changes.get().budget().ifPresent(headroom::commit);
+    }
+    if (headroom.isKnown() || memory.before().isPresent()) {
+      unsaved = Optional.of(now);
+      // Each application has its own second of the hour, so that they are not all written at once.
+      long hour = Math.floorDiv(now.getEpochSecond() + target.hashCode(), HOUR_SECONDS);
+      if (revision() != savedRevision || hour != lastHour) {
+        save();
+      }
+      lastHour = hour;
+    }
+  }
+
+  private int revision() {
+    return Objects.hash(
+        headroom.revision(),
+        memory.before(),
+        counted().replicas().revision(),
+        counted().workers().revision(),
+        counted().rollback().revision(),
+        counted().unanswered().refusals().revision());
+  }
+
+  synchronized void save() {
+    unsaved.ifPresent(
+        since -> {
+          Checkpoint state = new Checkpoint();
+          headroom.save(state.part(HEADROOM));
+          if (!counted().equals(CountedState.NONE)) {
+            counted().exchange(state);
+          }
+          if (memory.before().isPresent()) {
+            memory.exchange(state.part(MEMORY));
+          }
+          store.save(new StateRecord.Document(target, readVersion, author, state.text()), since);
+          savedRevision = revision();
+        });
+    unsaved = Optional.empty();
+  }
+
+  /**
+   * Replaces the state by a stored document, unless that has been read already.
+   *
+   * @return the readings of memory, if they are new
+   */
+  synchronized Optional<MemoryByCount> restore(StateRecord.Document stored) {
+    if (stored.version() <= readVersion) {
+      return Optional.empty();
+    }
+    Checkpoint state = Checkpoint.read(stored.text());
+    headroom.restore(state.part(HEADROOM));
+    counted.set(counted().replacedBy(state));
+    memory = memory.exchange(state.part(MEMORY));
+    readVersion = stored.version();
+    savedRevision = revision();
+    unsaved = Optional.empty();
+    if (!state.damaged().isEmpty()) {
+      store.damaged(target, state.damaged());
+    }
+    return Optional.of(memory).filter(read -> read.before().isPresent());
+  }
+}

@@ -1,0 +1,129 @@
+package io.productify.optimizer.state;
+
+import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.plan.engine.reactive.ReactiveState;
+import io.productify.optimizer.plan.engine.reactive.Trigger;
+import java.util.List;
+import java.util.Set;
+
+/** A value that survives a restart. Only the newest value of each key is kept. */
+public sealed interface StateRecord {
+
+  /** Returns the key: facts with equal keys replace each other. */
+  Object key();
+
+  /** Tells whether another instance may need the fact for the application's next request. */
+  default boolean isChange() {
+    return false;
+  }
+
+  /**
+   * The last known size of a replica.
+   *
+   * @param group Nomad task group, may be empty
+   * @param owner see {@link ScalingTarget#sizeOwner}
+   * @param task Nomad task
+   * @param allocation CPU and memory of one replica
+   */
+  record ReplicaSize(String group, String owner, String task, Allocation allocation)
+      implements StateRecord {
+    @Override
+    public Object key() {
+      return List.of("size", group, owner, task);
+    }
+  }
+
+  /**
+   * The last known response time.
+   *
+   * @param app application
+   * @param seconds per request
+   */
+  record ResponseTime(String app, double seconds) implements StateRecord {
+    @Override
+    public Object key() {
+      return List.of("response", app);
+    }
+  }
+
+  /**
+   * All that was learned of an application. Unlike the other records it is not replaced by a later
+   * one, but only by one whose author has read it or written it. Each write raises the version.
+   *
+   * @param version the stored one; in a document to save, the one that its author has read, or 0
+   * @param author tells the states of one instance apart, since it may forget an application and
+   *     meet it again
+   * @param text in the form of {@code Checkpoint}
+   */
+  record Document(ScalingTarget target, long version, long author, String text)
+      implements StateRecord {
+    @Override
+    public Object key() {
+      return List.of("document", target);
+    }
+  }
+
+  /**
+   * The rate of one replica above which its answers were slower than a latency.
+   *
+   * @param latencySeconds the latency
+   * @param target the scaled group
+   * @param requestsPerSecond the rate
+   */
+  record LatencyLimit(double latencySeconds, ScalingTarget target, double requestsPerSecond)
+      implements StateRecord {
+    @Override
+    public Object key() {
+      return List.of("latency", target);
+    }
+  }
+
+  /**
+   * The last count that was answered.
+   *
+   * @param target the scaled group
+   * @param count replicas, at least 0
+   */
+  record AskedCount(ScalingTarget target, int count) implements StateRecord {
+    @Override
+    public Object key() {
+      return target;
+    }
+
+    @Override
+    public boolean isChange() {
+      return true;
+    }
+  }
+
+  /**
+   * The last change of a count by an engine with cooldowns.
+   *
+   * @param target the scaled group
+   * @param change both counts and the time
+   * @param triggers that asked for the change
+   */
+  record Acted(ScalingTarget target, ReactiveState.Acted change, Set<Trigger> triggers)
+      implements StateRecord {
+
+    public Acted {
+      triggers = Set.copyOf(triggers);
+    }
+
+    @Override
+    public Object key() {
+      return keyOf(target);
+    }
+
+    /** Returns the key of the last change of a target. */
+    public static Object keyOf(ScalingTarget target) {
+      return List.of("acted", target);
+    }
+
+    @Override
+    public boolean isChange() {
+      return true;
+    }
+  }
+}

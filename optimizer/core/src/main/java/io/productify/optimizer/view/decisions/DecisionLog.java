@@ -1,0 +1,56 @@
+package io.productify.optimizer.view.decisions;
+
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.plan.request.PlanRequest;
+import java.util.Optional;
+
+/** Port: reads the decision log. Every method may take as long as a database does. */
+public interface DecisionLog {
+
+  /** The log is switched off, so it cannot be read. */
+  DecisionLog OFF =
+      new DecisionLog() {
+        @Override
+        public DecisionQuery.Page find(DecisionQuery query) {
+          throw off();
+        }
+
+        @Override
+        public Optional<DecisionSummary> decision(String id) {
+          throw off();
+        }
+      };
+
+  private static LogUnavailableException off() {
+    return new LogUnavailableException(
+        "no decision log is kept, since optimizer.decisions.url is none", null);
+  }
+
+  /**
+   * Returns a page of decisions.
+   *
+   * @throws LogUnavailableException if the log cannot be read
+   */
+  DecisionQuery.Page find(DecisionQuery query);
+
+  /**
+   * Returns the decision with an id.
+   *
+   * @throws LogUnavailableException if the log cannot be read
+   */
+  Optional<DecisionSummary> decision(String id);
+
+  /** Port: adds what a caller did without a plan to the log, without waiting. */
+  @FunctionalInterface
+  interface EventSink {
+    void add(
+        ScalingTarget target, PlanRequest.Check check, PlanRequest.Counts counts, String reason);
+  }
+
+  /** Port: adds outcomes to the log without waiting. One for an unknown decision is ignored. */
+  @FunctionalInterface
+  interface OutcomeSink {
+    void add(String decisionId, DecisionSummary.Outcome outcome);
+  }
+}

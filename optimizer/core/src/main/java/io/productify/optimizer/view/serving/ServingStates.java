@@ -1,0 +1,189 @@
+package io.productify.optimizer.view.serving;
+
+import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.pipeline.DecisionListener;
+import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.pipeline.ErrorCode;
+import io.productify.optimizer.pipeline.ShadowPlan;
+import io.productify.optimizer.state.ApplicationRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest decisions of every application that is served, for operators. No count depends on
+ * them. When it is full, the least recently served application is dropped. Thread-safe.
+ */
+public final class ServingStates implements DecisionListener {
+
+  private static final Duration SAME_EVALUATION = Duration.ofSeconds(3);
+
+  private final Map<Key, Application> applications;
+  private final ApplicationRegistry registry;
+
+  private record Key(String group, String app) {}
+
+  /** One application. Thread-safe. */
+  private static final class Application {
+
+    private final Map<String, ShadowPlan> shadows = new TreeMap<>();
+    private ScalingTarget target;
+    private volatile AccuracyTracker accuracy = new AccuracyTracker();
+    private @Nullable DecisionSummary answer;
+    private @Nullable DecisionSummary load;
+    private @Nullable DecisionSummary failure;
+    private @Nullable ApplicationView view;
+    private @Nullable Instant askedAt;
+    private Duration pause = Duration.ZERO;
+
+    Application(ScalingTarget target) {
+      this.target = target;
+    }
+
+    /** Keeps an answer, unless a newer one came first. */
+    synchronized void decided(Decision decision, DecisionSummary newest) {
+      if (answer == null || !newest.stamp().now().isBefore(answer.stamp().now())) {
+        target = newest.target();
+        answer = newest;
+        asked(newest.stamp().now());
+        view =
+            view == null
+                ? ApplicationView.of(decision, new Timeline(decision.stepSeconds()))
+                : view.then(decision);
+        load = newest.load().isPresent() ? newest : load;
+      }
+    }
+
+    synchronized void failed(DecisionSummary newest) {
+      failure = newest;
+      asked(newest.stamp().now());
+    }
+
+    /** A second attempt, or a second check of the policy, belongs to the request before it. */
+    private void asked(Instant now) {
+      Duration since = askedAt == null ? Duration.ZERO : Duration.between(askedAt, now);
+      pause = since.compareTo(SAME_EVALUATION) > 0 ? since : pause;
+      askedAt = now;
+    }
+
+    synchronized void shadowed(ShadowPlan shadow) {
+      shadows.put(shadow.engine(), shadow);
+    }
+
+    /** An application is in the map a moment before its first request is. */
+    synchronized boolean wasAsked() {
+      return askedAt != null;
+    }
+
+    synchronized ServingState state() {
+      return new ServingState(
+          target,
+          accuracy.regime(),
+          accuracy.quality(),
+          Optional.ofNullable(answer),
+          Optional.ofNullable(load),
+          Optional.ofNullable(failure),
+          List.copyOf(shadows.values()),
+          Optional.ofNullable(view),
+          pause);
+    }
+  }
+
+  /**
+   * @param capacity largest number of applications, at least 1
+   */
+  public ServingStates(int capacity, ApplicationRegistry registry) {
+    this.registry = registry;
+    this.applications = BoundedMap.leastRecentlyUsed(capacity);
+  }
+
+  private Application application(ScalingTarget target) {
+    AccuracyTracker accuracy = registry.accuracy(target);
+    synchronized (applications) {
+      Application application =
+          applications.computeIfAbsent(
+              new Key(target.group(), target.app()), absent -> new Application(target));
+      application.accuracy = accuracy;
+      return application;
+    }
+  }
+
+  private Optional<Application> known(String group, String app) {
+    synchronized (applications) {
+      return Optional.ofNullable(applications.get(new Key(group, app)));
+    }
+  }
+
+  @Override
+  public void decided(Decision decision) {
+    application(decision.request().target()).decided(decision, DecisionSummary.of(decision));
+  }
+
+  @Override
+  public void failed(DecisionSummary failure) {
+    application(failure.target()).failed(failure);
+  }
+
+  /** A shadow plan does not bring back an application that was dropped. */
+  @Override
+  public void shadowed(ShadowPlan shadow) {
+    known(shadow.target().group(), shadow.target().app())
+        .ifPresent(application -> application.shadowed(shadow));
+  }
+
+  /** Returns the state of an application; empty if it is not served. */
+  public Optional<ServingState> state(String group, String app) {
+    return known(group, app).filter(Application::wasAsked).map(Application::state);
+  }
+
+  /** Returns the state of the application with a key, else of the only one with such a name. */
+  public Optional<ServingState> find(String group, String keyOrName) {
+    return state(group, keyOrName)
+        .or(
+            () -> {
+              List<ServingState> named =
+                  states().stream()
+                      .filter(state -> state.target().group().equals(group))
+                      .filter(state -> state.target().name().equals(keyOrName))
+                      .toList();
+              return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+            });
+  }
+
+  /** Returns the state of every application, by group and name. */
+  public List<ServingState> states() {
+    List<Application> all;
+    synchronized (applications) {
+      all = List.copyOf(applications.values());
+    }
+    return all.stream()
+        .filter(Application::wasAsked)
+        .map(Application::state)
+        .sorted(
+            Comparator.comparing((ServingState state) -> state.target().group())
+                .thenComparing(state -> state.target().app()))
+        .toList();
+  }
+
+  /** Returns the applications whose newest request failed without metrics, by group and name. */
+  public List<ScalingTarget> withoutMetrics() {
+    return states().stream()
+        .filter(
+            state ->
+                state
+                    .openFailure()
+                    .flatMap(DecisionSummary::error)
+                    .filter(ErrorCode.METRICS_UNAVAILABLE::equals)
+                    .isPresent())
+        .map(ServingState::target)
+        .toList();
+  }
+}

@@ -1,0 +1,54 @@
+package io.productify.optimizer.learn.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.load.Outcomes;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class StartupTimeTest {
+
+  private static final StartupTime ORDERED = StartupTime.UNKNOWN.answered(4, 6, 1000);
+
+  private static Outcomes.Replicas serving(int replicas, int forSeconds) {
+    return new Outcomes.Replicas(
+        OptionalInt.of(replicas), OptionalInt.of(forSeconds), OptionalDouble.empty());
+  }
+
+  @Test
+  void lastsUntilTheReplicasTakeTheirShareAndNotUntilTheyRun() {
+    StartupTime warming = ORDERED.after(6, serving(5, 0), 1020, 0);
+    assertThat(warming.learnedSeconds()).isEmpty();
+    assertThat(warming.serving(6, serving(5, 0))).isEqualTo(5);
+
+    assertThat(warming.after(6, serving(6, 15), 1080, 0).learnedSeconds()).hasValue(65);
+  }
+
+  @Test
+  void withoutASourceThatTellsItIsTheTimeUntilTheyRun() {
+    assertThat(ORDERED.after(6, Outcomes.Replicas.UNKNOWN, 1020, 0).learnedSeconds()).hasValue(20);
+  }
+
+  @Test
+  void replicasAreNoCapacityBeforeATypedTimeIsOver() {
+    StartupTime warming = ORDERED.after(6, Outcomes.Replicas.UNKNOWN, 1020, 90);
+
+    assertThat(warming.serving(6, Outcomes.Replicas.UNKNOWN)).isEqualTo(4);
+  }
+
+  @Test
+  void anOrderThatIsTakenBackOrNeverServedTeachesNothing() {
+    assertThat(ORDERED.answered(4, 4, 1010).after(6, serving(6, 0), 1020, 0).learnedSeconds())
+        .isEmpty();
+    assertThat(ORDERED.after(6, serving(6, 0), 9000, 0)).isEqualTo(StartupTime.UNKNOWN);
+  }
+
+  @Test
+  void oneSlowOrderAmongFiveChangesNothing() {
+    assertThat(new StartupTime(List.of(30, 600, 31, 29, 30), Optional.empty()).learnedSeconds())
+        .hasValue(30);
+  }
+}

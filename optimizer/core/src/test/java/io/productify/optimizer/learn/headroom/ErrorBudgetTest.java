@@ -1,0 +1,88 @@
+package io.productify.optimizer.learn.headroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import org.junit.jupiter.api.Test;
+
+class ErrorBudgetTest {
+
+  private static final int DAY = 86_400;
+
+  private final ErrorBudget budget = new ErrorBudget();
+
+  @Test
+  void theBudgetIsTheShareThatMayBeMissed() {
+    budget.add(0, 100_000, 40, 40);
+    SloStatus slo = budget.slo(99.9, 7, false);
+    assertThat(slo.served()).isCloseTo(99.96, within(1e-6));
+    assertThat(slo.budgetLeft()).isCloseTo(0.6, within(1e-6));
+  }
+
+  @Test
+  void anOverspentBudgetIsNegative() {
+    budget.add(0, 100_000, 300, 300);
+    assertThat(budget.slo(99.9, 7, false).budgetLeft()).isCloseTo(-2, within(1e-6));
+  }
+
+  @Test
+  void withoutLoadEverythingWasServed() {
+    assertThat(budget.slo(99.9, 7, true)).isEqualTo(new SloStatus(99.9, 7, 100, 1, true));
+  }
+
+  @Test
+  void onlyTheDaysOfTheWindowCount() {
+    budget.add(0, 1000, 1000, 1000);
+    budget.add(6 * DAY, 1000, 0, 0);
+    assertThat(budget.slo(99, 7, false).served()).isCloseTo(50, within(1e-6));
+    budget.add(7 * DAY, 1000, 0, 0);
+    assertThat(budget.slo(99, 7, false).served()).isEqualTo(100);
+    assertThat(budget.slo(99, 30, false).served()).isCloseTo(66.667, within(1e-3));
+  }
+
+  @Test
+  void aPauseLongerThanTheMemoryLeavesNothing() {
+    budget.add(0, 1000, 1000, 1000);
+    budget.add(100L * DAY, 1000, 0, 0);
+    assertThat(budget.slo(99, 30, false).served()).isEqualTo(100);
+  }
+
+  @Test
+  void theCountsOfRequestsNeverFall() {
+    budget.add(0, 1000, 10, 10);
+    budget.add(100L * DAY, 500, 5, 5);
+    SloStatus slo = budget.slo(99, 7, false);
+    assertThat(slo.loadRequests()).isEqualTo(1500);
+    assertThat(slo.unservedRequests()).isEqualTo(15);
+  }
+
+  /** One hour above the highest allowed count must not keep replicas high for a week. */
+  @Test
+  void loadThatNoAllowedCountCanServeSpendsTheBudgetButAsksForNoHeadroom() {
+    for (int slot = 0; slot < 28; slot++) {
+      budget.add((long) slot * DAY / 4, 1000, 500, 0);
+    }
+    assertThat(budget.slo(99, 7, false).budgetLeft()).isNegative();
+    assertThat(budget.used(99, 7)).isZero();
+  }
+
+  /** One of seven days is known; the other six count as if they had used their part. */
+  @Test
+  void daysThatAreNotKnownUsedTheirPart() {
+    assertThat(budget.used(99, 7)).isEqualTo(1);
+    for (int slot = 0; slot < 4; slot++) {
+      budget.add(slot * DAY / 4, 1000, 0, 0);
+    }
+    assertThat(budget.used(99, 7)).isCloseTo(6.0 / 7, within(1e-6));
+  }
+
+  @Test
+  void eachDayHasItsOwnUnservedShareAndADayWithoutLoadHasNone() {
+    ErrorBudget days = new ErrorBudget();
+    days.add(86_399, 100, 10, 10);
+    days.add(86_400, 100, 0, 0);
+    days.add(2 * 86_400 - 1, 300, 100, 0);
+
+    assertThat(days.unservedByDay(3, 2 * 86_400)).containsExactly(0.1, 0.25, Double.NaN);
+  }
+}

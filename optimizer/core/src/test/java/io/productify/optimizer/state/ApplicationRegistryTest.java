@@ -1,0 +1,215 @@
+package io.productify.optimizer.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.quality.LoadImputation;
+import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
+import io.productify.optimizer.plan.overload.CountedState;
+import io.productify.optimizer.plan.overload.LatencyBaseline;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+class ApplicationRegistryTest {
+
+  private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
+  private static final ScalingTarget SHOP = new ScalingTarget("web", "shop", "server");
+  private static final Allocation SIZE = new Allocation(500, 256);
+
+  private final List<StateRecord> saved = new ArrayList<>();
+  private final ApplicationRegistry states =
+      new ApplicationRegistry(2, (record, since) -> saved.add(record));
+
+  private Measurements measurements(ScalingTarget target) {
+    return states.load(target, NOW, true).toCompletableFuture().join().measurements();
+  }
+
+  private Optional<Double> baseline(ScalingTarget target) {
+    return measurements(target).baseline().map(LatencyBaseline::seconds);
+  }
+
+  /** Commits a reading of ten requests a second, at the ten points until a second. */
+  private void read(double responseSeconds, int second, Optional<Allocation> size) {
+    double[] rates = new double[10];
+    Arrays.fill(rates, 10);
+    double[] times = new double[10];
+    Arrays.fill(times, responseSeconds);
+    MetricsWindow window =
+        new MetricsWindow(
+            TimeGrid.endingAt(NOW.plusSeconds(second), 15, 10),
+            Map.of(Series.REQUEST_RATE, rates, Series.RESPONSE_TIME, times));
+    Measurements next =
+        measurements(SHOP).after(new MetricsReading(window, size), LoadImputation.NEW);
+    states.commit(
+        SHOP,
+        new StateChanges(
+            Optional.empty(),
+            Optional.of(next),
+            Optional.empty(),
+            timers -> timers,
+            OptionalInt.empty(),
+            Optional.empty()),
+        NOW);
+  }
+
+  @Test
+  void sizeAndResponseTimeStayThroughSilence() {
+    read(0.25, 0, Optional.of(SIZE));
+    read(Double.NaN, 150, Optional.empty());
+    assertThat(baseline(SHOP)).hasValue(0.25);
+    assertThat(measurements(SHOP).size()).hasValue(SIZE);
+  }
+
+  @Test
+  void aSizeBelongsToGroupAndTaskAndAResponseTimeToTheApplication() {
+    read(0.25, 0, Optional.of(SIZE));
+    assertThat(measurements(new ScalingTarget("web", "other", "server")).size()).hasValue(SIZE);
+    assertThat(measurements(new ScalingTarget("db", "shop", "server")).size()).isEmpty();
+    assertThat(measurements(new ScalingTarget("web", "shop", "proxy")).size()).isEmpty();
+    assertThat(baseline(new ScalingTarget("db", "shop", "proxy"))).hasValue(0.25);
+    assertThat(baseline(new ScalingTarget("web", "other", "server"))).isEmpty();
+  }
+
+  @Test
+  void onlyWhatHasChangedIsSaved() {
+    read(0.25, 0, Optional.of(SIZE));
+    read(0.25, 0, Optional.of(SIZE));
+    states.commit(SHOP, StateChanges.ofAnswer(3), NOW);
+    states.commit(SHOP, StateChanges.ofAnswer(3), NOW);
+    read(0.25, 0, Optional.of(new Allocation(1, 2)));
+    assertThat(saved)
+        .containsExactly(
+            new StateRecord.ReplicaSize("web", "", "server", SIZE),
+            new StateRecord.ResponseTime("shop", 0.25),
+            new StateRecord.AskedCount(SHOP, 3),
+            new StateRecord.ReplicaSize("web", "", "server", new Allocation(1, 2)));
+  }
+
+  @Test
+  void restoredRecordsCountAndAreNotSavedAgain() {
+    StateRecord.LatencyLimit limit = new StateRecord.LatencyLimit(0.2, SHOP, 80);
+    states.restore(new StateRecord.ReplicaSize("web", "", "server", SIZE));
+    states.restore(new StateRecord.AskedCount(SHOP, 4));
+    states.restore(limit);
+    read(Double.NaN, 0, Optional.empty());
+    assertThat(measurements(SHOP).size()).hasValue(SIZE);
+    assertThat(measurements(SHOP).latencyLimit()).hasValue(limit);
+    assertThat(states.lastAnswer(SHOP)).hasValue(4);
+    assertThat(saved).isEmpty();
+  }
+
+  /** Earlier versions saved the response time of the moment, which could be 0. */
+  @Test
+  void theFirstRestoredResponseTimeAboveZeroCounts() {
+    for (double seconds : new double[] {0, 0.25, 0.5}) {
+      states.restore(new StateRecord.ResponseTime("shop", seconds));
+    }
+    assertThat(baseline(SHOP)).hasValue(0.25);
+  }
+
+  @Test
+  void theLeastRecentlyUsedApplicationIsForgotten() {
+    ScalingTarget blog = new ScalingTarget("web", "blog", "server");
+    states.commit(SHOP, StateChanges.ofAnswer(1), NOW);
+    states.commit(blog, StateChanges.ofAnswer(2), NOW);
+    states.commit(SHOP, StateChanges.ofAnswer(1), NOW);
+    states.commit(new ScalingTarget("web", "wiki", "server"), StateChanges.ofAnswer(3), NOW);
+    assertThat(states.lastAnswer(blog)).isEmpty();
+    assertThat(states.lastAnswer(SHOP)).hasValue(1);
+  }
+
+  @Test
+  void holdsAtLeastOneApplication() {
+    assertThatThrownBy(() -> new ApplicationRegistry(0, StateStore.NONE))
+        .hasMessage("optimizer.serving-capacity must be at least 1, was 0");
+  }
+
+  private CountedState counted() {
+    return states.load(SHOP, NOW, false).toCompletableFuture().join().counted();
+  }
+
+  @Test
+  void aDocumentThatComesDuringARequestIsNotReplacedByWhatThatRequestLearned() {
+    CountedState blank = counted();
+    states.restore(
+        new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90\nheadroom.newest 100\n"));
+
+    states.commit(
+        SHOP,
+        new StateChanges(
+            Optional.empty(),
+            Optional.of(measurements(SHOP)),
+            Optional.empty(),
+            timers -> timers,
+            OptionalInt.empty(),
+            Optional.of(
+                new StateChanges.Counted(
+                    blank,
+                    blank.exchange(Checkpoint.read("replica.capacity 12")),
+                    Optional.empty()))),
+        NOW);
+    states.saveAll();
+
+    assertThat(saved)
+        .singleElement()
+        .isInstanceOfSatisfying(
+            StateRecord.Document.class,
+            document -> {
+              assertThat(document.version()).isEqualTo(4);
+              assertThat(document.text()).contains("replica.startup_seconds 90");
+            });
+  }
+
+  @Test
+  void aDocumentThatWasOvertakenIsIgnored() {
+    states.restore(new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90"));
+    states.restore(new StateRecord.Document(SHOP, 3, 1, "replica.startup_seconds 30"));
+
+    assertThat(counted().replicas().startup().learnedSeconds()).hasValue(90);
+  }
+
+  @Test
+  void theMemoryAtTwoCountsSurvivesARestartAlsoWithoutALoad() {
+    MemoryByCount heap =
+        new MemoryByCount(
+            Optional.of(new MemoryByCount.Reading(2, 70)),
+            Optional.of(new MemoryByCount.Reading(6, 69.5)));
+    states.commit(
+        SHOP,
+        new StateChanges(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            timers -> timers.restored(heap),
+            OptionalInt.empty(),
+            Optional.empty()),
+        NOW);
+    ApplicationRegistry restarted = new ApplicationRegistry(1, (record, since) -> {});
+
+    restarted.restore(
+        new StateRecord.Document(SHOP, 1, 0, ((StateRecord.Document) saved.get(0)).text()));
+
+    assertThat(
+            restarted
+                .load(SHOP, NOW, true)
+                .toCompletableFuture()
+                .join()
+                .reactive()
+                .since()
+                .memory())
+        .isEqualTo(heap);
+  }
+}

@@ -1,0 +1,99 @@
+package io.productify.optimizer;
+
+import io.productify.optimizer.demo.Demo;
+import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.backtest.Backtest;
+import io.productify.optimizer.tools.calibrate.Calibrate;
+import io.productify.optimizer.tools.decisions.Decisions;
+import io.productify.optimizer.tools.doctor.Doctor;
+import io.productify.optimizer.tools.exporter.DemoExporter;
+import io.productify.optimizer.tools.report.Report;
+import io.productify.optimizer.tools.selectorder.SelectOrder;
+import io.productify.optimizer.wiring.EngineWiring;
+import io.quarkus.runtime.Quarkus;
+import io.quarkus.runtime.annotations.QuarkusMain;
+import java.time.Clock;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** The command line. {@code serve} is the default; other commands start no service. */
+@QuarkusMain
+public final class Main {
+
+  private static final int START_FAILED = 1;
+
+  private Main() {}
+
+  public static void main(String[] arguments) {
+    int exitCode = commandLine().execute(arguments);
+    if (exitCode != 0) {
+      System.exit(exitCode);
+    }
+  }
+
+  /** Returns the command with all others below it. */
+  public static CommandLine commandLine() {
+    return new CommandLine(new Optimizer())
+        .addSubcommand(new Serve())
+        .addSubcommand(new Report(Clock.systemUTC()))
+        .addSubcommand(new Doctor(Clock.systemUTC()))
+        .addSubcommand(new Demo())
+        .addSubcommand(new DemoExporter())
+        .addSubcommand(new SelectOrder())
+        .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))
+        .addSubcommand(new Calibrate(Clock.systemUTC()))
+        .addSubcommand(Decisions.commandLine(Clock.systemUTC()))
+        .setParameterExceptionHandler(Tool::explain);
+  }
+
+  @Command(
+      name = "optimizer",
+      mixinStandardHelpOptions = true,
+      version = "productify-optimizer 0.2.0",
+      description = "Plans replicas ahead of the load. Without a command it serves.",
+      footer = "optimizer COMMAND --help lists the options of a command.")
+  private static final class Optimizer implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      return new Serve().call();
+    }
+  }
+
+  @Command(
+      name = "serve",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Serves the HTTP API and the console until stopped. Configured by the environment, or by a file"
+            + " config/application.properties; all keys are in docs/reference/configuration.md.",
+        "  OPTIMIZER_TOKEN           bearer token of callers; without it all are refused",
+        "  OPTIMIZER_PROMETHEUS_URL  address of Prometheus (http://127.0.0.1:9090)",
+        "  OPTIMIZER_ONLY_TEST_DATA  true: use recorded loads instead of Prometheus",
+        "  QUARKUS_HTTP_PORT         port to listen on (8080)"
+      })
+  private static final class Serve implements Callable<Integer> {
+    @Override
+    public Integer call() {
+      Quarkus.run(null, Serve::ended);
+      return 0;
+    }
+
+    private static void ended(Integer exitCode, @Nullable Throwable failure) {
+      if (failure != null) {
+        System.err.println("optimizer: cannot start: " + reason(failure));
+        System.exit(START_FAILED);
+      }
+      System.exit(exitCode);
+    }
+
+    /** Returns the message of the innermost cause; frameworks wrap the others around it. */
+    private static String reason(Throwable failure) {
+      Throwable innermost = failure;
+      while (innermost.getCause() != null) {
+        innermost = innermost.getCause();
+      }
+      return Tool.oneLine(innermost);
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package io.productify.optimizer.api;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.learn.headroom.SloStatus;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.pipeline.Decision.Mode;
+import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.view.baseline.Comparison;
+import io.productify.optimizer.view.serving.ApplicationView;
+import io.productify.optimizer.view.serving.PlanProjection;
+import io.productify.optimizer.view.serving.ServingState;
+import io.productify.optimizer.view.serving.Timeline;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to {@code GET /applications/{group}/{app}}.
+ *
+ * @param summary the application with its last 24 hours
+ * @param plannedAt time of the newest answer; null if every request failed
+ * @param measuredAt time of the newest sample of the load; null if there was none
+ * @param reason the reason of the newest answer, or of the failure after it
+ * @param observing whether plans are only recorded
+ * @param recommended the count that it would run now; missing unless it observes, and has a plan
+ * @param observation missing unless the caller has sent one
+ * @param startupSeconds time from starting a replica until it serves; null if every request failed
+ * @param startupLearned whether that time was learned
+ * @param capacity missing unless it is learned
+ * @param queue missing unless the load is a queue
+ * @param rateLimited requests per second that a rate limiter refuses; they are no load, and spend
+ *     no error budget
+ * @param blindSpots which requests the source of the load counts otherwise than their clients saw
+ *     them
+ * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
+ *     to the day of the newest answer
+ * @param compared the last 24 hours with other ways to scale; null in the first hour, and for a
+ *     queue
+ * @param request the newest answered request, to repeat it with {@code dry_run=true}
+ */
+@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+public record ApplicationBody(
+    String asOf,
+    ApplicationSummary summary,
+    @Nullable String plannedAt,
+    @Nullable String measuredAt,
+    String reason,
+    boolean observing,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer recommended,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ObservationBody observation,
+    @Nullable Integer startupSeconds,
+    boolean startupLearned,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BacklogBody queue,
+    double rateLimited,
+    List<String> blindSpots,
+    List<EventBody> events,
+    List<@Nullable Double> unservedByDay,
+    @Nullable ComparedBody compared,
+    QualityBody accuracy,
+    @Nullable Map<String, Object> request) {
+
+  private static final Duration DAY = Duration.ofDays(1);
+
+  /** Something that explains a change of load or replicas. */
+  public record EventBody(
+      String at,
+      @Schema(enumeration = {"surprise", "deploy", "refused", "calendar", "capacity"}) String kind,
+      String text) {
+
+    static EventBody of(Timeline.Event event) {
+      return new EventBody(AheadBody.time(event.epochSecond()), event.kind(), event.text());
+    }
+  }
+
+  /**
+   * The same load with three ways to scale.
+   *
+   * @param hours length of the load
+   * @param actual the replicas that ran
+   * @param reactive the cheapest reactive rule that keeps the promise; if the replicas that ran did
+   *     not keep it, the cheapest that serves as much as they did
+   * @param fixed the allowed count that is nearest to the peak
+   */
+  public record ComparedBody(
+      double hours, ResultBody actual, ResultBody reactive, ResultBody fixed) {
+
+    static @Nullable ComparedBody of(ApplicationView view, Instant now, double promised) {
+      double hours = view.totals(now).hours();
+      if (hours < 1 || view.counting().queue().isPresent()) {
+        return null;
+      }
+      Timeline.Past past = view.past(now, DAY);
+      Comparison day = past.replayed(view.projection().limits(), view.startupSeconds());
+      Comparison.Result actual = day.of("actual", past.replicas());
+      return new ComparedBody(
+          hours,
+          ResultBody.of(actual),
+          ResultBody.of(day.bestRule(Math.min(promised, actual.served()))),
+          ResultBody.of(day.fixedCount()));
+    }
+  }
+
+  /**
+   * The result of one way to scale.
+   *
+   * @param served share of the load that its replicas had the capacity for, percent
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record ResultBody(String name, double replicaHours, double served) {
+
+    static ResultBody of(Comparison.Result result) {
+      return new ResultBody(result.name(), result.replicaHours(), result.served());
+    }
+  }
+
+  static ApplicationBody of(ServingState state, Instant now) {
+    Optional<ApplicationView> view = state.view();
+    double promised = state.slo().map(SloStatus::serviceLevel).orElse(100.0);
+    boolean observing = state.newest().method().mode() == Mode.OBSERVE;
+    return new ApplicationBody(
+        now.toString(),
+        ApplicationSummary.of(state, now, DAY),
+        state.answer().map(last -> last.stamp().now().toString()).orElse(null),
+        view.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
+        state.newest().reason(),
+        observing,
+        state
+            .projection(now)
+            .filter(any -> observing)
+            .map(PlanProjection::recommended)
+            .orElse(null),
+        view.flatMap(told -> told.reported().observation()).map(ObservationBody::of).orElse(null),
+        view.map(ApplicationView::startupSeconds).orElse(null),
+        view.filter(ApplicationView::startupLearned).isPresent(),
+        view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
+        view.flatMap(told -> told.counting().queue()).map(BacklogBody::of).orElse(null),
+        view.map(told -> told.counting().rateLimited()).orElse(0.0),
+        view.map(told -> told.counting().blindSpots()).orElse(List.of()),
+        view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
+        ApplicationSummary.known(view.map(ApplicationView::unservedByDay).orElse(new double[0])),
+        view.map(told -> ComparedBody.of(told, now, promised)).orElse(null),
+        QualityBody.of(state.quality()),
+        view.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
+  }
+
+  private static Map<String, String> check(DecisionSummary answer) {
+    Identity identity = answer.target().identity();
+    Map<String, String> check = new TreeMap<>();
+    check.put("namespace", identity.namespace());
+    check.put("job", identity.job());
+    check.put("load", identity.load().map(NamedLoad::text).orElse(""));
+    check.put("load_matchers", LabelMatcher.text(identity.matchers()));
+    check.put("query", identity.load().filter(NamedLoad::isQuery).map(NamedLoad::name).orElse(""));
+    check.values().removeIf(String::isEmpty);
+    check.put("name", answer.check().name());
+    check.put("source", answer.check().source());
+    check.put("group", answer.target().group());
+    check.put("metric_app_name", identity.name());
+    check.put("task", answer.target().task());
+    return check;
+  }
+
+  private static Map<String, Object> request(DecisionSummary answer, ApplicationView view) {
+    PlanRequest.Options options = view.options();
+    Map<String, Object> overrides = new TreeMap<>(options.policy());
+    options.overrides().forEach((parameter, value) -> overrides.put(parameter.key(), value));
+    Map<String, Object> request =
+        new TreeMap<>(
+            Map.of(
+                "check",
+                check(answer),
+                "current_replicas",
+                answer.counts().current(),
+                "pending_replicas",
+                answer.counts().pending(),
+                "min_replicas",
+                answer.counts().limits().min(),
+                "max_replicas",
+                answer.counts().limits().max(),
+                "cache_size",
+                options.cacheSeconds(),
+                "engine",
+                answer.method().route().engine(),
+                "overrides",
+                overrides));
+    view.reported().signals().ifPresent(signals -> request.put("signals", SignalsBody.of(signals)));
+    view.reported()
+        .allocation()
+        .ifPresent(size -> request.put("allocation", OptimizeRequest.AllocationBody.of(size)));
+    return request;
+  }
+}

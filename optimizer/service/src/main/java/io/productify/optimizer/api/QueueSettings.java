@@ -1,0 +1,58 @@
+package io.productify.optimizer.api;
+
+import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+
+/** Checks that the settings of a request fit the kind of its load. */
+record QueueSettings(LoadSources sources, Map<Parameter, Object> configured) {
+
+  private static final List<Parameter> OF_REQUESTS =
+      List.of(Parameter.LATENCY_MS, Parameter.LATENCY_PERCENT, Parameter.REFUSALS_ARE_OVERLOAD);
+
+  List<Violation> violations(PlanRequest request) {
+    Map<Parameter, Object> typed = request.options().overrides();
+    List<Violation> violations = new ArrayList<>();
+    BiConsumer<Parameter, String> refuse =
+        (parameter, why) -> violations.add(new Violation("overrides." + parameter.key(), why));
+    if (!sources.isQueue(request.target().identity().loadOrDefault())) {
+      if (typed.containsKey(Parameter.MAX_WAIT)) {
+        refuse.accept(
+            Parameter.MAX_WAIT,
+            "needs a queue as the load, such as rabbitmq:orders; for requests set latency_ms");
+      }
+      return violations;
+    }
+    PlanningParameters parameters = new PlanningParameters(configured, typed);
+    if (parameters.maxWaitSeconds().isEmpty()) {
+      refuse.accept(
+          Parameter.MAX_WAIT,
+          "is required for a queue: set the time within which an item must be done, such as 2m");
+    }
+    if (parameters.serviceLevel() == 0) {
+      refuse.accept(
+          Parameter.SERVICE_LEVEL,
+          "is required for a queue: set the percentage of the items that must be done in time, such as 99");
+    }
+    if (!parameters.learnsCapacity() && parameters.capacityPerReplica(1).isEmpty()) {
+      refuse.accept(
+          Parameter.LEARN_CAPACITY,
+          "is false, so set requests_per_second_per_replica to the items that a worker finishes in a second");
+    }
+    if (parameters.twoStream()) {
+      refuse.accept(Parameter.TWO_STREAM, "must be false for a queue, which is one stream");
+    }
+    OF_REQUESTS.stream()
+        .filter(typed::containsKey)
+        .forEach(
+            parameter ->
+                refuse.accept(
+                    parameter, "has no effect on a queue, whose promise is max_wait: remove it"));
+    return violations;
+  }
+}

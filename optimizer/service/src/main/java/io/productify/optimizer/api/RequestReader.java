@@ -1,0 +1,258 @@
+package io.productify.optimizer.api;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import io.productify.optimizer.api.OptimizeResource.Outcomes;
+import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.pipeline.ErrorCode;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningSettings;
+import io.smallrye.mutiny.Uni;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.Validator;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the bytes of a body into a validated request. */
+@Singleton
+final class RequestReader {
+
+  /** Two large bodies at once at most, to limit memory. */
+  private static final int THREADS = 2;
+
+  /** Parses strictly: a string is no number, and 3.5 is no count. Unknown fields are ignored. */
+  private static final JsonMapper MAPPER =
+      JsonMapper.builder()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+          .withCoercionConfig(
+              LogicalType.Textual,
+              config ->
+                  config
+                      .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+                      .setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+          .addModule(new SimpleModule().addDeserializer(Long.class, new WholeNumber()))
+          .build();
+
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final Pattern WITH_OFFSET =
+      Pattern.compile("(.+)([+-])([01][0-9]|2[0-3]):([0-5][0-9])");
+
+  private final RequestGuard.Tokens tokens;
+  private final Validator validator;
+  private final Outcomes outcomes;
+  private final LoadSources sources;
+  private final QueueSettings queues;
+  private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+
+  RequestReader(
+      RequestGuard.Tokens tokens,
+      Validator validator,
+      Outcomes outcomes,
+      LoadSources sources,
+      PlanningSettings settings) {
+    this.queues = new QueueSettings(sources, settings.configured());
+    this.sources = sources;
+    this.tokens = tokens;
+    this.validator = validator;
+    this.outcomes = outcomes;
+  }
+
+  @PreDestroy
+  void close() {
+    threads.shutdownNow();
+  }
+
+  /** Reads {@code 5} and {@code 5.0}, which are the same number in JSON, but not {@code 5.5}. */
+  private static final class WholeNumber extends StdScalarDeserializer<Long> {
+
+    private static final long serialVersionUID = 1;
+    private static final double LARGEST = 1L << 53;
+
+    WholeNumber() {
+      super(Long.class);
+    }
+
+    @Override
+    public Long deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+      if (parser.hasToken(JsonToken.VALUE_NUMBER_INT)) {
+        return parser.getLongValue();
+      }
+      if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+        double number = parser.getDoubleValue();
+        if (number == Math.rint(number) && Math.abs(number) <= LARGEST) {
+          return (long) number;
+        }
+      }
+      return (Long) context.handleUnexpectedToken(Long.class, parser);
+    }
+  }
+
+  /**
+   * Reads a planning request. It uses its own threads, because the body may be large, and fails
+   * with an {@link ApiException} if the body is wrong. A body that waits for a thread until the
+   * request is cancelled is not read.
+   *
+   * @param tokenInHeader whether {@link RequestGuard} has found a valid token
+   */
+  Uni<PlanRequest> planRequest(byte[] body, boolean tokenInHeader) {
+    return Uni.createFrom()
+        .completionStage(
+            () -> CompletableFuture.supplyAsync(() -> read(body, tokenInHeader), threads));
+  }
+
+  private PlanRequest read(byte[] body, boolean tokenInHeader) {
+    boolean tooLarge = body.length > RequestGuard.BODY_LIMIT_BYTES;
+    if (!tokenInHeader && (tooLarge || tokenIn(body).filter(tokens::accept).isEmpty())) {
+      throw ApiException.of(ErrorCode.UNAUTHORIZED);
+    }
+    if (tooLarge) {
+      throw ApiException.of(ErrorCode.PAYLOAD_TOO_LARGE);
+    }
+    OptimizeRequest request = parse(body, OptimizeRequest.class);
+    PlanRequest valid = request.toPlanRequest(violations(request), sources);
+    List<Violation> unfit = queues.violations(valid);
+    if (!unfit.isEmpty()) {
+      throw ApiException.validationFailed(unfit);
+    }
+    int sent = request.metrics() == null ? 0 : request.metrics().size();
+    outcomes.countDroppedSamples(sent - valid.check().samples().samples().size());
+    return valid;
+  }
+
+  /**
+   * Finds the deprecated token in the body and parses nothing else, because the sender is not
+   * authenticated yet.
+   */
+  private static Optional<String> tokenIn(byte[] body) {
+    try (JsonParser parser = JSON.createParser(body)) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        return Optional.empty();
+      }
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        boolean token = "token".equals(parser.currentName());
+        if (parser.nextToken() == JsonToken.VALUE_STRING && token) {
+          return Optional.of(parser.getText());
+        }
+        parser.skipChildren();
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the violations of the annotations of a body, ordered by field. */
+  List<Violation> violations(Object request) {
+    return validator.validate(request).stream()
+        .map(RequestReader::violation)
+        .sorted(Comparator.comparing(Violation::field))
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static Violation violation(ConstraintViolation<?> violation) {
+    String path = violation.getPropertyPath().toString();
+    String field = path.replaceAll("([a-z])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+    return new Violation(field, violation.getMessage());
+  }
+
+  /**
+   * Parses a body.
+   *
+   * @throws ApiException if it is not JSON of the right shape; the message says where
+   */
+  static <T> T parse(byte[] body, Class<T> type) {
+    try {
+      T request = MAPPER.readValue(body, type);
+      if (request == null) {
+        throw ApiException.malformedJson("expected a JSON object, found null");
+      }
+      return request;
+    } catch (JsonMappingException e) {
+      throw ApiException.malformedJson(at(e.getLocation()) + wrongType(e));
+    } catch (JacksonException e) {
+      throw ApiException.malformedJson(at(e.getLocation()) + "not valid JSON");
+    } catch (IOException e) {
+      throw ApiException.malformedJson("the body cannot be read");
+    }
+  }
+
+  /**
+   * Parses an RFC 3339 time. Its offset may be up to 23:59 hours; {@link OffsetDateTime} accepts
+   * only 18 hours.
+   *
+   * @throws DateTimeException if the text is no such time
+   */
+  static Instant time(String text) {
+    Matcher parts = WITH_OFFSET.matcher(text);
+    if (!parts.matches()) {
+      OffsetDateTime time = OffsetDateTime.parse(text);
+      return inRange(time.toLocalDateTime()).toInstant(time.getOffset());
+    }
+    long seconds =
+        3600L * Integer.parseInt(parts.group(3)) + 60L * Integer.parseInt(parts.group(4));
+    return inRange(LocalDateTime.parse(parts.group(1)))
+        .toInstant(ZoneOffset.UTC)
+        .minusSeconds(parts.group(2).equals("+") ? seconds : -seconds);
+  }
+
+  private static LocalDateTime inRange(LocalDateTime time) {
+    if (time.getYear() < 0 || time.getYear() > 9999) {
+      throw new DateTimeException("a year has four digits");
+    }
+    return time;
+  }
+
+  private static String wrongType(JsonMappingException e) {
+    String path =
+        e.getPath().stream()
+            .map(
+                step ->
+                    step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
+            .collect(Collectors.joining("."))
+            .replace(".[", "[");
+    return path.isEmpty() ? "expected a JSON object" : path + " has the wrong type";
+  }
+
+  private static String at(@Nullable JsonLocation location) {
+    return location == null || location.getLineNr() < 1
+        ? ""
+        : "line %d, column %d: ".formatted(location.getLineNr(), location.getColumnNr());
+  }
+}

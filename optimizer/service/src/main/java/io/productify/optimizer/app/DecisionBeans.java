@@ -1,0 +1,210 @@
+package io.productify.optimizer.app;
+
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.adapters.sql.Database;
+import io.productify.optimizer.adapters.sql.LogWriter;
+import io.productify.optimizer.adapters.sql.SqlDecisionLog;
+import io.productify.optimizer.adapters.sql.SqlStateStore;
+import io.productify.optimizer.adapters.sql.WriterStatus;
+import io.productify.optimizer.pipeline.DecisionListener;
+import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.pipeline.PlanningDispatcher;
+import io.productify.optimizer.plan.request.DecisionStamp;
+import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.state.StateStore;
+import io.productify.optimizer.time.Scheduler;
+import io.productify.optimizer.view.decisions.DecisionLog;
+import io.productify.optimizer.view.decisions.DecisionRecorder;
+import io.productify.optimizer.wiring.DecisionKeysReader;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import io.productify.timeout.FixedTimeout;
+import io.quarkus.runtime.ShutdownEvent;
+import io.quarkus.runtime.StartupEvent;
+import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/** Builds the decision log, and restores from it the state before a restart. */
+@ApplicationScoped
+class DecisionBeans {
+
+  private static final Logger LOG = Logger.getLogger(DecisionBeans.class);
+
+  private static final int FIRST = 1;
+  private static final int LAST = 1_000_000;
+
+  /** Longest delay of a stop by rows that are not written yet. */
+  private static final Duration FLUSH = FixedTimeout.ofSeconds(5);
+
+  private final OptimizerConfig config;
+
+  DecisionBeans(OptimizerConfig config) {
+    this.config = config;
+  }
+
+  /**
+   * Returns a source of ids and times for decisions. An id is the time in milliseconds and 64
+   * random bits, both in hexadecimal, so ids sort by time and are unique across instances.
+   */
+  static Supplier<DecisionStamp> stamps(Clock clock) {
+    SecureRandom random = new SecureRandom();
+    return () -> {
+      Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+      String id = String.format(Locale.ROOT, "%012x-%016x", now.toEpochMilli(), random.nextLong());
+      return new DecisionStamp(id, now);
+    };
+  }
+
+  /** The writer of the decision log; empty if the log is off. */
+  record Store(Optional<LogWriter> writer) {}
+
+  @Produces
+  @Singleton
+  Store store(Scheduler scheduler) {
+    OptimizerConfig.DecisionKeys keys = config.decisions();
+    Optional<Database> database =
+        DecisionKeysReader.store(
+            keys.url(),
+            keys.user(),
+            DecisionKeysReader.password(keys.password(), keys.passwordFile()));
+    LogWriter.Settings settings =
+        new LogWriter.Settings(
+            keys.queue(), Duration.ofDays(keys.retentionDays()), config.servingCapacity(), FLUSH);
+    return new Store(
+        database.map(place -> new LogWriter(place, settings, scheduler, scheduler::nanoTime)));
+  }
+
+  void close(@Disposes Store store) {
+    store.writer().ifPresent(LogWriter::close);
+  }
+
+  @Produces
+  @Singleton
+  DecisionLog log(Store store) {
+    return store
+        .writer()
+        .<DecisionLog>map(writer -> new SqlDecisionLog(writer.database()))
+        .orElse(DecisionLog.OFF);
+  }
+
+  @Produces
+  @Singleton
+  DecisionLog.OutcomeSink outcomes(Store store) {
+    return (id, outcome) -> store.writer().ifPresent(writer -> writer.add(id, outcome));
+  }
+
+  @Produces
+  @Singleton
+  DecisionLog.EventSink events(Store store, Clock clock) {
+    Supplier<DecisionStamp> stamps = stamps(clock);
+    return (target, check, counts, reason) ->
+        store
+            .writer()
+            .ifPresent(
+                writer ->
+                    writer.add(
+                        DecisionSummary.ofEvent(stamps.get(), target, check, counts, reason)));
+  }
+
+  @Produces
+  @Singleton
+  DecisionListener recorder(Store store, ApplicationRegistry states) {
+    return store
+        .writer()
+        .<DecisionListener>map(log -> new DecisionRecorder(log, states))
+        .orElseGet(() -> DecisionListener.all(List.of()));
+  }
+
+  @Produces
+  @Singleton
+  ApplicationRegistry states(StateStore store) {
+    return new ApplicationRegistry(config.servingCapacity(), store);
+  }
+
+  void save(@Observes ShutdownEvent stopping, ApplicationRegistry states) {
+    states.saveAll();
+  }
+
+  /**
+   * Starts to read the saved state while the service starts to listen.
+   *
+   * @param everything injected so that all else is built first: an invalid key then stops the start
+   *     before the database file is created
+   */
+  void begin(
+      @Observes @Priority(FIRST) StartupEvent started,
+      PlanningDispatcher everything,
+      Store store,
+      ApplicationRegistry states,
+      MeterRegistry meters) {
+    store
+        .writer()
+        .ifPresent(
+            writer -> {
+              show(writer, meters);
+              writer.start(states::restore);
+            });
+  }
+
+  private static void show(LogWriter writer, MeterRegistry meters) {
+    WriterStatus status = writer.status();
+    FunctionCounter.builder("pfy_decisions_written", status, WriterStatus::written)
+        .description("rows written to the decision log")
+        .register(meters);
+    for (WriterStatus.Drop reason : WriterStatus.Drop.values()) {
+      FunctionCounter.builder("pfy_decisions_dropped", status, s -> s.dropped(reason))
+          .description("rows lost for the decision log, by reason")
+          .tag("reason", reason.label())
+          .register(meters);
+    }
+    Gauge.builder("pfy_decisions_queue_depth", writer, LogWriter::depth)
+        .description("rows that wait to be written to the decision log")
+        .register(meters);
+    Gauge.builder("pfy_decisions_store_up", status, s -> s.isUp() ? 1 : 0)
+        .description("whether the last write to the decision log succeeded")
+        .register(meters);
+  }
+
+  @Produces
+  @Singleton
+  StateStore stateStore(Store store, PlanningBeans.Threads threads, Scheduler scheduler) {
+    return store
+        .writer()
+        .<StateStore>map(
+            writer ->
+                new SqlStateStore(writer, threads.late(), config.requestTimeoutMs(), scheduler))
+        .orElse(StateStore.NONE);
+  }
+
+  void close(@Disposes StateStore store) throws Exception {
+    if (store instanceof AutoCloseable closeable) {
+      closeable.close();
+    }
+  }
+
+  /**
+   * Waits at most as long as a request may take, so that the first request finds the restored
+   * state.
+   */
+  void await(@Observes @Priority(LAST) StartupEvent started, Store store) {
+    store
+        .writer()
+        .filter(writer -> writer.awaitRestored(Duration.ofMillis(config.requestTimeoutMs())))
+        .ifPresent(writer -> LOG.infof("decision log: %s", writer.database().place()));
+  }
+}

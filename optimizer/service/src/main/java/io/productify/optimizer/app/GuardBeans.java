@@ -1,0 +1,169 @@
+package io.productify.optimizer.app;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.adapters.http.Connection;
+import io.productify.optimizer.adapters.nomad.NomadAccess;
+import io.productify.optimizer.adapters.nomad.NomadNodes;
+import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
+import io.productify.optimizer.load.NodeSource;
+import io.productify.optimizer.load.SignalReading;
+import io.productify.optimizer.load.SignalSource;
+import io.productify.optimizer.pipeline.SignalCollector;
+import io.productify.optimizer.pipeline.nodes.NodeDemand;
+import io.productify.optimizer.pipeline.nodes.NodeScaleIn;
+import io.productify.optimizer.pipeline.nodes.NodeShare;
+import io.productify.optimizer.pipeline.nodes.PoolRules;
+import io.productify.optimizer.pipeline.nodes.ScaleInCheck;
+import io.productify.optimizer.telemetry.DecisionMetrics;
+import io.productify.optimizer.telemetry.PrometheusReadiness;
+import io.productify.optimizer.wiring.PrometheusWiring;
+import io.productify.optimizer.wiring.Secrets;
+import io.productify.optimizer.wiring.Wiring;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import io.vertx.mutiny.core.Vertx;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.health.Readiness;
+
+/** Builds the sources of signals and nodes, and the demand for nodes. */
+@ApplicationScoped
+class GuardBeans {
+
+  private static final Duration NOMAD_RETRY = Duration.ofSeconds(5);
+  private static final Duration FORGET_DEMAND = Duration.ofMinutes(10);
+
+  private final OptimizerConfig config;
+
+  GuardBeans(OptimizerConfig config) {
+    this.config = config;
+  }
+
+  @Produces
+  @Singleton
+  PrometheusSignals signals(Vertx vertx, @Readiness PrometheusReadiness contact) {
+    return new PrometheusSignals(
+        vertx,
+        PrometheusWiring.prometheus(config),
+        PrometheusWiring.signals(config),
+        contact::answered);
+  }
+
+  void close(@Disposes PrometheusSignals signals) {
+    signals.close();
+  }
+
+  @Produces
+  @Singleton
+  NomadNodes nomad(Vertx vertx, Clock clock) {
+    OptimizerConfig.NomadKeys keys = config.nomad();
+    return new NomadNodes(
+        vertx,
+        new NomadAccess(
+            keys.address(),
+            Secrets.nomadToken(keys),
+            new Connection(keys.caFile(), keys.certFile(), keys.keyFile(), Optional.empty()),
+            keys.nodeMeta()),
+        clock,
+        NOMAD_RETRY);
+  }
+
+  void close(@Disposes NomadNodes nodes) {
+    nodes.close();
+  }
+
+  @Produces
+  @Singleton
+  SignalCollector signalCollector(
+      PrometheusSignals prometheus, NomadNodes nomad, DecisionMetrics metrics) {
+
+    // Recorded load has no signals.
+    SignalSource signals =
+        config.onlyTestData()
+            ? (target, now) -> CompletableFuture.completedStage(SignalReading.NONE)
+            : prometheus;
+    NodeSource nodes =
+        switch (config.nodesFrom().strip()) {
+          case "nomad" -> nomad;
+          case "prometheus" -> prometheus;
+          default ->
+              throw new IllegalArgumentException(
+                  "optimizer.nodes-from must be nomad or prometheus, was " + config.nodesFrom());
+        };
+    return new Wiring(config).signalCollector(signals, new NodeShare(nodes, metrics::warn), metrics::warn);
+  }
+
+  @Produces
+  @Singleton
+  NodeDemand nodeDemand(MeterRegistry meters, Clock clock) {
+    // Checked here, so that an invalid key stops the start and not the first request.
+    scaleInRules();
+    return new NodeDemand(poolRules(), (book, pool) -> show(meters, clock, new Pool(book, pool)));
+  }
+
+  private PoolRules poolRules() {
+    OptimizerConfig.HostKeys keys = config.hosts();
+    return checked(
+        () ->
+            new PoolRules(
+                keys.pendingCycles(),
+                Duration.ofSeconds(keys.releaseSeconds()),
+                Duration.ofSeconds(keys.cooldownSeconds()),
+                FORGET_DEMAND));
+  }
+
+  private ScaleInCheck.Rules scaleInRules() {
+    OptimizerConfig.HostKeys keys = config.hosts();
+    return checked(
+        () ->
+            new ScaleInCheck.Rules(
+                Duration.ofSeconds(keys.scaleInAfterOutSeconds()),
+                Duration.ofSeconds(keys.scaleInCooldownSeconds()),
+                keys.minNodes(),
+                keys.reboundThreshold()));
+  }
+
+  /** Adds the prefix of the keys to the message of an invalid value. */
+  private static <T> T checked(Supplier<T> rules) {
+    try {
+      return rules.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("optimizer.hosts: " + e.getMessage());
+    }
+  }
+
+  /** A pool of nodes for its two gauges. */
+  private record Pool(NodeDemand book, String name) {}
+
+  private static void show(MeterRegistry meters, Clock clock, Pool pool) {
+    Gauge.builder(
+            "pfy_host_capacity_wanted",
+            pool,
+            one -> one.book().wanted(one.name(), clock.instant()) ? 1 : 0)
+        .description("whether the pool needs more nodes: 1 or 0")
+        .tag("pool", pool.name())
+        .strongReference(true)
+        .register(meters);
+    Gauge.builder(
+            "pfy_host_capacity_shortfall_replicas",
+            pool,
+            one -> one.book().shortfallReplicas(one.name(), clock.instant()))
+        .description("replicas of the pool that wait for nodes")
+        .tag("pool", pool.name())
+        .strongReference(true)
+        .register(meters);
+  }
+
+  @Produces
+  @Singleton
+  NodeScaleIn scaleIn(NodeDemand hosts, PrometheusSignals prometheus) {
+    return new NodeScaleIn(hosts, prometheus, scaleInRules());
+  }
+}

@@ -1,0 +1,118 @@
+package io.productify.optimizer.demo;
+
+import io.productify.optimizer.demo.Terminal.Style;
+import io.productify.optimizer.view.baseline.Comparison;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The output of the demo: our replicas on the left, those of the best reactive rule on the right.
+ */
+final class DayTable {
+
+  private static final int STEPS_AN_HOUR = 30;
+  private static final int BAR = 20;
+
+  private final Terminal terminal;
+  private final Day day;
+  private final Comparison.Result rule;
+
+  DayTable(Terminal terminal, Day day) {
+    this.terminal = terminal;
+    this.day = day;
+    this.rule = day.compared().bestRule(Day.SERVICE_LEVEL);
+  }
+
+  void head() {
+    terminal.line("");
+    terminal.line(
+        "One day of a shop that promises to serve %s %% of its load.".formatted(Day.SERVICE_LEVEL));
+    terminal.line(
+        "Nobody has typed what a replica serves. It starts in %d min."
+            .formatted(Day.STEP.toMinutes()));
+    terminal.line(
+        "The reactive rule is the best of %d, chosen in hindsight:"
+            .formatted(Comparison.RULES.size()));
+    terminal.line(rule.name());
+    terminal.line("");
+    if (terminal.isRich()) {
+      terminal.line(
+          "%19s%s busy  %s spare  %s missing"
+              .formatted(
+                  "",
+                  terminal.styled(Style.GOOD, "#"),
+                  terminal.styled(Style.DIM, "."),
+                  terminal.styled(Style.BAD, "!")));
+    }
+    terminal.line(
+        terminal.styled(
+            Style.BOLD,
+            (" time  requests/s  %-" + (terminal.isRich() ? BAR + 3 : 10) + "s  reactive rule")
+                .formatted("Productify")));
+  }
+
+  /** Prints a step if it is worth a line: now and then, at events, and when our count jumps. */
+  void row(int step, double[] replicas) {
+    boolean early =
+        step > 0 && replicas[step] > replicas[step - 1] + 2 && replicas[step] > 3 * needed(step);
+    Optional<String> event =
+        early ? Optional.of("replicas run before the load") : day.eventOf(step);
+    boolean due = step % (STEPS_AN_HOUR * (terminal.isRich() ? 1 : 4)) == 0;
+    if (event.isEmpty() && !due) {
+      return;
+    }
+    event.ifPresent(text -> terminal.line(terminal.styled(Style.NOTE, "       " + text + ":")));
+    terminal.line(
+        "%s  %10d  %s  %s"
+            .formatted(
+                Day.timeOf(step),
+                Math.round(day.load(step)),
+                cell((int) replicas[step], needed(step)),
+                cell((int) rule.replicas()[step], needed(step)))
+            .stripTrailing());
+  }
+
+  private int needed(int step) {
+    return day.needed(step);
+  }
+
+  private String cell(int running, int needed) {
+    if (!terminal.isRich()) {
+      return "%2d %-7s".formatted(running, needed > running ? "too few" : "");
+    }
+    int busy = Math.min(running, needed);
+    return "%2d ".formatted(running)
+        + terminal.styled(Style.GOOD, "#".repeat(busy))
+        + terminal.styled(Style.DIM, ".".repeat(running - busy))
+        + terminal.styled(Style.BAD, "!".repeat(needed - busy))
+        + " ".repeat(BAR - Math.max(running, needed));
+  }
+
+  /** Prints the closing lines. */
+  void summary(double[] replicas) {
+    Comparison.Result ours = day.compared().of("Productify", replicas);
+    terminal.line("");
+    if (day.hasOutage()) {
+      terminal.line("\"Good\" leaves out the errors of the database's 40 minutes,");
+      terminal.line("which no count prevents. The console counts them.");
+    }
+    terminal.line(terminal.styled(Style.BOLD, result(ours.name(), ours)));
+    terminal.line(result("reactive rule", rule) + against(rule, ours));
+    Comparison.Result fixed = day.compared().fixedCount(Day.SERVICE_LEVEL);
+    terminal.line(result("fixed count", fixed) + against(fixed, ours));
+  }
+
+  private static String result(String name, Comparison.Result result) {
+    return String.format(
+        Locale.ROOT,
+        "%-13s %6.2f %% good, %3.0f replica-hours",
+        name,
+        Math.floor(100 * result.served()) / 100,
+        result.replicaHours());
+  }
+
+  private static String against(Comparison.Result other, Comparison.Result ours) {
+    return " (%+d %%)"
+        .formatted(Math.round(100 * (other.replicaHours() / ours.replicaHours() - 1)));
+  }
+}

@@ -1,0 +1,56 @@
+package io.productify.optimizer.demo;
+
+import io.productify.optimizer.api.Planner;
+import io.productify.optimizer.pipeline.Committer;
+import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.tools.replay.Replay;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import io.quarkus.runtime.annotations.CommandLineArguments;
+import jakarta.enterprise.inject.Typed;
+import jakarta.inject.Singleton;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The demo's day with its simulated installation. In the demo, that installation answers the
+ * console's previews, because it has the day's load.
+ */
+@Singleton
+@Typed(DemoShop.class)
+public final class DemoShop implements Planner.Optimizer {
+
+  private final ZoneOffset zone;
+  private final Day day;
+  private final Replay replay;
+
+  DemoShop(OptimizerConfig config, Committer committer, @CommandLineArguments String[] arguments) {
+    this.zone = ZoneOffset.of(config.timezone().orElseThrow());
+    this.day = new Day(zone, !List.of(arguments).contains(Demo.NO_OUTAGE));
+    this.replay = day.replay(committer);
+  }
+
+  /** Tells whether the service was started by the command {@code demo}. */
+  public static boolean isPlayed(String[] arguments) {
+    return List.of(arguments).contains(Demo.NAME);
+  }
+
+  ZoneOffset zone() {
+    return zone;
+  }
+
+  Day day() {
+    return day;
+  }
+
+  Replay replay() {
+    return replay;
+  }
+
+  @Override
+  public CompletionStage<Decision> answer(PlanRequest request, long arrivedNanos) {
+    return CompletableFuture.supplyAsync(() -> replay.installation(0).preview(request));
+  }
+}

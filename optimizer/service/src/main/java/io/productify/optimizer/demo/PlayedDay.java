@@ -1,0 +1,87 @@
+package io.productify.optimizer.demo;
+
+import io.productify.optimizer.demo.Terminal.Style;
+import io.productify.optimizer.tools.replay.Replay;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import io.quarkus.runtime.Quarkus;
+import io.quarkus.runtime.QuarkusApplication;
+import io.quarkus.vertx.http.HttpServer;
+import jakarta.enterprise.inject.Instance;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/** Plays the demo's day within the running service, whose console gets every decision. */
+public class PlayedDay implements QuarkusApplication {
+
+  /** Real time of a step, so that a fast machine does not outrun the reader. */
+  private static final Duration PACE = Duration.ofMillis(35);
+
+  private final OptimizerConfig config;
+  private final HttpServer server;
+  private final Instance<DemoShop> shop;
+
+  PlayedDay(OptimizerConfig config, HttpServer server, Instance<DemoShop> shop) {
+    this.config = config;
+    this.server = server;
+    this.shop = shop;
+  }
+
+  @Override
+  public int run(String... arguments) {
+    Terminal terminal = Terminal.ofSystem();
+    terminal.line(
+        "console: "
+            + terminal.styled(
+                Style.BOLD,
+                "http://127.0.0.1:%s/#/web/shop?token=%s"
+                    .formatted(server.getPort(), config.token().orElseThrow())));
+    boolean stay = List.of(arguments).contains(Demo.STAY);
+    if (!stay) {
+      terminal.line("It ends with the demo; make demo DEMO_ARGS=--stay keeps it.");
+    }
+    play(terminal, shop.get());
+    if (stay) {
+      Quarkus.waitForExit();
+    }
+    return 0;
+  }
+
+  private void play(Terminal terminal, DemoShop shop) {
+    ZoneOffset zone = shop.zone();
+    DayTable table = new DayTable(terminal, shop.day());
+    Replay replay = shop.replay();
+    Supplier<double[]> replicas =
+        () -> Arrays.stream(replay.ledger(0).replicas()).asDoubleStream().toArray();
+    table.head();
+    long began = System.nanoTime();
+    replay.run(
+        played -> {
+          setClock(Day.START.toInstant(zone).plus(Day.STEP.multipliedBy(played - 1L)));
+          table.row(played - 1, replicas.get());
+          LockSupport.parkNanos(began + played * PACE.toNanos() - System.nanoTime());
+        });
+    table.summary(replicas.get());
+  }
+
+  private void setClock(Instant now) {
+    Path clock = Path.of(config.testClockFile().orElseThrow());
+    try {
+      Files.move(
+          Files.writeString(clock.resolveSibling("clock.next"), now.toString()),
+          clock,
+          StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + clock, e);
+    }
+  }
+}

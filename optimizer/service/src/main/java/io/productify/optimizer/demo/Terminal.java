@@ -1,0 +1,91 @@
+package io.productify.optimizer.demo;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The output of the demo: in colours on a terminal, unless {@code NO_COLOR} is set. */
+final class Terminal {
+  private static final int RICH_WIDTH = 70;
+  private static final Pattern SIZE = Pattern.compile("\\d+ (\\d+)\\s*");
+
+  private final PrintStream out;
+  private final boolean colours;
+  private final int width;
+
+  Terminal(PrintStream out, Map<String, String> environment, int width) {
+    this.out = out;
+    this.colours =
+        width > 0
+            && environment.getOrDefault("NO_COLOR", "").isEmpty()
+            && !environment.getOrDefault("TERM", "dumb").equals("dumb");
+    this.width = width;
+  }
+
+  /** Returns the terminal of this process. */
+  static Terminal ofSystem() {
+    return new Terminal(System.out, System.getenv(), outputIsTerminal() ? columns().orElse(0) : 0);
+  }
+
+  /** The colour of a text. */
+  enum Style {
+    PLAIN(""),
+    DIM("\u001b[2m"),
+    BOLD("\u001b[1m"),
+    GOOD("\u001b[32m"),
+    NOTE("\u001b[33m"),
+    BAD("\u001b[31m");
+
+    private final String code;
+
+    Style(String code) {
+      this.code = code;
+    }
+  }
+
+  String styled(Style style, String text) {
+    return colours && style != Style.PLAIN ? style.code + text + "\u001b[0m" : text;
+  }
+
+  void line(String text) {
+    out.println(text);
+    out.flush();
+  }
+
+  /** Tells whether it has the colours and the width for bars. */
+  boolean isRich() {
+    return colours && width >= RICH_WIDTH;
+  }
+
+  /** Java 17 cannot tell: {@code test} and {@code stty} can. */
+  private static boolean outputIsTerminal() {
+    ProcessBuilder probe = new ProcessBuilder("test", "-t", "1");
+    return run(probe.redirectOutput(ProcessBuilder.Redirect.INHERIT)).isPresent();
+  }
+
+  private static Optional<Integer> columns() {
+    ProcessBuilder probe = new ProcessBuilder("stty", "size");
+    return run(probe.redirectInput(ProcessBuilder.Redirect.INHERIT))
+        .map(SIZE::matcher)
+        .filter(Matcher::matches)
+        .map(size -> Integer.valueOf(size.group(1)));
+  }
+
+  /** Returns the output of a program, if it succeeded. */
+  private static Optional<String> run(ProcessBuilder builder) {
+    try {
+      Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      return process.waitFor() == 0 ? Optional.of(text) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.productify.optimizer.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.adapters.prometheus.SeriesSettings;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.PluginSamples;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.request.PlanRequest;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QueueSettingsTest {
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      rabbitmq:orders | service_level=99 max_wait=2m                      | ''
+      rabbitmq:orders | service_level=99                                  | overrides.max_wait
+      kafka:orders    | max_wait=30                                       | overrides.service_level
+      nats:orders     | service_level=99 max_wait=2m latency_ms=300       | overrides.latency_ms
+      nats:orders     | service_level=99 max_wait=2m learn_capacity=false | overrides.learn_capacity
+      nats:orders     | service_level=99 max_wait=2m two_stream=true      | overrides.two_stream
+      traefik:shop    | service_level=99 max_wait=2m                      | overrides.max_wait
+      """)
+  void aSettingThatIsMissingOrWouldHaveNoEffectIsRefused(
+      String load, String settings, String field) {
+    Map<Parameter, Object> typed = new EnumMap<>(Parameter.class);
+    for (String setting : settings.split(" ", -1)) {
+      String[] parts = setting.split("=", 2);
+      Parameter.of(parts[0])
+          .ifPresent(parameter -> typed.put(parameter, parameter.accept(parts[1])));
+    }
+    PlanRequest request =
+        new PlanRequest(
+            ScalingTarget.of(
+                "",
+                new Identity("app", "", "", Optional.of(NamedLoad.parse(load, "")), List.of()),
+                ""),
+            new PlanRequest.Check("load", "prometheus", new PluginSamples("", List.of())),
+            new PlanRequest.Counts(1, 0, Limits.NONE),
+            new PlanRequest.Options(10, Optional.empty(), typed),
+            new PlanRequest.Reported(Optional.empty(), Optional.empty(), false, 0, false));
+
+    assertThat(
+            new QueueSettings(SeriesSettings.defaults().sources(), Map.of())
+                .violations(request).stream().map(Violation::field).collect(Collectors.joining()))
+        .isEqualTo(field);
+  }
+}

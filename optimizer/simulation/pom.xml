@@ -1,0 +1,37 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.productify</groupId>
+    <artifactId>optimizer-parent</artifactId>
+    <version>0.2.0</version>
+    <relativePath>../parent.xml</relativePath>
+  </parent>
+  <artifactId>optimizer-simulation</artifactId>
+  <name>Productify Optimizer: simulation</name>
+  <description>The real optimizer in virtual time, with services and faults.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-wiring</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-adapters</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

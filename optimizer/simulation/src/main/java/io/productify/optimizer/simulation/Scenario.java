@@ -1,0 +1,353 @@
+package io.productify.optimizer.simulation;
+
+import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.plan.engine.EngineRegistry;
+import io.productify.optimizer.plan.engine.exact.ExactEngine;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningSettings;
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.fault.Events;
+import io.productify.optimizer.simulation.prometheus.Scrapes;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.QueueService;
+import io.productify.optimizer.simulation.service.RateService;
+import io.productify.optimizer.simulation.service.ReplicaKind;
+import io.productify.optimizer.simulation.service.RequestService;
+import io.productify.optimizer.simulation.service.ServiceProfile;
+import io.productify.optimizer.simulation.service.SimulatedService;
+import io.productify.optimizer.simulation.service.Trace;
+import io.productify.optimizer.view.baseline.Autoscaler;
+import io.productify.optimizer.view.baseline.NamedSettings;
+import io.productify.optimizer.view.baseline.PodAutoscaler;
+import io.productify.optimizer.wiring.PrometheusWiring;
+import io.productify.optimizer.wiring.config.Configuration;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.LongToDoubleFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.analysis.UnivariateFunction;
+import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
+import org.apache.commons.math3.util.ArithmeticUtils;
+
+/**
+ * A service behind Traefik, its policy, and what happens to it. It begins as 100 requests per
+ * second on 2 to 100 replicas of the default {@link ServiceProfile}, with a promise of 99.9 %. Each
+ * method changes it and returns it.
+ *
+ * <pre>
+ * new Scenario().load(Scenario.shop(120)).history("7d")
+ *     .with(RATE_LIMITED.of(600).at("10h").lasting("3h"))
+ *     .start().play("2d").good()
+ * </pre>
+ */
+public final class Scenario {
+
+  /** The optimizer takes over on a Monday at midnight. */
+  public static final long ORIGIN = Instant.parse("2026-01-05T00:00:00Z").getEpochSecond();
+
+  private static final int STEP_SECONDS = 15;
+  private static final int PLAN_SECONDS = 30;
+  private static final int COARSE_STEP_SECONDS = 60;
+  private static final int COARSE_STEPS = 30 * 1440;
+
+  private final List<Event> events = new ArrayList<>();
+  private final Map<Parameter, Object> policy =
+      new EnumMap<>(Map.of(Parameter.SERVICE_LEVEL, 99.9));
+  private LongToDoubleFunction load = second -> 100;
+  private ServiceProfile profile = new ServiceProfile();
+  private Limits limits = new Limits(2, 100);
+  private int startupSeconds = 60;
+  private long historySeconds = 600;
+  private double earlierUtilization = 0.5;
+  private OptionalInt earlierCount = OptionalInt.empty();
+  private int scrapeSeconds = 15;
+  private int scrapeOffsetSeconds;
+  private int proxies = 1;
+  private boolean nomad = true;
+  private long seed = 1;
+  private int partitions;
+  private Optional<ReplicaKind> coarse = Optional.empty();
+
+  /**
+   * Returns the load of a shop: it opens within five minutes at 08:00, peaks at 16:00, and closes
+   * from 20:00 to 22:00.
+   */
+  public static LongToDoubleFunction shop(double requestsPerSecond) {
+    UnivariateFunction day =
+        new LinearInterpolator()
+            .interpolate(
+                new double[] {0, 8, 8 + 5 / 60.0, 10.5, 12, 15, 16, 17, 20, 22, 24},
+                new double[] {0.12, 0.12, 0.62, 0.64, 0.7, 0.9, 0.92, 0.9, 0.7, 0.12, 0.12});
+    return second -> {
+      double hour = second / 3600.0;
+      double drift = 0.05 * StrictMath.sin(hour / 8.6 + 0.7) + 0.03 * StrictMath.sin(hour / 0.64);
+      return requestsPerSecond * (1 + drift) * day.value(hour - 24 * Math.floor(hour / 24));
+    };
+  }
+
+  /** Sets the requests per second, by the second since the optimizer took over. */
+  public Scenario load(LongToDoubleFunction requestsPerSecond) {
+    load = requestsPerSecond;
+    return this;
+  }
+
+  public Scenario service(ServiceProfile replicasAndClients) {
+    profile = replicasAndClients;
+    return this;
+  }
+
+  /**
+   * Plays the rates of each minute instead of single requests, for up to 30 days. Of the profile
+   * only the throughput counts.
+   */
+  public Scenario coarse(ReplicaKind kind) {
+    coarse = Optional.of(kind);
+    return scrapes(COARSE_STEP_SECONDS, 0);
+  }
+
+  /**
+   * Makes the replicas workers of a queue, with a promise of 99 % within a time. A plan comes in
+   * each step.
+   */
+  public Scenario queue(String maxWait) {
+    return proxies(1).policy(Parameter.SERVICE_LEVEL, 99).policy(Parameter.MAX_WAIT, maxWait);
+  }
+
+  /** Puts that queue on Kafka. */
+  public Scenario partitions(int count) {
+    partitions = count;
+    return this;
+  }
+
+  public Scenario limits(int min, int max) {
+    limits = new Limits(min, max);
+    return this;
+  }
+
+  /** Sets the time from an order until its replicas get requests. */
+  public Scenario startup(int seconds) {
+    startupSeconds = seconds;
+    return this;
+  }
+
+  /** Sets the time for which an HPA scales before the optimizer takes over. */
+  public Scenario history(String length) {
+    historySeconds = Event.seconds(length);
+    return this;
+  }
+
+  /** Sets the target of that HPA, as a share of a replica's throughput. */
+  public Scenario earlierUtilization(double share) {
+    earlierUtilization = share;
+    return this;
+  }
+
+  /** Lets a fixed count run during the history. */
+  public Scenario earlierCount(int replicas) {
+    earlierCount = OptionalInt.of(replicas);
+    return this;
+  }
+
+  /** Sets the scrape interval, and the seconds by which scrapes follow its multiples. */
+  public Scenario scrapes(int intervalSeconds, int offsetSeconds) {
+    scrapeSeconds = intervalSeconds;
+    scrapeOffsetSeconds = offsetSeconds;
+    return this;
+  }
+
+  /** Leaves out the series of Nomad. */
+  public Scenario onKubernetes() {
+    nomad = false;
+    return this;
+  }
+
+  public Scenario proxies(int count) {
+    proxies = count;
+    return this;
+  }
+
+  public Scenario policy(Parameter parameter, Object value) {
+    policy.put(parameter, parameter.accept(value));
+    return this;
+  }
+
+  /** Sets the seed of arrivals and work. */
+  public Scenario seed(long number) {
+    seed = number;
+    return this;
+  }
+
+  public Scenario with(Event... further) {
+    events.addAll(List.of(further));
+    return this;
+  }
+
+  /** Plays the history, and hands the service to the optimizer. */
+  public Run start() {
+    Events all = new Events(origin(), events);
+    SimulatedService service = simulated(all);
+    Installation installation =
+        new Installation(
+            optimizer(),
+            new Scrapes(
+                new Scrapes.Setup(
+                    begin(), scrapeSeconds, coarse.isPresent(), proxies, nomad, 100, broker()),
+                service.bucketBounds(),
+                all),
+            all);
+    Simulation simulation = simulation(service, all, Optional.of(installation));
+    Agent earlier = earlierAgent();
+    while (simulation.epochSecond() < origin()) {
+      simulation.step(earlier);
+    }
+    PlanRequest.Options options =
+        new PlanRequest.Options(
+            broker().isPresent() ? STEP_SECONDS : PLAN_SECONDS, Optional.empty(), policy);
+    return new Run(
+        simulation,
+        agent(new SimulatedPlugin(installation, options, limits, startupSeconds)),
+        installation);
+  }
+
+  /** Returns the steps from the beginning of the history on, if the optimizer never takes over. */
+  public Stream<Step> withoutOptimizer() {
+    return under(earlierAgent());
+  }
+
+  /** Returns these steps under another autoscaler. */
+  public Stream<Step> under(Autoscaler rule) {
+    return under(agent(rule));
+  }
+
+  private Stream<Step> under(Agent agent) {
+    Events all = new Events(origin(), events);
+    Simulation simulation = simulation(simulated(all), all, Optional.empty());
+    return Stream.iterate(simulation.step(agent), last -> simulation.step(agent));
+  }
+
+  private Optional<QueueService.Setup> broker() {
+    return Optional.ofNullable((Integer) policy.get(Parameter.MAX_WAIT))
+        .map(seconds -> new QueueService.Setup(seconds, partitions, seed));
+  }
+
+  private long origin() {
+    return ORIGIN + scrapeOffsetSeconds;
+  }
+
+  private long begin() {
+    return origin() - historySeconds / scrapeSeconds * scrapeSeconds;
+  }
+
+  private SimulatedService simulated(Events all) {
+    long origin = origin();
+    LongToDoubleFunction rates = now -> load.applyAsDouble(now - origin);
+    if (broker().isPresent()) {
+      return new QueueService(broker().get(), profile, rates, all);
+    }
+    return coarse.isPresent()
+        ? byRates(rates, begin(), all)
+        : new RequestService(profile, rates, all, seed);
+  }
+
+  private Simulation simulation(
+      SimulatedService service, Events all, Optional<Installation> installation) {
+    int step =
+        coarse.isPresent() ? scrapeSeconds : ArithmeticUtils.gcd(STEP_SECONDS, scrapeSeconds);
+    int first =
+        earlierCount.orElse(
+            Autoscaler.wholeReplicas(
+                load.applyAsDouble(begin() - origin())
+                    / profile.throughput()
+                    / earlierUtilization));
+    return new Simulation(
+        new TimeGrid(begin(), step, 1),
+        service,
+        new Cluster(limits.clamp(first), startupSeconds, all),
+        installation);
+  }
+
+  private Agent earlierAgent() {
+    return agent(
+        earlierCount.isPresent()
+            ? snapshot -> earlierCount
+            : new PodAutoscaler(NamedSettings.parse("hpa:target=" + earlierUtilization)));
+  }
+
+  private SimulatedService byRates(LongToDoubleFunction rates, long begin, Events all) {
+    TimeGrid grid = new TimeGrid(begin - scrapeSeconds, scrapeSeconds, COARSE_STEPS);
+    Trace trace =
+        new Trace(
+            grid,
+            IntStream.range(0, grid.length())
+                .mapToLong(grid::epochSecondAt)
+                .mapToDouble(rates)
+                .toArray());
+    ReplicaKind kind = coarse.orElseThrow();
+    return new RateService(
+        new PlayedTrace("scenario", trace, 1, profile.throughput()),
+        new RateService.Replicas(kind, kind.latencySeconds(profile.throughput()), true, false),
+        all);
+  }
+
+  private Agent agent(Autoscaler autoscaler) {
+    return new Agent(autoscaler, new Agent.Policy(limits, STEP_SECONDS, 0, 0, true));
+  }
+
+  /**
+   * All settings are the defaults, but {@code exact} plans: the time limit of SCIP is not virtual.
+   */
+  private Installation.Setup optimizer() {
+    OptimizerConfig config = Configuration.of(Map.of());
+    WindowSettings window =
+        coarse.isPresent()
+            ? Installation.Setup.coarseWindow(
+                scrapeSeconds, 60 * config.trainingWindowMinutes() / scrapeSeconds)
+            : PrometheusWiring.prometheus(config).window();
+    EngineRegistry engines =
+        new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact"));
+    return new Installation.Setup(
+        config,
+        window,
+        new PlanningSettings(engines, Map.of(), window.stepSeconds()),
+        UnaryOperator.identity(),
+        Installation.Setup::unobserved);
+  }
+
+  static String clock(long second) {
+    return String.format(
+        Locale.ROOT, "%02d:%02d:%02d", second / 3600, second / 60 % 60, second % 60);
+  }
+
+  /** Describes the service, and lists the events. */
+  @Override
+  public String toString() {
+    return "%s; %s, startup %d s, %d proxies scraped every %d s, %s"
+            .formatted(profile, limits, startupSeconds, proxies, scrapeSeconds, policy)
+        + events.stream()
+            .sorted(Comparator.comparingLong(Event::second))
+            .map(
+                event ->
+                    String.format(
+                        Locale.ROOT,
+                        "%n%s %s %.2f for %d s",
+                        clock(event.second()),
+                        event.fault(),
+                        event.amount(),
+                        event.lengthSeconds()))
+            .collect(Collectors.joining());
+  }
+}

@@ -1,0 +1,22 @@
+package io.productify.optimizer.simulation;
+
+import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.simulation.service.Traffic;
+import java.util.Optional;
+
+/**
+ * One step of a simulation.
+ *
+ * @param ready replicas that served in it
+ * @param desired the orchestrator's count, with the replicas that start or wait for room
+ * @param change of that count at its beginning
+ * @param decision the optimizer's answer at its beginning; empty if it gave none
+ */
+public record Step(
+    long epochSecond,
+    int seconds,
+    int ready,
+    int desired,
+    int change,
+    Traffic traffic,
+    Optional<Decision> decision) {}

@@ -1,0 +1,122 @@
+package io.productify.optimizer.simulation.service;
+
+import io.productify.optimizer.simulation.fault.Events;
+import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.view.baseline.Snapshot;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
+
+/**
+ * The coarse service: plays the rates of a trace at its step. Steps are long beside the time of a
+ * request, so each queue is in its steady state. Of the faults of a service it plays releases and a
+ * failing dependency.
+ */
+public final class RateService implements SimulatedService {
+
+  private final PlayedTrace played;
+  private final Replicas replicas;
+  private final Events events;
+  private final Map<Double, ReplicaModel> bySpeed = new HashMap<>();
+
+  /** Unserved work, in the load that one replica serves in a step. */
+  private double waiting;
+
+  /**
+   * The replicas of a coarse service. The capacity of the trace is their throughput when saturated.
+   *
+   * @param latencySeconds answers that take longer are lost to their clients
+   * @param counted whether a proxy counts errors and response times; else a request is a second of
+   *     work
+   * @param carried whether unserved work waits for the next step
+   */
+  public record Replicas(
+      ReplicaKind kind, OptionalDouble latencySeconds, boolean counted, boolean carried) {}
+
+  public RateService(PlayedTrace played, Replicas replicas, Events events) {
+    this.played = played;
+    this.replicas = replicas;
+    this.events = events;
+  }
+
+  public Replicas replicas() {
+    return replicas;
+  }
+
+  private int stepAt(long epochSecond) {
+    return (int) ((epochSecond - played.grid().startEpochSecond()) / played.stepSeconds());
+  }
+
+  private double speed(int step) {
+    return events.amount(Fault.RELEASE, played.grid().epochSecondAt(step)).orElse(1);
+  }
+
+  /** Returns the load of a step in saturated replicas of its release. */
+  public double demand(int step) {
+    return played.demand(step) / speed(step);
+  }
+
+  /** Returns the expected answers in a step, without the errors of a dependency. */
+  public ReplicaModel.Answers answers(int step, double ready) {
+    return bySpeed
+        .computeIfAbsent(
+            speed(step),
+            speed ->
+                new ReplicaModel(
+                    replicas.kind(),
+                    speed * played.requestsPerSecondPerReplica(),
+                    replicas.latencySeconds()))
+        .at(played.rate(step), ready);
+  }
+
+  /** Returns the counters of a step of which only the load is known. */
+  public Traffic.Counted recorded(int step) {
+    double rate = played.rate(step);
+    return new Traffic.Counted(
+        rate, Double.NaN, replicas.counted() ? Double.NaN : rate, new double[0]);
+  }
+
+  @Override
+  public Traffic play(long epochSecond, int seconds, int ready) {
+    int step = stepAt(epochSecond);
+    double rate = played.rate(step);
+    if (replicas.carried()) {
+      double arriving = Double.isNaN(rate) ? 0 : played.demand(step);
+      waiting = Math.max(0, waiting + (arriving - ready) * seconds / played.stepSeconds());
+      return new Traffic(recorded(step), rate, 0);
+    }
+    ReplicaModel.Answers expected = answers(step, ready);
+    if (!replicas.counted() || Double.isNaN(rate)) {
+      return new Traffic(recorded(step), rate, rate * expected.badShare());
+    }
+    ReplicaModel.Answers seen =
+        ReplicaModel.counted(
+            expected,
+            rate * seconds,
+            events.mean(Fault.FAILING_DEPENDENCY, epochSecond, seconds),
+            epochSecond);
+    double[] within =
+        replicas.latencySeconds().isPresent()
+            ? new double[] {rate * (1 - seen.slowShare()), rate}
+            : new double[0];
+    return new Traffic(
+        new Traffic.Counted(rate, rate * seen.failedShare(), rate * seen.responseSeconds(), within),
+        rate,
+        rate * expected.badShare());
+  }
+
+  @Override
+  public Snapshot snapshot(long epochSecond, int ready, int asked) {
+    int newest = stepAt(epochSecond) - 1;
+    return new Snapshot(epochSecond, ready, demand(newest), asked, waiting, newest);
+  }
+
+  /** The model tells only whether an answer is slow, so all slow ones are in a second bucket. */
+  @Override
+  public double[] bucketBounds() {
+    return replicas.latencySeconds().stream()
+        .flatMap(seconds -> DoubleStream.of(seconds, 2 * seconds))
+        .toArray();
+  }
+}

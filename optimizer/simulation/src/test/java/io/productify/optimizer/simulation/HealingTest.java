@@ -1,0 +1,163 @@
+package io.productify.optimizer.simulation;
+
+import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
+import static io.productify.optimizer.simulation.fault.Fault.FAILOVER;
+import static io.productify.optimizer.simulation.fault.Fault.FREE_REQUESTS;
+import static io.productify.optimizer.simulation.fault.Fault.PROMETHEUS_AWAY;
+import static io.productify.optimizer.simulation.fault.Fault.RATE_LIMITED;
+import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
+import static io.productify.optimizer.simulation.fault.Fault.REPLICA_CRASH;
+import static io.productify.optimizer.simulation.fault.Fault.RESTART;
+import static io.productify.optimizer.simulation.fault.Fault.SCAN;
+import static io.productify.optimizer.simulation.fault.Fault.SLOW_DEPENDENCY;
+import static io.productify.optimizer.simulation.fault.Fault.SURGE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.service.ServiceProfile;
+import io.productify.optimizer.testing.RandomCases;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The invariants of the capacity. Each compares random services with themselves. */
+class HealingTest {
+
+  private static final List<Event> PASSING =
+      List.of(
+          SLOW_DEPENDENCY.of(1).lasting("3m"),
+          FAILING_DEPENDENCY.of(0.5).lasting("2m"),
+          SURGE.of(1.8).lasting("10m"),
+          RELEASE.of(0.7).lasting("20m"),
+          FREE_REQUESTS.of(200).lasting("20m"),
+          RESTART.lasting("2m"),
+          FAILOVER.once(),
+          SLOW_DEPENDENCY.of(0.3).lasting("20m"),
+          FAILING_DEPENDENCY.of(0.02).lasting("3m"),
+          REPLICA_CRASH.of(2).lasting("0s"),
+          SCAN.of(200).lasting("20m"),
+          RATE_LIMITED.of(200).lasting("20m"),
+          PROMETHEUS_AWAY.lasting("10m"));
+
+  static LongStream seeds() {
+    return InvariantsTest.seeds();
+  }
+
+  /**
+   * A probe may take a replica for some minutes, so the count is the median of ten minutes around a
+   * moment.
+   */
+  private static double countAfter(Run run, long seconds) {
+    run.play(seconds - 300 + "s");
+    return new Median()
+        .evaluate(run.play("10m").counts().stream().mapToDouble(count -> count).toArray());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void anHourAfterAPassingEventTheCountIsThatWithoutIt(long seed) {
+    Scenario scenario = new RandomScenario(seed, true).scenario;
+    Event event = PASSING.get(Math.floorMod(seed - 1, PASSING.size())).at("1h");
+    long seconds = 7200 + event.lengthSeconds();
+    double without = countAfter(scenario.start(), seconds);
+
+    assertThat(countAfter(scenario.with(event).start(), seconds))
+        .as("%s", scenario)
+        .isCloseTo(without, within(Math.max(1, 0.15 * without)));
+  }
+
+  /**
+   * Chance alone moves a service by a replica, which is more than 5 % of a small one, so all count
+   * together. Clients do not retry, because that is load.
+   */
+  @Test
+  void errorsAtAnyLoadChangeTheReplicaHoursByAtMostFivePercent() {
+    double[] shares = {0.001, 0.003, 0.02, 0.1, 0.3};
+    double[] ratios =
+        LongStream.range(0, Math.max(10, seeds().count()))
+            .map(i -> i + seeds().min().orElseThrow())
+            .mapToDouble(
+                seed ->
+                    replicaHours(seed, shares[Math.floorMod(seed, shares.length)])
+                        / replicaHours(seed, 0))
+            .toArray();
+
+    assertThat(StatUtils.mean(ratios))
+        .as(Arrays.toString(ratios))
+        .isCloseTo(1, withinPercentage(5));
+  }
+
+  private static double replicaHours(long seed, double failing) {
+    RandomScenario drawn = new RandomScenario(seed, true);
+    drawn.service.retries(0).alwaysFails(failing);
+    return drawn.scenario.start().play("4h").replicaHours();
+  }
+
+  @ParameterizedTest
+  @MethodSource("errors")
+  void soTheyDoForASingleServiceWheneverTheyBegin(double share, boolean later) {
+    ServiceProfile service = new ServiceProfile().workers(4, 1).timeout(20);
+    Scenario scenario = new Scenario().service(service);
+    double without = scenario.start().play("8h").replicaHours();
+
+    service.alwaysFails(later ? 0 : share);
+
+    assertThat(
+            scenario
+                .with(FAILING_DEPENDENCY.of(later ? share : 0).at("1h"))
+                .start()
+                .play("8h")
+                .replicaHours())
+        .isCloseTo(without, withinPercentage(5));
+  }
+
+  /**
+   * The need keeps the promise, and the workers at most 80 % busy. The 30 % are rounded up to whole
+   * replicas.
+   */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aServiceThatStartsFourTimesTooLargeIsNearItsNeedAfterTwoHours(long seed) {
+    RandomScenario drawn = new RandomScenario(seed, true);
+    int need =
+        (int)
+            Math.max(
+                drawn.limits.min(),
+                Math.ceil(drawn.peak / drawn.service.throughput() / 0.8 - 1e-9));
+
+    drawn.scenario.load(second -> drawn.peak);
+    while (drawn.scenario.limits(need, need).start().play("10m").good() < 99.9) {
+      need++;
+    }
+
+    Run run =
+        drawn
+            .scenario
+            .limits(drawn.limits.min(), drawn.limits.max())
+            .earlierCount(4 * need)
+            .start();
+
+    assertThat(countAfter(run, 7200))
+        .as("%s", drawn.scenario)
+        .isCloseTo(need, within(Math.ceil(0.3 * need)));
+  }
+
+  static Stream<Arguments> errors() {
+    return Stream.of(
+            Arguments.of(0.003, false),
+            Arguments.of(0.003, true),
+            Arguments.of(0.03, true),
+            Arguments.of(0.3, false),
+            Arguments.of(1, true))
+        .limit(RandomCases.of(5));
+  }
+}

@@ -1,5 +1,0 @@
-/** The reactive autoscalers that backtest, console and demo compare the plans with. */
-@NullMarked
-package io.productify.optimizer.baseline;
-
-import org.jspecify.annotations.NullMarked;

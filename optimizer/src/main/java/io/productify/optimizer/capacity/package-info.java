@@ -1,7 +1,0 @@
-/**
- * Learns what one replica serves and how long it takes to start. Start at {@code CapacityModel}.
- */
-@NullMarked
-package io.productify.optimizer.capacity;
-
-import org.jspecify.annotations.NullMarked;

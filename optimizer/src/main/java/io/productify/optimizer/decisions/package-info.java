@@ -1,5 +1,0 @@
-/** The decision log: one row for each decision, and the values that survive a restart. */
-@NullMarked
-package io.productify.optimizer.decisions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.productify.optimizer.engine;
-
-/** Thrown by an engine that finds no plan: it ran out of time, or its solver failed. */
-public final class NoPlanException extends RuntimeException {
-
-  public NoPlanException(String message) {
-    super(message);
-  }
-}

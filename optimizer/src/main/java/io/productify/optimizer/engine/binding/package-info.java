@@ -1,5 +1,0 @@
-/** Which limits bind a plan, for its explanation. */
-@NullMarked
-package io.productify.optimizer.engine.binding;
-
-import org.jspecify.annotations.NullMarked;

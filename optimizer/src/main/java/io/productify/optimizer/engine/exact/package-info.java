@@ -1,5 +1,0 @@
-/** The exact engine: finds the cheapest plan by dynamic programming, without a solver. */
-@NullMarked
-package io.productify.optimizer.engine.exact;
-
-import org.jspecify.annotations.NullMarked;

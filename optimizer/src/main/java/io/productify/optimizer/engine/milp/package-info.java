@@ -1,5 +1,0 @@
-/** The {@code milp} engine: finds the cheapest plan with the solver SCIP, through OR-Tools. */
-@NullMarked
-package io.productify.optimizer.engine.milp;
-
-import org.jspecify.annotations.NullMarked;

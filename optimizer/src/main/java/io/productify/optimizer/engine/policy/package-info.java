@@ -1,5 +1,0 @@
-/** The scaling policy of an application: its fields, their types, and the sources of the values. */
-@NullMarked
-package io.productify.optimizer.engine.policy;
-
-import org.jspecify.annotations.NullMarked;

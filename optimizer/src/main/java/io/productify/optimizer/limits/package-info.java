@@ -1,5 +1,0 @@
-/** The lowest and highest count of a request, by policy, calendar, schedule and a deploy. */
-@NullMarked
-package io.productify.optimizer.limits;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The workloads of a whole installation, and the port that reads their past. */
-@NullMarked
-package io.productify.optimizer.metrics.fleet;
-
-import org.jspecify.annotations.NullMarked;

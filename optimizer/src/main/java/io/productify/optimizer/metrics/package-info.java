@@ -1,5 +1,0 @@
-/** Metrics of an application: its recent load, its signals, and the size of one replica. */
-@NullMarked
-package io.productify.optimizer.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads metrics from the Prometheus query API. */
-@NullMarked
-package io.productify.optimizer.metrics.prometheus;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Tells which refused and abandoned requests are bad: those of an overload, and not those of a rate
- * limiter or of browsers that leave.
- */
-@NullMarked
-package io.productify.optimizer.outcomes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package io.productify.optimizer.planning;
-
-/** Thrown if there are too many concurrent requests. */
-public final class OverloadedException extends RuntimeException {
-
-  public OverloadedException(String message) {
-    super(message);
-  }
-}

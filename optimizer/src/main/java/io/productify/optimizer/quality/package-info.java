@@ -1,5 +1,0 @@
-/** Judges a reading: what is missing, partial, false or too old, and what stands in for it. */
-@NullMarked
-package io.productify.optimizer.quality;
-
-import org.jspecify.annotations.NullMarked;

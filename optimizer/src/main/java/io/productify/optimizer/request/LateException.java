@@ -1,9 +1,0 @@
-package io.productify.optimizer.request;
-
-/** Thrown when a stage would begin after the request's time limit. */
-public final class LateException extends RuntimeException {
-
-  LateException(Stage stage) {
-    super("no time is left for the " + stage.label() + " stage");
-  }
-}

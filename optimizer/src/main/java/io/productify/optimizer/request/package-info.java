@@ -1,5 +1,0 @@
-/** A valid request, its parameters, and the context in which the stages plan it. */
-@NullMarked
-package io.productify.optimizer.request;
-
-import org.jspecify.annotations.NullMarked;

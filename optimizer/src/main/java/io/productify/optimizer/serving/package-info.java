@@ -1,5 +1,0 @@
-/** The state of each application that is served: forecast accuracy, kind of load, decisions. */
-@NullMarked
-package io.productify.optimizer.serving;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The command {@code demo}: a simulated day of a shop, with the console. */
-@NullMarked
-package io.productify.optimizer.tools.demo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The report on a fleet: which replicas ran, and which the optimizer would have planned. Start at
- * {@code FleetSurvey}.
- */
-@NullMarked
-package io.productify.optimizer.tools.report;
-
-import org.jspecify.annotations.NullMarked;

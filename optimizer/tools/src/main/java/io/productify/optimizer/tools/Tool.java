@@ -1,0 +1,89 @@
+package io.productify.optimizer.tools;
+
+import io.productify.optimizer.view.Excerpt;
+import io.productify.optimizer.wiring.config.Configuration;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command that starts no service. It prints its result, or on one line why it failed. */
+@Command(mixinStandardHelpOptions = true, sortOptions = false, showDefaultValues = true)
+public abstract class Tool implements Callable<Integer> {
+
+  @Spec private @Nullable CommandSpec spec;
+
+  /** Returns this command as it was called. */
+  protected final CommandLine command() {
+    return Objects.requireNonNull(spec, "runs through picocli").commandLine();
+  }
+
+  /** Prints the result. */
+  protected final void print(String text) {
+    command().getOut().print(text);
+    command().getOut().flush();
+  }
+
+  /** Prints why the command failed, and returns its exit code 1. */
+  protected final int failed(@Nullable String reason) {
+    tell(String.valueOf(reason));
+    return CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** Prints one line on standard error, beside the result. */
+  protected final void tell(String remark) {
+    CommandLine command = command();
+    command
+        .getErr()
+        .printf("%s: %s%n", command.getCommandSpec().qualifiedName(" "), Excerpt.line(remark));
+    command.getErr().flush();
+  }
+
+  /** Reads the configuration of the service, and warns of its settings that have no effect. */
+  protected final OptimizerConfig configuration() {
+    checked(() -> Configuration.warnings(Configuration.keys()))
+        .forEach(text -> tell("warning: " + text));
+    return checked(Configuration::read);
+  }
+
+  /** Reads options; an exception means that one is wrong, and ends the command with exit code 2. */
+  protected final <T> T checked(Supplier<T> options) {
+    try {
+      return options.get();
+    } catch (RuntimeException e) {
+      throw new ParameterException(command(), String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Checks an option.
+   *
+   * @throws IllegalArgumentException if the condition is false
+   */
+  public static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  /** Prints which option is wrong, and returns exit code 2. */
+  public static int explain(ParameterException mistake, String[] arguments) {
+    CommandLine command = mistake.getCommandLine();
+    command
+        .getErr()
+        .printf(
+            "%s: %s (see --help)%n", command.getCommandSpec().qualifiedName(" "), oneLine(mistake));
+    return CommandLine.ExitCode.USAGE;
+  }
+
+  /** Returns the message of an exception on one line; libraries break theirs. */
+  public static String oneLine(Throwable failure) {
+    return Excerpt.line(String.valueOf(failure.getMessage()).replaceAll("\\s+", " "));
+  }
+}

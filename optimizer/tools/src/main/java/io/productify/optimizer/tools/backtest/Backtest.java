@@ -1,0 +1,273 @@
+package io.productify.optimizer.tools.backtest;
+
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.plan.engine.Engine;
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.simulation.service.Trace;
+import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.PrometheusOptions;
+import io.productify.optimizer.tools.options.PrometheusReader;
+import io.productify.optimizer.tools.options.TraceReader;
+import io.productify.optimizer.tools.options.TypedDuration;
+import io.productify.optimizer.tools.output.Json;
+import io.productify.optimizer.tools.output.Progress;
+import io.productify.optimizer.tools.replay.Contender;
+import io.productify.optimizer.tools.replay.QueueReplay;
+import io.productify.optimizer.tools.replay.Replay;
+import io.productify.optimizer.tools.replay.ReplayReport;
+import io.productify.optimizer.tools.traces.UnreadableTraceException;
+import io.productify.optimizer.wiring.config.Configuration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code backtest}: compares engines and reactive autoscalers on a recorded load. */
+@Command(
+    name = "backtest",
+    description = {
+      "Plays recorded loads to the optimizer's engines and to reactive autoscalers, and compares"
+          + " their replicas, shortfall and cost with the cheapest counts in hindsight.",
+      "Exit code: 0; 1 if a trace cannot be used, 2 if an option is wrong."
+    })
+public final class Backtest extends Tool {
+
+  private static final String PROMETHEUS = "prometheus";
+  private static final int PROMETHEUS_STEP_SECONDS = 60;
+  private static final int REPLICAS_AT_THE_USUAL_PEAK = 20;
+
+  @Option(
+      names = "--trace",
+      required = true,
+      arity = "1..*",
+      paramLabel = "FILE|prometheus",
+      description = {
+        "Exports of the load: CSV with times and values, the JSON of a metrics store, or - for standard input;",
+        "or prometheus, to read the load of --load or --app from there."
+      })
+  private @Nullable List<String> sources;
+
+  @Mixin private final TraceReader files = new TraceReader();
+  @Mixin private final PrometheusOptions prometheus;
+
+  @Option(
+      names = "--capacity",
+      paramLabel = "RATE",
+      description =
+          "Requests per second that one replica serves; default: a twentieth of the 99th percentile"
+              + " of the load before the replay.")
+  private @Nullable Double capacity;
+
+  @Option(
+      names = "--replayed",
+      paramLabel = "SHARE",
+      description = "Share of each trace that is played, from its end; the rest is history.")
+  private double replayed = 0.3;
+
+  @Option(
+      names = "--most-steps",
+      paramLabel = "N",
+      description = "Highest number of steps to play.")
+  private int mostSteps = 100_000;
+
+  @Option(
+      names = "--max-wait",
+      converter = TypedDuration.Seconds.class,
+      paramLabel = "S",
+      description =
+          "The load is the arrivals of a queue, whose items must be done within this time.")
+  private @Nullable Integer maxWaitSeconds;
+
+  @Mixin private final BacktestConditions conditions;
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      description = "Directory to write report.json and report.html to.")
+  private @Nullable Path out;
+
+  @Option(names = "--json", description = "Print JSON and no progress.")
+  private boolean json;
+
+  @Option(
+      names = "--progress",
+      description = "Show progress on standard error even if it is no terminal.")
+  private boolean progress;
+
+  /**
+   * @param engines creates the engines on offer, {@code exact} among them
+   * @param clock gives the end of a load in Prometheus
+   */
+  public Backtest(Supplier<List<Engine>> engines, Clock clock) {
+    this.prometheus = new PrometheusOptions(clock);
+    this.conditions = new BacktestConditions(engines);
+  }
+
+  /** Replays every trace and prints the comparison; returns 1 if a trace cannot be used. */
+  @Override
+  public Integer call() {
+    List<String> read = sources == null ? List.of() : sources;
+    List<Contender> contenders = checked(() -> contenders(read));
+    checked(conditions::doubts).forEach(doubt -> tell("warning: " + doubt));
+    BacktestReport report;
+    try {
+      if (maxWaitSeconds != null) {
+        return ofQueues(read, maxWaitSeconds);
+      }
+      report = new BacktestReport(replays(read, contenders));
+    } catch (UnreadableTraceException | IllegalArgumentException e) {
+      return failed(e.getMessage());
+    }
+    print(json ? Json.text(report.json()) : report.text());
+    try {
+      if (out != null) {
+        Files.createDirectories(out);
+        Files.writeString(out.resolve("report.json"), Json.text(report.json()));
+        Files.writeString(out.resolve("report.html"), report.page());
+      }
+      return 0;
+    } catch (IOException e) {
+      return failed("%s: cannot be written: %s".formatted(out, e.getMessage()));
+    }
+  }
+
+  private int ofQueues(List<String> read, int seconds) throws UnreadableTraceException {
+    List<QueueReplay> replays = new ArrayList<>();
+    for (String source : read) {
+      replays.addAll(conditions.ofQueue(trace(source), seconds));
+    }
+    List<QueueReplay.Result> results = new ArrayList<>();
+    try (Progress bar =
+        new Progress(
+            command().getErr(), !json && (progress || Progress.isSeen()), replays.size())) {
+      for (QueueReplay replay : replays) {
+        bar.show(results.size());
+        results.add(replay.run());
+      }
+    }
+    QueueBacktest report = new QueueBacktest(results);
+    print(json ? Json.text(report) : report.text());
+    return 0;
+  }
+
+  /** Checks all options, and returns the autoscalers. */
+  private List<Contender> contenders(List<String> read) {
+    List<Contender> contenders = conditions.contenders();
+    int step = files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS);
+    if (read.contains(PROMETHEUS)) {
+      prometheus.target("", prometheus.settings(configuration()));
+      prometheus.steps(step);
+    }
+    require(
+        replayed > 0 && replayed < 1, "--replayed must be above 0 and below 1, was " + replayed);
+    if (maxWaitSeconds != null) {
+      require(
+          maxWaitSeconds >= 1 && maxWaitSeconds <= 7200,
+          "--max-wait must be 1 s to 2 h, was %s s".formatted(maxWaitSeconds));
+      QueueBacktest.UNUSED.forEach(
+          option ->
+              require(
+                  !command().getParseResult().hasMatchedOption(option),
+                  option + " has no effect with --max-wait, so leave it out"));
+    }
+    require(mostSteps >= 1, "--most-steps must be at least 1, was " + mostSteps);
+    require(
+        capacity == null || (capacity > 0 && capacity < Double.POSITIVE_INFINITY),
+        "--capacity must be above 0 requests/s, was " + capacity);
+    return contenders;
+  }
+
+  private List<ReplayReport> replays(List<String> read, List<Contender> contenders)
+      throws UnreadableTraceException {
+    List<PlayedTrace> traces = new ArrayList<>();
+    for (String source : read) {
+      traces.add(trace(source));
+    }
+    int steps = traces.stream().mapToInt(PlayedTrace::steps).sum();
+    boolean shown = !json && (progress || Progress.isSeen());
+    List<ReplayReport> replays = new ArrayList<>();
+    try (Progress bar = new Progress(command().getErr(), shown, steps)) {
+      int before = 0;
+      for (PlayedTrace trace : traces) {
+        int played = before;
+        replays.add(
+            new Replay(
+                    trace,
+                    conditions.setup(
+                        trace.stepSeconds(), (long) trace.steps() * trace.stepSeconds()),
+                    contenders,
+                    System::nanoTime)
+                .run(done -> bar.show(played + done)));
+        before += trace.steps();
+      }
+    }
+    return replays;
+  }
+
+  private PlayedTrace trace(String source) throws UnreadableTraceException {
+    if (source.equals(PROMETHEUS)) {
+      TimeGrid steps = prometheus.steps(files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS));
+      PrometheusSettings settings = prometheus.settings(Configuration.read());
+      ScalingTarget target = prometheus.target("", settings);
+      return played(target.name(), PrometheusReader.load(settings, target, steps));
+    }
+    Path file = Path.of(source);
+    return played(TraceReader.name(file), files.read(file, this::tell));
+  }
+
+  private PlayedTrace played(String name, Trace trace) {
+    TimeGrid all = trace.grid();
+    double[] rates = trace.requestsPerSecond();
+    int first = Math.max(1, (int) ((1 - replayed) * all.length()));
+    int end = Math.min(all.length(), first + mostSteps);
+    checkPlayed(name, all, Arrays.copyOfRange(rates, first, end), first);
+    TimeGrid used = new TimeGrid(all.startEpochSecond(), all.stepSeconds(), end);
+    try {
+      return new PlayedTrace(
+          name,
+          new Trace(used, Arrays.copyOf(rates, end)),
+          first,
+          capacity == null ? usualPeak(rates, first) / REPLICAS_AT_THE_USUAL_PEAK : capacity);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** A step without a recorded load counts neither as served nor as missed. */
+  private void checkPlayed(String name, TimeGrid grid, double[] rates, int first) {
+    long missing = Arrays.stream(rates).filter(Double::isNaN).count();
+    String part =
+        "the %d played steps from %s"
+            .formatted(rates.length, Instant.ofEpochSecond(grid.epochSecondAt(first)));
+    require(
+        rates.length == 0 || missing < rates.length,
+        "%s: no load in the played part: all of %s are missing; cut the trace at its gap, or raise --replayed"
+            .formatted(name, part));
+    if (missing > 0) {
+      tell(
+          "warning: %s: %d of %s are missing, and count neither as served nor as unserved"
+              .formatted(name, missing, part));
+    }
+    if (rates.length > 0 && Arrays.stream(rates).noneMatch(rate -> rate > 0)) {
+      tell("warning: %s: the load is 0 in %s".formatted(name, part));
+    }
+  }
+
+  /** Returns the 99th percentile of the rates before a step, interpolated linearly. */
+  private static double usualPeak(double[] rates, int before) {
+    return new Percentile(99).withEstimationType(EstimationType.R_7).evaluate(rates, 0, before);
+  }
+}

@@ -1,0 +1,258 @@
+package io.productify.optimizer.tools.backtest;
+
+import static io.productify.optimizer.tools.output.TextTable.decimal;
+import static io.productify.optimizer.tools.output.TextTable.percent;
+
+import io.productify.optimizer.simulation.service.PlayedTrace;
+import io.productify.optimizer.tools.output.Json;
+import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.tools.replay.ForecastScore;
+import io.productify.optimizer.tools.replay.Ledger;
+import io.productify.optimizer.tools.replay.ReplayReport;
+import io.productify.optimizer.tools.replay.ReplayReport.Row;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the results of replays as text, as JSON and as a page.
+ *
+ * @param replays at least one, all of the same autoscalers
+ */
+record BacktestReport(List<ReplayReport> replays) {
+
+  private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+
+  /** Returns a table for each trace, a summary of several, and the cost of service levels. */
+  String text() {
+    StringBuilder text = new StringBuilder();
+    replays.forEach(replay -> text.append(outcomes(replay)));
+    text.append(replays.size() > 1 ? summary() : "");
+    return text.append(new ServiceLevelReport(replays).text()).toString();
+  }
+
+  private static String outcomes(ReplayReport replay) {
+    TextTable table = new TextTable();
+    table.row(
+        "",
+        "replica h",
+        "unserved",
+        "lacking s",
+        "deficit",
+        "changes",
+        "reversals",
+        "used",
+        "cost",
+        "relative",
+        "ms");
+    rows(replay)
+        .forEach(
+            row -> {
+              Ledger ledger = row.ledger();
+              table.row(
+                  "  " + row.name(),
+                  decimal(ledger.replicaHours(), 1),
+                  percent(ledger.unservedShare(), 3),
+                  ledger.lackingSeconds(),
+                  decimal(ledger.largestDeficit(), 2),
+                  ledger.changes(),
+                  ledger.reversals(),
+                  percent(ledger.meanUtilization(), 1),
+                  decimal(ledger.cost(), 1),
+                  decimal(replay.relativeCost(row), 3),
+                  row.planning().map(planning -> decimal(planning.millisEach(), 2)).orElse(""));
+            });
+    PlayedTrace played = replay.played();
+    StringBuilder text = new StringBuilder();
+    text.append(
+            "%s: %d steps of %d s, one replica serves %s requests/s\n"
+                .formatted(
+                    played.name(),
+                    played.steps(),
+                    played.stepSeconds(),
+                    decimal(played.requestsPerSecondPerReplica(), 4)))
+        .append(table);
+    if (replay.rows().stream().anyMatch(row -> row.ledger().isCounted())) {
+      replay
+          .rows()
+          .forEach(
+              row ->
+                  text.append(
+                      "  good requests: %s with %s\n"
+                          .formatted(percent(row.ledger().goodShare(), 3), row.name())));
+    }
+    for (ForecastScore.AtHorizon at : replay.forecasts().horizons()) {
+      text.append(
+          "  forecast %2d steps ahead: MASE %s, bias %s, under the band %s (above zero %s)\n"
+              .formatted(
+                  at.stepsAhead(),
+                  decimal(at.mase(), 3),
+                  percent(at.bias(), 2),
+                  percent(at.underTheBand(), 1),
+                  percent(at.underTheBandAboveZero(), 1)));
+    }
+    return text.append('\n').toString();
+  }
+
+  /** Returns the autoscalers, and at last the cheapest counts in hindsight. */
+  private static Stream<Row> rows(ReplayReport replay) {
+    return Stream.concat(replay.rows().stream(), replay.inHindsight().stream());
+  }
+
+  /** Returns tables in which letters stand for the autoscalers. */
+  private String summary() {
+    StringBuilder text = new StringBuilder();
+    List<Row> autoscalers = replays.get(0).rows();
+    List<Object> medians = new ArrayList<>(List.of("median"));
+    for (int i = 0; i < autoscalers.size(); i++) {
+      int column = i;
+      text.append("%c  %s\n".formatted('A' + i, autoscalers.get(i).name()));
+      double[] costs =
+          replays.stream().mapToDouble(r -> r.relativeCost(r.rows().get(column))).toArray();
+      medians.add(decimal(new Median().evaluate(costs), 3));
+    }
+    TextTable costs = table((replay, row) -> decimal(replay.relativeCost(row), 3));
+    costs.row(medians.toArray());
+    return text.append("\ncost over the cheapest in hindsight\n")
+        .append(costs)
+        .append("\nunserved, %\n")
+        .append(table((replay, row) -> decimal(100 * row.ledger().unservedShare(), 3)))
+        .append("\nchanges\n")
+        .append(table((replay, row) -> row.ledger().changes()))
+        .append("\nreversals\n")
+        .append(table((replay, row) -> row.ledger().reversals()))
+        .append('\n')
+        .toString();
+  }
+
+  /** Returns a table with a row for each trace and a column for each autoscaler. */
+  private TextTable table(BiFunction<ReplayReport, Row, Object> figure) {
+    TextTable table = new TextTable();
+    List<Object> letters = new ArrayList<>(List.of(""));
+    for (int i = 0; i < replays.get(0).rows().size(); i++) {
+      letters.add((char) ('A' + i));
+    }
+    table.row(letters.toArray());
+    for (ReplayReport replay : replays) {
+      List<Object> cells = new ArrayList<>(List.of(replay.played().name()));
+      replay.rows().forEach(row -> cells.add(figure.apply(replay, row)));
+      table.row(cells.toArray());
+    }
+    return table;
+  }
+
+  /** Returns {@code report.json}: results, and {@code timing}, which differs in every run. */
+  Map<String, Object> json() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("traces", replays.stream().map(BacktestReport::trace).toList());
+    json.put("timing", replays.stream().map(BacktestReport::timing).toList());
+    return json;
+  }
+
+  private static Map<String, Object> timing(ReplayReport replay) {
+    Map<String, Double> millis = new LinkedHashMap<>();
+    for (Row row : replay.rows()) {
+      row.planning().ifPresent(planning -> millis.put(row.name(), planning.millisEach()));
+    }
+    return Map.of("trace", replay.played().name(), "millis_per_plan", millis);
+  }
+
+  private static Map<String, @Nullable Object> trace(ReplayReport replay) {
+    PlayedTrace played = replay.played();
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("trace", played.name());
+    json.put("step_seconds", played.stepSeconds());
+    json.put("first_epoch_second", played.grid().epochSecondAt(played.first()));
+    json.put("steps", played.steps());
+    json.put("requests_per_second_per_replica", played.requestsPerSecondPerReplica());
+    json.put("autoscalers", replay.rows().stream().map(row -> autoscaler(row, replay)).toList());
+    json.put("in_hindsight", replay.inHindsight().map(row -> autoscaler(row, replay)).orElse(null));
+    json.put("frontier", ServiceLevelReport.frontier(replay));
+    json.put("forecast", replay.forecasts().horizons());
+    return json;
+  }
+
+  private static Map<String, Object> autoscaler(Row row, ReplayReport replay) {
+    Ledger ledger = row.ledger();
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("name", row.name());
+    json.put("replica_hours", ledger.replicaHours());
+    json.put("relative_replica_hours", replay.relativeReplicaHours(row));
+    json.put("replica_hours_over_fewest", replay.replicaHoursOverFewest(row));
+    json.put("unserved_share", ledger.unservedShare());
+    json.put("good_share", ledger.goodShare());
+    json.put("lacking_seconds", ledger.lackingSeconds());
+    json.put("largest_deficit", ledger.largestDeficit());
+    json.put("mean_utilization", ledger.meanUtilization());
+    json.put("waiting_at_the_end", ledger.waiting());
+    json.put("changes", ledger.changes());
+    json.put("reversals", ledger.reversals());
+    json.put("elasticity", ledger.elasticity());
+    json.put("replicas_started", ledger.replicasStarted());
+    json.put("replicas_stopped", ledger.replicasStopped());
+    json.put("cost", ledger.cost());
+    json.put("relative_cost", replay.relativeCost(row));
+    json.put("cost_of_replicas", ledger.costOfReplicas());
+    json.put("cost_of_shortfall", ledger.costOfShortfall());
+    json.put("cost_of_changes", ledger.costOfChanges());
+    row.planning()
+        .ifPresent(
+            planning -> {
+              json.put("plans", planning.plans());
+              json.put("fallbacks", planning.fallbacks());
+            });
+    return json;
+  }
+
+  /**
+   * Returns {@code report.html}: the template with the report, the values of each step and uPlot
+   * inside, so that it opens from its file without a server.
+   */
+  String page() {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("report", json());
+    data.put("series", replays.stream().map(BacktestReport::series).toList());
+    return resource("/backtest/page.html")
+        .replace("{uPlot.css}", resource(UPLOT + "uPlot.min.css"))
+        .replace("{uPlot.js}", resource(UPLOT + "uPlot.iife.min.js"))
+        .replace("{data}", Json.line(data).replace("<", "\\u003c"));
+  }
+
+  private static String resource(String path) {
+    try (InputStream in = BacktestReport.class.getResourceAsStream(path)) {
+      return new String(Objects.requireNonNull(in, path).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the values of each step: requests per second, running and missing replicas. */
+  private static Map<String, Object> series(ReplayReport replay) {
+    PlayedTrace played = replay.played();
+    double[] load = new double[played.steps()];
+    Arrays.setAll(load, i -> played.rate(played.first() + i));
+    return Map.of(
+        "load", rounded(load),
+        "median", rounded(replay.forecasts().median()),
+        "upper", rounded(replay.forecasts().upper()),
+        "replicas", rows(replay).map(row -> row.ledger().replicas()).toList(),
+        "missing", rows(replay).map(row -> rounded(row.ledger().deficit())).toList());
+  }
+
+  /** More digits would only make the file larger. */
+  private static List<Double> rounded(double[] values) {
+    return DoubleStream.of(values).map(value -> Math.rint(value * 1000) / 1000).boxed().toList();
+  }
+}

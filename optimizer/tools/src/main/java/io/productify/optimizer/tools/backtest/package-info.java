@@ -1,0 +1,5 @@
+/** The command {@code backtest}. */
+@NullMarked
+package io.productify.optimizer.tools.backtest;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,142 @@
+package io.productify.optimizer.tools.decisions;
+
+import io.productify.optimizer.adapters.json.DecisionsResponse;
+import io.productify.optimizer.pipeline.Decision.Direction;
+import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.TypedTime;
+import io.productify.optimizer.tools.output.Json;
+import io.productify.optimizer.view.decisions.DecisionQuery;
+import io.productify.optimizer.view.decisions.LogUnavailableException;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code decisions}: lists the decisions of the optimizer with their reasons. */
+@Command(
+    name = "decisions",
+    description = {
+      "Lists decisions with their reasons, the newest first.",
+      "A time is 2026-01-01T14:03:00Z, 2026-01-01T14:03, or 14:03 for today or else yesterday.",
+      "Exit code: 0; 1 if the log cannot be read, 2 if an option is wrong."
+    })
+public final class Decisions extends Tool {
+
+  @Option(names = "--group", description = "Nomad task group.")
+  private @Nullable String group;
+
+  @Option(names = "--app", description = "Application.")
+  private @Nullable String app;
+
+  @Option(
+      names = "--at",
+      paramLabel = "TIME",
+      description = "Time of the decisions, two minutes more or less.")
+  private @Nullable String at;
+
+  @Option(names = "--from", paramLabel = "TIME", description = "Beginning of the range.")
+  private @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "TIME", description = "End of the range.")
+  private @Nullable String to;
+
+  @Option(names = "--direction", description = "Direction of scaling: up, down or none.")
+  private @Nullable String direction;
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Highest number of decisions, 1 to 1000.")
+  private int limit = 50;
+
+  @Option(
+      names = "--zone",
+      description = "Time zone of times typed and shown, for example Europe/Berlin.")
+  private String zone = "UTC";
+
+  @Option(names = "--json", description = "Print JSON, as GET /decisions answers.")
+  private boolean json;
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = {
+        "Address of a running optimizer to ask instead of the database,",
+        "for example http://127.0.0.1:8080; its token is OPTIMIZER_TOKEN or OPTIMIZER_TOKEN_FILE."
+      })
+  private @Nullable String url;
+
+  @Mixin private final StoreOption store = new StoreOption();
+
+  private final Clock clock;
+
+  private Decisions(Clock clock) {
+    this.clock = clock;
+  }
+
+  /**
+   * Returns the command with its subcommands.
+   *
+   * @param clock gives the current time
+   */
+  public static CommandLine commandLine(Clock clock) {
+    return new CommandLine(new Decisions(clock))
+        .addSubcommand(new ShowDecision())
+        .addSubcommand(new ReplayDecision());
+  }
+
+  /** Prints the decisions found; returns 1 if the log cannot be read. */
+  @Override
+  public Integer call() {
+    ZoneId shown = checked(this::zone);
+    DecisionQuery query = checked(() -> query(new TypedTime(clock.instant(), shown)));
+    if (url != null) {
+      RemoteLog.warning(url).ifPresent(text -> tell("warning: " + text));
+    }
+    try {
+      DecisionsResponse found =
+          url == null
+              ? DecisionsResponse.of(checked(store::log).find(query))
+              : RemoteLog.find(url, query);
+      print(json ? Json.text(found) : DecisionText.list(found, shown));
+      return 0;
+    } catch (LogUnavailableException e) {
+      return failed(e.getMessage());
+    }
+  }
+
+  private ZoneId zone() {
+    try {
+      return ZoneId.of(zone.strip());
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException(
+          "--zone must be a time zone such as UTC or Europe/Berlin, was " + zone, e);
+    }
+  }
+
+  private DecisionQuery query(TypedTime typed) {
+    require(limit >= 1 && limit <= 1000, "--limit must be 1 to 1000, was " + limit);
+    Optional<Direction> wanted = Optional.ofNullable(direction).flatMap(Direction::of);
+    require(
+        direction == null || wanted.isPresent(),
+        "--direction must be up, down or none, was " + direction);
+    require(
+        at == null || (from == null && to == null), "--at and --from or --to exclude each other");
+    DecisionQuery.Span span =
+        at == null
+            ? typed.span(Optional.ofNullable(from), Optional.ofNullable(to))
+            : typed.around(at);
+    return new DecisionQuery(
+        Optional.ofNullable(group),
+        Optional.ofNullable(app),
+        span,
+        wanted,
+        Optional.empty(),
+        limit);
+  }
+}

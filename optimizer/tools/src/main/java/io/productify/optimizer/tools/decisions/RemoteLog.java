@@ -1,0 +1,100 @@
+package io.productify.optimizer.tools.decisions;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.optimizer.adapters.json.DecisionsResponse;
+import io.productify.optimizer.view.decisions.DecisionQuery;
+import io.productify.optimizer.view.decisions.LogUnavailableException;
+import io.productify.optimizer.wiring.Secrets;
+import io.productify.optimizer.wiring.config.Configuration;
+import io.productify.timeout.FixedTimeout;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads the decision log of a running optimizer by HTTP, with the configured token. */
+final class RemoteLog {
+
+  private static final Duration PATIENCE = FixedTimeout.ofSeconds(15);
+
+  private static final Pattern PLAIN_TO_ANOTHER_MACHINE =
+      Pattern.compile("(?i)http://(?!(localhost|\\[::1]|127(\\.\\d+){3})(:\\d+)?(/|$))");
+
+  private RemoteLog() {}
+
+  /** Returns a warning if the token would cross the network unencrypted. */
+  static Optional<String> warning(String url) {
+    return Optional.of("the token goes to " + url + " unencrypted: use https, or a tunnel")
+        .filter(any -> PLAIN_TO_ANOTHER_MACHINE.matcher(url).lookingAt());
+  }
+
+  /**
+   * Returns the first page of the decisions found.
+   *
+   * @param url address of the optimizer
+   * @throws LogUnavailableException if the optimizer does not answer with decisions
+   */
+  static DecisionsResponse find(String url, DecisionQuery query) {
+    String token = Secrets.token(Configuration.keys()).orElse("");
+    try {
+      HttpRequest request =
+          HttpRequest.newBuilder(
+                  URI.create(url.replaceFirst("/+$", "") + "/decisions?" + text(query)))
+              .timeout(PATIENCE)
+              .header("Authorization", "Bearer " + token)
+              .build();
+      HttpResponse<String> answer =
+          HttpClient.newBuilder()
+              .connectTimeout(PATIENCE)
+              .build()
+              .send(request, HttpResponse.BodyHandlers.ofString());
+      if (answer.statusCode() == 401) {
+        throw new LogUnavailableException(
+            url
+                + " refused the token (401): that of OPTIMIZER_TOKEN or OPTIMIZER_TOKEN_FILE is sent",
+            null);
+      }
+      if (answer.statusCode() != 200) {
+        throw new LogUnavailableException(
+            "%s answered %d: %s".formatted(url, answer.statusCode(), answer.body()), null);
+      }
+      return new ObjectMapper().readValue(answer.body(), DecisionsResponse.class);
+    } catch (JsonProcessingException e) {
+      throw new LogUnavailableException(url + " answered no decisions", e);
+    } catch (ConnectException e) {
+      throw new LogUnavailableException(url + " cannot be reached", e);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new LogUnavailableException("%s cannot be asked: %s".formatted(url, e.getMessage()), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new LogUnavailableException("interrupted", e);
+    }
+  }
+
+  /** Returns the parameters of the request. */
+  private static String text(DecisionQuery query) {
+    Map<String, String> parameters = new LinkedHashMap<>();
+    query.group().ifPresent(group -> parameters.put("group", group));
+    query.app().ifPresent(app -> parameters.put("app", app));
+    query.span().from().ifPresent(from -> parameters.put("from", from.toString()));
+    query.span().to().ifPresent(to -> parameters.put("to", to.toString()));
+    query.direction().ifPresent(to -> parameters.put("direction", to.label()));
+    parameters.put("limit", String.valueOf(query.limit()));
+    return parameters.entrySet().stream()
+        .map(
+            each ->
+                each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+        .collect(Collectors.joining("&"));
+  }
+}

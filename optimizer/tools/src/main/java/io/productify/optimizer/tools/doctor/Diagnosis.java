@@ -1,0 +1,268 @@
+package io.productify.optimizer.tools.doctor;
+
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.queue.Backlog;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsSource.Search;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.tools.options.PrometheusReader;
+import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.view.advice.Platform;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Checks one application with the queries that its plans would send. */
+record Diagnosis(
+    PrometheusSettings settings,
+    SignalSettings signals,
+    ScalingTarget target,
+    Instant now,
+    Platform platform) {
+
+  /** A load is there if most of this many newest points are. */
+  private static final int NEWEST_POINTS = 3;
+
+  private static final int MAX_SUGGESTIONS = 5;
+  private static final int SLOWEST_SCRAPE_SECONDS = 60;
+
+  /** The effect of a finding. */
+  enum State {
+    OK,
+    /** A feature is not available, or a count may be too high. */
+    NOTE,
+    /** There is no plan. */
+    FAULT;
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The result of one check; unless it is ok, the text has the remedy. */
+  record Finding(State state, String subject, String text) {}
+
+  /**
+   * Reads Prometheus.
+   *
+   * @param loads all loads that it has
+   */
+  List<Finding> findings(List<FoundLoad> loads) {
+    MetricsReading reading = PrometheusReader.reading(settings, target, now);
+    List<FoundLoad> own =
+        loads.stream()
+            .filter(each -> each.load().equals(target.identity().loadOrDefault()))
+            .toList();
+    Optional<Double> rate =
+        reading
+            .window()
+            .median(Series.REQUEST_RATE, 1)
+            .or(() -> reading.window().median(Series.REQUEST_RATE, NEWEST_POINTS));
+    List<Finding> findings = new ArrayList<>();
+    Optional<Finding> interval = scrapeInterval(own);
+    if (rate.isPresent()) {
+      findings.add(
+          new Finding(
+              State.OK,
+              "load",
+              TextTable.decimal(rate.get(), 1) + (isQueue() ? " items/s" : " requests/s")));
+    } else {
+      findings.add(noLoad(reading, own.isEmpty() ? loads : List.of()));
+    }
+    interval.ifPresent(findings::add);
+    namesakes(own).ifPresent(findings::add);
+    if (rate.isPresent() && isQueue()) {
+      findings.addAll(ofQueue(PrometheusReader.queue(settings, target, now)));
+    } else if (rate.isPresent()) {
+      findings.add(responseTime(reading.window()));
+      int step = LatencyCapacity.STEP_SECONDS;
+      UsageHistory newest =
+          PrometheusReader.latencies(
+              settings, signals, target, new TimeGrid(now.getEpochSecond() - step, step, 2));
+      findings.add(histogram(newest));
+      findings.add(pastCounts(newest));
+    }
+    if (rate.isPresent()) {
+      reading
+          .blindSpots()
+          .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
+    }
+    if (platform == Platform.NOMAD && !isQueue()) {
+      findings.add(allocations(reading));
+    }
+    return findings;
+  }
+
+  boolean isQueue() {
+    return settings.series().sources().isQueue(target.identity().loadOrDefault());
+  }
+
+  private static List<Finding> ofQueue(QueueReading queue) {
+    List<Finding> findings = new ArrayList<>();
+    Backlog.of(queue)
+        .ifPresent(
+            backlog ->
+                findings.add(
+                    new Finding(
+                        State.OK,
+                        "backlog",
+                        "%s items, and the oldest has waited about %s s"
+                            .formatted(
+                                Math.round(backlog.items()), Math.round(backlog.waitSeconds())))));
+    queue
+        .doubt()
+        .ifPresent(
+            why ->
+                findings.add(
+                    new Finding(
+                        State.NOTE,
+                        "finished items",
+                        why
+                            + ", so no worker is removed: let workers acknowledge their items, and export that series")));
+    if (queue.broker().partitions() > 0) {
+      findings.add(
+          new Finding(
+              queue.stuckNow() > 0 ? State.NOTE : State.OK,
+              "partitions",
+              queue.broker().partitions()
+                  + ", so at most as many workers"
+                  + (queue.stuckNow() > 0
+                      ? "; %s items are in stuck ones: look at their consumers"
+                          .formatted(queue.stuckNow())
+                      : "")));
+    }
+    return findings;
+  }
+
+  private Finding noLoad(MetricsReading reading, List<FoundLoad> others) {
+    String name = target.identity().loadOrDefault().name().toLowerCase(Locale.ROOT);
+    String similar =
+        others.stream()
+            .filter(
+                each -> {
+                  String other = each.load().name().toLowerCase(Locale.ROOT);
+                  return other.contains(name) || name.contains(other);
+                })
+            .map(each -> platform.setting("load", each.load().text()))
+            .distinct()
+            .limit(MAX_SUGGESTIONS)
+            .collect(Collectors.joining(" or "));
+    Search search = reading.search().orElseThrow();
+    return new Finding(
+        State.FAULT,
+        "load",
+        "no request rate from %s; %s"
+            .formatted(
+                String.join(", ", search.series()),
+                similar.isEmpty() ? search.remedy() : "Prometheus has a similar name: " + similar));
+  }
+
+  private Optional<Finding> scrapeInterval(List<FoundLoad> own) {
+
+    return own.stream()
+        .flatMap(each -> each.scrapeIntervalSeconds().stream().boxed())
+        .max(Integer::compare)
+        .map(
+            seconds ->
+                seconds <= SLOWEST_SCRAPE_SECONDS
+                    ? new Finding(State.OK, "scrape interval", seconds + " s")
+                    : new Finding(
+                        State.NOTE,
+                        "scrape interval",
+                        "%d s, so a surge is seen minutes late: scrape it at least once a minute"
+                            .formatted(seconds)));
+  }
+
+  private Optional<Finding> namesakes(List<FoundLoad> own) {
+    Identity identity = target.identity();
+    if (own.size() < 2 || !identity.matchers().isEmpty() || !identity.namespace().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            State.NOTE,
+            "name",
+            "%d applications have it, and their loads add up: set %s to %s"
+                .formatted(
+                    own.size(),
+                    platform.key("load_matchers"),
+                    own.stream()
+                        .map(each -> LabelMatcher.text(each.matchers()))
+                        .filter(text -> !text.isEmpty())
+                        .limit(MAX_SUGGESTIONS)
+                        .collect(Collectors.joining(" or ")))));
+  }
+
+  private Finding responseTime(MetricsWindow window) {
+    return window
+        .level(Series.RESPONSE_TIME)
+        .map(time -> new Finding(State.OK, "response time", TextTable.four(1000 * time) + " ms"))
+        .orElse(
+            new Finding(
+                State.NOTE,
+                "response time",
+                "not measured, so requests that wait are not noticed: set %s, or name a load that has a histogram"
+                    .formatted(platform.key("requests_per_second_per_replica"))));
+  }
+
+  private Finding pastCounts(UsageHistory newest) {
+    String subject = "past counts";
+    return newest.has(Usage.RUNNING)
+        ? new Finding(State.OK, subject, "found, so the history can tell a capacity")
+        : new Finding(
+            State.NOTE,
+            subject,
+            "none, so the history tells no capacity: turn on the proxy's health checks"
+                + switch (platform) {
+                  case NOMAD -> ", or scrape Nomad and set namespace and job";
+                  case SWARM -> "";
+                  case KUBERNETES ->
+                      ", or scrape kube-state-metrics and name the workload with --namespace and --app";
+                });
+  }
+
+  private static Finding histogram(UsageHistory newest) {
+    return newest.has(Usage.LATENCY_SECONDS)
+        ? new Finding(
+            State.OK, "histogram", "has buckets; latency_ms should be one of their bounds")
+        : new Finding(
+            State.NOTE, "histogram", "no buckets with requests: export them if you set latency_ms");
+  }
+
+  private static Finding allocations(MetricsReading reading) {
+    String subject = "Nomad's series";
+    return reading
+        .sizeDoubt()
+        .map(why -> new Finding(State.NOTE, subject, why))
+        .or(
+            () ->
+                reading
+                    .allocation()
+                    .map(
+                        size ->
+                            "a replica has %s MHz and %s MiB"
+                                .formatted(
+                                    TextTable.four(size.cpuMhz()),
+                                    TextTable.four(size.memoryBytes() / (1 << 20))))
+                    .map(text -> new Finding(State.OK, subject, text)))
+        .orElse(
+            new Finding(
+                State.NOTE,
+                subject,
+                "none; a plan with requests_per_second_per_replica needs none. For latency_ms and the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
+  }
+}

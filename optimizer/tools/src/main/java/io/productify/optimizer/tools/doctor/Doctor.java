@@ -1,0 +1,159 @@
+package io.productify.optimizer.tools.doctor;
+
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.ApplicationOptions;
+import io.productify.optimizer.tools.options.PrometheusReader;
+import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.view.Excerpt;
+import io.productify.optimizer.view.advice.Platform;
+import io.productify.optimizer.wiring.PrometheusWiring;
+import io.productify.optimizer.wiring.SettingsWarnings;
+import io.productify.optimizer.wiring.config.Configuration;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code doctor}: finds the loads in Prometheus, and checks one of them. */
+@Command(
+    name = "doctor",
+    description = {
+      "Lists the loads that Prometheus has under any source, and prints the policy, labels or resource for one. Given one"
+          + " application, it says what is missing and which setting mends it.",
+      "It reads the same configuration as the service.",
+      "Exit code: 0; 1 if Prometheus cannot be read, has no load, or a plan would fail; 2 if an"
+          + " option is wrong."
+    })
+public final class Doctor extends Tool {
+
+  private static final String NO_TIME_ZONE =
+      "no time zone is set, so daily patterns follow UTC, and are an hour off after the clocks"
+          + " change: set %s to that of your users, such as Europe/Berlin or UTC";
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "LOAD",
+      description = "The same as --load or, without a source, as --app.")
+  private @Nullable String named;
+
+  @Mixin private final ApplicationOptions application = new ApplicationOptions();
+
+  @Option(names = "--task", paramLabel = "NAME", description = "Nomad task.")
+  private @Nullable String task;
+
+  @Option(
+      names = "--platform",
+      paramLabel = "NAME",
+      description = "nomad, swarm or kubernetes; default: optimizer.platform.")
+  private @Nullable String platformName;
+
+  private final Clock clock;
+
+  /**
+   * @param clock gives the time of the samples
+   */
+  public Doctor(Clock clock) {
+    this.clock = clock;
+  }
+
+  @Override
+  public Integer call() {
+    OptimizerConfig config = checked(Configuration::read);
+    checked(() -> SettingsWarnings.of(config)).forEach(text -> print("warning: " + text + "\n"));
+    PrometheusSettings settings = checked(() -> application.settings(config));
+    SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
+    Optional<ScalingTarget> target = checked(() -> target(settings));
+    Platform platform =
+        checked(
+            () ->
+                platformName == null
+                    ? Platform.of("optimizer.platform", config.platform())
+                    : Platform.of("--platform", platformName));
+    if (config.timezone().isEmpty()
+        && target.filter(one -> config.appTimezone().containsKey(one.name())).isEmpty()) {
+      print(
+          "warning: "
+              + NO_TIME_ZONE.formatted(
+                  platform == Platform.KUBERNETES
+                      ? "the chart's value timezone"
+                      : "OPTIMIZER_TIMEZONE")
+              + "\n");
+    }
+    Instant now = clock.instant();
+    try {
+      List<FoundLoad> loads = PrometheusReader.loads(settings, now);
+      return target
+          .map(one -> report(new Diagnosis(settings, signals, one, now, platform), loads))
+          .orElseGet(() -> list(loads, settings, platform));
+    } catch (IllegalArgumentException e) {
+      return failed(e.getMessage() + "; OPTIMIZER_PROMETHEUS_URL or --prometheus names Prometheus");
+    }
+  }
+
+  private Optional<ScalingTarget> target(PrometheusSettings settings) {
+    Optional.ofNullable(named).ifPresent(application::name);
+    return application.isGiven() || task != null
+        ? Optional.of(application.target(task == null ? "" : task, settings))
+        : Optional.empty();
+  }
+
+  private int list(List<FoundLoad> loads, PrometheusSettings settings, Platform platform) {
+    if (loads.isEmpty()) {
+      return failed(
+          "Prometheus at %s has no counter of requests with two samples in the last ten minutes, under any of the sources %s. Let it scrape your proxy or service, and send a request; for other series set optimizer.load-sources-file, or use a query as the load"
+              .formatted(settings.endpoint().url(), settings.series().sources().names()));
+    }
+    print(table(loads, platform));
+
+    print(
+        "\n%s %s. optimizer doctor --load LOAD checks one load, and prints the same for it.\n\n%s"
+            .formatted(
+                platform.instruction(),
+                Excerpt.line(loads.get(0).load().text()),
+                platform.configuration(loads.get(0))));
+    return 0;
+  }
+
+  private static String table(List<FoundLoad> loads, Platform platform) {
+    boolean narrowed = loads.stream().anyMatch(each -> !each.matchers().isEmpty());
+    TextTable table = new TextTable(2);
+    table.row(
+        "load",
+        narrowed ? platform.key("load_matchers") : "",
+        loads.stream().anyMatch(FoundLoad::isQueue) ? "requests or items/s" : "requests/s",
+        "scraped every");
+    for (FoundLoad each : loads) {
+      table.row(
+          Excerpt.line(each.load().text()),
+          Excerpt.line(LabelMatcher.text(each.matchers())),
+          TextTable.decimal(each.requestsPerSecond(), 1),
+          each.scrapeIntervalSeconds().stream().mapToObj(s -> s + " s").findAny().orElse("-"));
+    }
+    return table.toString();
+  }
+
+  private int report(Diagnosis diagnosis, List<FoundLoad> loads) {
+    List<Diagnosis.Finding> findings = diagnosis.findings(loads);
+    TextTable table = new TextTable(3);
+    findings.forEach(
+        finding ->
+            table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
+    print(table.toString());
+    if (findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
+      return failed("there would be no plan");
+    }
+    print("\n" + diagnosis.platform().configuration(diagnosis.target(), diagnosis.isQueue()));
+    return 0;
+  }
+}

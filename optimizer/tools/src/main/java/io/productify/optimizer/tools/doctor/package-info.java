@@ -1,0 +1,5 @@
+/** The command {@code doctor}. */
+@NullMarked
+package io.productify.optimizer.tools.doctor;
+
+import org.jspecify.annotations.NullMarked;

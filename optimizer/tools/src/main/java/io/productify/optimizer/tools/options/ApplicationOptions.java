@@ -1,0 +1,152 @@
+package io.productify.optimizer.tools.options;
+
+import io.productify.optimizer.adapters.prometheus.Endpoint;
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.wiring.PrometheusWiring;
+import io.productify.optimizer.wiring.config.OptimizerConfig;
+import io.productify.timeout.FixedTimeout;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options that select Prometheus, and an application in it as a policy would. */
+public class ApplicationOptions {
+
+  /** Queries over weeks, or over all applications, take longer than those of the service. */
+  private static final int TIMEOUT_MS = (int) FixedTimeout.ofSeconds(60).toMillis();
+
+  @Option(
+      names = "--load",
+      paramLabel = "SOURCE:NAME",
+      description = "The load, as optimizer doctor lists it; or query, for that of --query.")
+  private @Nullable String load;
+
+  @Option(
+      names = "--load-matchers",
+      paramLabel = "LIST",
+      description = "Conditions that narrow the load, as in env=prod,path!=/health.")
+  private @Nullable String matchers;
+
+  @Option(
+      names = "--query",
+      paramLabel = "PROMQL",
+      description = "Requests per second, for --load query.")
+  private @Nullable String query;
+
+  @Option(
+      names = "--app",
+      paramLabel = "NAME",
+      description = "Application; without --load as in the label of the default series.")
+  private @Nullable String app;
+
+  @Option(
+      names = "--namespace",
+      paramLabel = "NAME",
+      description = "Namespace of Nomad or Kubernetes.")
+  private @Nullable String namespace;
+
+  @Option(names = "--job", paramLabel = "NAME", description = "Nomad job.")
+  private @Nullable String job;
+
+  @Option(names = "--group", paramLabel = "NAME", description = "Nomad task group.")
+  private @Nullable String group;
+
+  @Option(
+      names = "--prometheus",
+      paramLabel = "URL",
+      description = "Address of Prometheus; default: the configured one.")
+  private @Nullable String url;
+
+  /** Tells whether any option says something of an application. */
+  public boolean isGiven() {
+    return Stream.of(load, matchers, query, app, namespace, job, group).anyMatch(Objects::nonNull);
+  }
+
+  /** Takes an argument as {@code --load} or, if it names no source, as {@code --app}. */
+  public void name(String argument) {
+    Tool.require(
+        load == null && app == null, "name the application once: not with --load or --app too");
+    if (argument.contains(":") || argument.equals(NamedLoad.QUERY)) {
+      load = argument;
+    } else {
+      app = argument;
+    }
+  }
+
+  /**
+   * Returns the application.
+   *
+   * @param task Nomad task; empty for the one that a policy without it would mean
+   * @throws IllegalArgumentException if an option is missing or wrong
+   */
+  public ScalingTarget target(String task, PrometheusSettings settings) {
+    Optional<NamedLoad> named =
+        Optional.ofNullable(load).map(given -> option("--load", () -> readable(given, settings)));
+    boolean ofQuery = named.filter(NamedLoad::isQuery).isPresent();
+    Tool.require(ofQuery || query == null, "--query needs --load query");
+    Tool.require(!ofQuery || matchers == null, "--load-matchers cannot narrow a query");
+    Tool.require(
+        named.isPresent() || !text(app).isEmpty(),
+        "--app must not be empty, unless --load is given");
+    List<LabelMatcher> narrowed =
+        option("--load-matchers", () -> LabelMatcher.parseAll(text(matchers)));
+    String name =
+        text(app).isEmpty() ? Identity.nameFor(named.orElseThrow(), text(job)) : text(app);
+    return ScalingTarget.of(
+        text(group), new Identity(name, text(namespace), text(job), named, narrowed), task);
+  }
+
+  private NamedLoad readable(String given, PrometheusSettings settings) {
+    Tool.require(!given.equals(NamedLoad.QUERY) || query != null, "query needs --query");
+    NamedLoad named = NamedLoad.parse(given, text(query));
+    settings.series().sources().requireReadable(named);
+    return named;
+  }
+
+  private static <T> T option(String name, Supplier<T> parser) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(name + " " + e.getMessage(), e);
+    }
+  }
+
+  private static String text(@Nullable String given) {
+    return given == null ? "" : given.strip();
+  }
+
+  /**
+   * Returns the configured connection and series, with the address of {@code --prometheus}.
+   *
+   * @throws IllegalArgumentException if the address is invalid
+   */
+  public PrometheusSettings settings(OptimizerConfig config) {
+    return settings(config, url);
+  }
+
+  public static PrometheusSettings settings(OptimizerConfig config, @Nullable String url) {
+    PrometheusSettings configured = PrometheusWiring.prometheus(config);
+    Endpoint endpoint = configured.endpoint();
+    String address = url == null ? endpoint.url() : url;
+    try {
+      return new PrometheusSettings(
+          endpoint.at(address, TIMEOUT_MS),
+          configured.window(),
+          configured.series(),
+          configured.limits());
+    } catch (IllegalArgumentException e) {
+      String reason = String.valueOf(e.getMessage());
+      throw new IllegalArgumentException(
+          url == null ? reason : reason.replace("optimizer.prometheus-url", "--prometheus"), e);
+    }
+  }
+}

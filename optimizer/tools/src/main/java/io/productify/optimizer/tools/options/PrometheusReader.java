@@ -1,0 +1,200 @@
+package io.productify.optimizer.tools.options;
+
+import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
+import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
+import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.load.HistorySource;
+import io.productify.optimizer.load.MetricsSource.MetricsQuery;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsSource.Size;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.simulation.service.Trace;
+import io.productify.optimizer.tools.Tool;
+import io.vertx.mutiny.core.Vertx;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
+
+/**
+ * Reads days or weeks from Prometheus, in several queries.
+ *
+ * <p>All methods throw an {@code IllegalArgumentException} if Prometheus does not answer, or a
+ * history has no load of the application; the message gives the reason.
+ */
+public final class PrometheusReader {
+
+  /** Prometheus allows at most 11,000 points. */
+  private static final int POINTS_PER_QUERY = 10_000;
+
+  private PrometheusReader() {}
+
+  /** Returns the load of each step. */
+  public static Trace load(PrometheusSettings settings, ScalingTarget target, TimeGrid steps) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return load(source, target, steps);
+          }
+        });
+  }
+
+  /** Prometheus dates a rate at the end of its interval, a trace at the beginning. */
+  public static Trace load(HistorySource source, ScalingTarget target, TimeGrid steps) {
+    TimeGrid ends = new TimeGrid(steps.epochSecondAt(1), steps.stepSeconds(), steps.length());
+    double[] rates =
+        parts(ends, part -> source.history(target, part)).stream()
+            .flatMapToDouble(part -> points(part.column(Series.REQUEST_RATE), part.grid()))
+            .toArray();
+    Tool.require(
+        Arrays.stream(rates).anyMatch(Double::isFinite),
+        "Prometheus has no load of %s from %s to %s"
+            .formatted(
+                described(target),
+                Instant.ofEpochSecond(steps.startEpochSecond()),
+                Instant.ofEpochSecond(ends.endEpochSecond())));
+    return new Trace(steps, rates);
+  }
+
+  /** Returns load, processor use and counts at each point of a grid. */
+  public static UsageHistory usage(
+      PrometheusSettings settings, SignalSettings signals, ScalingTarget target, TimeGrid grid) {
+    return ask(
+        settings,
+        vertx -> {
+          List<UsageHistory> parts;
+          try (PrometheusSignals source =
+              new PrometheusSignals(vertx, settings, signals, () -> {})) {
+            parts = parts(grid, part -> source.usage(target, part));
+          }
+          UsageHistory history = UsageHistory.joined(grid, parts);
+          Tool.require(
+              history.has(Usage.REQUEST_RATE),
+              target.identity().load().isPresent()
+                  ? "Prometheus has no requests of %s in this time: check --from and --to; optimizer doctor lists the loads"
+                      .formatted(described(target))
+                  : "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
+                      .formatted(
+                          target.name(),
+                          settings.series().requestCounter(),
+                          settings.series().appLabel()));
+          return history;
+        });
+  }
+
+  /** Returns the rate of one replica and its latency in each step of a grid. */
+  public static UsageHistory latencies(
+      PrometheusSettings settings, SignalSettings signals, ScalingTarget target, TimeGrid grid) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusSignals source =
+              new PrometheusSignals(vertx, settings, signals, () -> {})) {
+            return UsageHistory.joined(grid, parts(grid, part -> source.latencies(target, part)));
+          }
+        });
+  }
+
+  /** Returns the loads of all sources, the highest first. */
+  public static List<FoundLoad> loads(PrometheusSettings settings, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusLoads source = new PrometheusLoads(vertx, settings)) {
+            return awaited(source.find(now));
+          }
+        });
+  }
+
+  /** Returns what a plan with a given capacity would read; it may hold no load. */
+  public static MetricsReading reading(PrometheusSettings settings, ScalingTarget target, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return awaited(source.read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false)));
+          }
+        });
+  }
+
+  /**
+   * Returns the last hour of a queue. The window comes first, because it finds the scrape interval.
+   */
+  public static QueueReading queue(PrometheusSettings settings, ScalingTarget target, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return awaited(
+                source
+                    .read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false))
+                    .thenCompose(window -> source.readQueue(target, 3600, now)));
+          }
+        });
+  }
+
+  private static String described(ScalingTarget target) {
+    return target.identity().load().map(NamedLoad::text).orElse(target.name());
+  }
+
+  /** Asks a question with a client of its own; a failure names the address that was asked. */
+  private static <T> T ask(PrometheusSettings settings, Function<Vertx, T> question) {
+    Vertx vertx = Vertx.vertx();
+    try {
+      return question.apply(vertx);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "%s (asked at %s)".formatted(e.getMessage(), settings.endpoint().url()), e);
+    } finally {
+      vertx.closeAndAwait();
+    }
+  }
+
+  /** Returns the answers to one query after the other, each for a part of the grid. */
+  private static <A> List<A> parts(TimeGrid grid, Function<TimeGrid, CompletionStage<A>> query) {
+    List<A> answers = new ArrayList<>();
+    for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
+      int length = Math.min(POINTS_PER_QUERY, grid.length() - from);
+      TimeGrid part = new TimeGrid(grid.epochSecondAt(from), grid.stepSeconds(), length);
+      answers.add(awaited(query.apply(part)));
+    }
+    return answers;
+  }
+
+  private static <A> A awaited(CompletionStage<A> answer) {
+    try {
+      return answer.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof MetricsUnavailableException unavailable) {
+        throw new IllegalArgumentException(unavailable.getMessage(), e);
+      }
+      throw e;
+    }
+  }
+
+  /** Returns the points of a column, {@code NaN} if it is absent. */
+  private static DoubleStream points(Optional<double[]> column, TimeGrid grid) {
+    return column
+        .map(Arrays::stream)
+        .orElseGet(() -> DoubleStream.generate(() -> Double.NaN).limit(grid.length()));
+  }
+}

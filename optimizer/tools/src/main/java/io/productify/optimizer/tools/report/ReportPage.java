@@ -1,0 +1,128 @@
+package io.productify.optimizer.tools.report;
+
+import io.productify.optimizer.tools.report.survey.FleetReport;
+import io.productify.optimizer.tools.report.survey.ServiceReport;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import io.productify.optimizer.view.Excerpt;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A fleet's report as one HTML file. It has no script, so that it can be sent by mail. */
+record ReportPage(FleetReport report) {
+
+  @Override
+  public String toString() {
+    ReportWords words = new ReportWords(report);
+    String overview =
+        tag("p class=\"dim\"", words.origin())
+            + each(words.notices(), notice -> tag("p class=\"notice\"", notice))
+            + "<div class=\"sums\">%s</div>"
+                .formatted(
+                    each(
+                        words.headlines(),
+                        line ->
+                            "<p>%s %s</p>"
+                                .formatted(tag("strong", line.figure()), text(line.text()))))
+            + table(words)
+            + tag("p class=\"dim\"", ReportWords.legend());
+    // Text cannot hold these marks, since its angle brackets are escaped.
+    return template()
+        .replace("<!--overview-->", overview)
+        .replace("<!--services-->", eachService((service, id) -> section(words, service, id)));
+  }
+
+  private static String template() {
+    try (InputStream page =
+        Objects.requireNonNull(ReportPage.class.getResourceAsStream("/report/page.html"))) {
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String table(ReportWords words) {
+    List<ReportWords.Column> columns = words.columns();
+    return "<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th>service</th><th>finding</th>%s</tr></thead><tbody>%s</tbody></table></div>"
+        .formatted(
+            each(
+                columns,
+                column -> "<th>%s<br>%s</th>".formatted(text(column.title()), text(column.unit()))),
+            eachService(
+                (service, id) ->
+                    "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s</tr>"
+                        .formatted(
+                            id,
+                            text(service.name()),
+                            badge(service.verdict()),
+                            each(columns, column -> tag("td", column.cell().apply(service))))));
+  }
+
+  private String section(ReportWords words, ServiceReport service, String id) {
+    StringBuilder html =
+        new StringBuilder(
+            "<section id=\"%s\"><header>%s%s<a href=\"#top\">overview</a></header>"
+                .formatted(id, tag("h2", service.name()), badge(service.verdict())));
+    Past past = service.past();
+    Planned planned = service.planned();
+    html.append(service.cause().isEmpty() ? "" : tag("p", service.load() + ": " + service.cause()));
+    html.append(
+        past == null || planned == null
+            ? ""
+            : tag("p", words.finding(service.verdict(), past, planned))
+                + new ReportChart(planned.chart(), ZoneId.of(report.timeZone()))
+                    .figure(100 - planned.serviceLevel()));
+    if (past != null) {
+      html.append(
+          "<dl>%s</dl>"
+              .formatted(
+                  each(
+                      ReportWords.facts(service, past).entrySet(),
+                      fact -> tag("dt", fact.getKey()) + tag("dd", fact.getValue()))));
+    }
+    if (planned != null) {
+      html.append(
+          "<details>%s<pre>%s</pre></details>"
+              .formatted(
+                  tag("summary", planned.instruction()),
+                  each(planned.configuration().lines().toList(), line -> text(line) + "\n")));
+    }
+    return html + "</section>\n";
+  }
+
+  private static String badge(Verdict verdict) {
+    return tag("span class=\"badge %s\"".formatted(verdict.name()), verdict.label());
+  }
+
+  private String eachService(BiFunction<ServiceReport, String, String> html) {
+    return IntStream.range(0, report.services().size())
+        .mapToObj(i -> html.apply(report.services().get(i), "service-" + (i + 1)))
+        .collect(Collectors.joining());
+  }
+
+  private static <T> String each(Collection<T> items, Function<T, String> html) {
+    return items.stream().map(html).collect(Collectors.joining());
+  }
+
+  /**
+   * @param opening the name of an element, and its attributes
+   */
+  private static String tag(String opening, String content) {
+    return "<%s>%s</%s>".formatted(opening, text(content), opening.split(" ", 2)[0]);
+  }
+
+  private static String text(String plain) {
+    return Excerpt.line(plain).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+  }
+}

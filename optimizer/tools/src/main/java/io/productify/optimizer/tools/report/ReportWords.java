@@ -1,0 +1,267 @@
+package io.productify.optimizer.tools.report;
+
+import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.tools.report.survey.FleetReport;
+import io.productify.optimizer.tools.report.survey.ReportOptions;
+import io.productify.optimizer.tools.report.survey.ServiceReport;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * The sentences and figures of a fleet's report, for both the terminal and the page. Savings and
+ * good shares are rounded down.
+ */
+record ReportWords(FleetReport report) {
+
+  static String services(long count) {
+    return count + (count == 1 ? " service" : " services");
+  }
+
+  static String whole(double value) {
+    return Double.isFinite(value) ? String.format(Locale.ROOT, "%,d", Math.round(value)) : "-";
+  }
+
+  private static String down(double value) {
+    return whole(Math.floor(value + 1e-6));
+  }
+
+  private static String good(double percent) {
+    return percent(Math.floor(1000 * percent + 1e-6) / 1000);
+  }
+
+  private static String percent(double percent) {
+    return Double.isFinite(percent) ? TextTable.decimal(percent, 3) + " %" : "-";
+  }
+
+  private static String rate(double perSecond) {
+    return TextTable.decimal(perSecond, perSecond < 1 ? 3 : perSecond < 100 ? 1 : 0);
+  }
+
+  private Optional<String> currency() {
+    return Optional.ofNullable(report.price()).map(ReportOptions.Price::currency);
+  }
+
+  /** Says which history this is. */
+  String origin() {
+    DateTimeFormatter time =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT)
+            .withZone(ZoneId.of(report.timeZone()));
+    return "%s of %s, from %s to %s (%s)"
+        .formatted(
+            services(report.found()),
+            report.invented() ? "an invented fleet" : report.source(),
+            time.format(Instant.parse(report.from())),
+            time.format(Instant.parse(report.to())),
+            report.timeZone());
+  }
+
+  /** Returns what a reader must know before any figure. */
+  List<String> notices() {
+    List<String> notices = new ArrayList<>();
+    if (report.invented()) {
+      notices.add("This fleet is invented. For yours, run: optimizer report --prometheus URL");
+    }
+    if (report.services().size() < report.found()) {
+      notices.add(
+          "This run was interrupted after %d of %s."
+              .formatted(report.services().size(), services(report.found())));
+    }
+    return notices;
+  }
+
+  /** One of the sums: a figure, and the rest of its sentence. */
+  record Headline(String figure, String text) {}
+
+  List<Headline> headlines() {
+    FleetReport.Totals totals = report.totals();
+    FleetReport.Sum saving = totals.saving();
+    List<Headline> lines = new ArrayList<>();
+    lines.add(
+        saving.services() == 0
+            ? new Headline("No saving", "is proven by this history.")
+            : new Headline(
+                "At least %s replica-hours".formatted(down(saving.replicaHoursPerWeek())),
+                "a week would be saved by %s%s. That is %s %% of the %s that were compared."
+                    .formatted(
+                        services(saving.services()),
+                        money(saving.moneyPerMonth()),
+                        down(100 * saving.replicaHoursPerWeek() / totals.replicaHoursPerWeek()),
+                        whole(totals.replicaHoursPerWeek()))));
+    if (totals.extra().services() > 0) {
+      lines.add(
+          new Headline(
+              "Up to %s more".formatted(whole(Math.ceil(totals.extra().replicaHoursPerWeek()))),
+              "replica-hours a week would be run by %s%s."
+                  .formatted(
+                      services(totals.extra().services()), money(totals.extra().moneyPerMonth()))));
+    }
+    BiConsumer<Long, String> counted =
+        (count, text) -> {
+          if (count > 0) {
+            lines.add(new Headline(services(count), text));
+          }
+        };
+    counted.accept(
+        report.count(Verdict.TOO_FEW),
+        "lost more requests for lack of replicas than the service level allows.");
+    counted.accept(
+        report.count(Verdict.SERVES_LESS),
+        "would serve less than today. No saving is counted there.");
+    counted.accept(
+        (long) report.services().size() - totals.services(),
+        "could not be compared, or need a match.");
+    return lines;
+  }
+
+  private String money(double amount) {
+    return currency()
+        .filter(any -> Double.isFinite(amount))
+        .map(name -> " (%s %s a month)".formatted(down(Math.abs(amount)), name))
+        .orElse("");
+  }
+
+  /** A column of figures in the overview, with a title of two lines. */
+  record Column(String title, String unit, Function<ServiceReport, String> cell) {}
+
+  List<Column> columns() {
+    List<Column> columns = new ArrayList<>();
+    columns.add(new Column("ran", "h/week", each -> whole(each.ran(Past::replicaHoursPerWeek))));
+    columns.add(
+        new Column(
+            "planned", "h/week", each -> whole(each.replayed(Planned::replicaHoursPerWeek))));
+    columns.add(
+        new Column("saves", "at least", each -> down(each.replayed(Planned::savedHoursPerWeek))));
+    currency()
+        .ifPresent(
+            name ->
+                columns.add(
+                    new Column(
+                        name,
+                        "a month",
+                        each -> down(each.replayed(Planned::savedMoneyPerMonth)))));
+    columns.add(new Column("good", "as it ran", each -> good(each.ran(Past::goodPercent))));
+    columns.add(new Column("lacked", "replicas", each -> percent(each.ran(Past::lostPercent))));
+    columns.add(
+        new Column("good", "as planned", each -> good(each.replayed(Planned::goodPercent))));
+    columns.add(
+        new Column(
+            "capacity",
+            "requests/s",
+            each ->
+                Optional.ofNullable(each.past())
+                    .filter(past -> past.provenRate() > 0)
+                    .map(past -> (past.capacityReached() ? "" : "> ") + rate(past.provenRate()))
+                    .orElse("-")));
+    return columns;
+  }
+
+  static String legend() {
+    return "Hours are replica-hours. A capacity with > was never approached, so the real saving may be far larger.";
+  }
+
+  static String match(ServiceReport service) {
+    return (service.workload().isEmpty() ? "" : service.workload() + ", ") + service.matched();
+  }
+
+  /** Returns the result of a replay in a few sentences. */
+  String finding(Verdict verdict, Past past, Planned planned) {
+    double saved = planned.savedHoursPerWeek();
+    String cost =
+        "It ran %s replica-hours a week, and the optimizer would have planned %s: %s%s."
+            .formatted(
+                whole(past.replicaHoursPerWeek()),
+                whole(planned.replicaHoursPerWeek()),
+                saved >= 0
+                    ? "at least %s fewer".formatted(down(saved))
+                    : "up to %s more".formatted(whole(Math.ceil(-saved))),
+                money(planned.savedMoneyPerMonth()));
+    return cost
+        + switch (verdict) {
+          case TOO_FEW ->
+              " It had too few replicas for %s of its requests."
+                  .formatted(percent(past.lostPercent()));
+          case SERVES_LESS ->
+              " But the plan would have missed the service level, and lost more requests than today's replicas. Keep them, or try a higher --min.";
+          case MAY_COST_MORE, NO_SAVING ->
+              past.capacityReached()
+                  ? ""
+                  : " Its replicas were never near a limit, so only the running optimizer can find out whether fewer are enough.";
+          default -> "";
+        };
+  }
+
+  /** Returns the facts of a service, by their titles. */
+  static Map<String, String> facts(ServiceReport service, Past past) {
+    Map<String, String> facts = new LinkedHashMap<>();
+    facts.put(
+        "Good requests",
+        Double.isNaN(past.goodPercent())
+            ? "unknown: no requests with their errors were counted"
+            : good(past.goodPercent())
+                + (past.lostPercent() >= 0
+                    ? "; %s lacked replicas".formatted(percent(past.lostPercent()))
+                    : "")
+                + (past.unansweredPercent() > 0
+                    ? "; another %s were refused or abandoned while replicas had room"
+                        .formatted(percent(past.unansweredPercent()))
+                    : ""));
+    Optional.ofNullable(service.planned())
+        .ifPresent(
+            planned ->
+                facts.put(
+                    "As planned",
+                    (Double.isNaN(planned.goodPercent())
+                            ? ""
+                            : "at least %s good, with the same other errors and "
+                                .formatted(good(planned.goodPercent())))
+                        + "a service level of %s %%".formatted(planned.serviceLevel())));
+    facts.put(
+        "Capacity",
+        Double.isNaN(past.provenRate())
+            ? "unknown"
+            : "a replica has served %s requests/s well; %s"
+                .formatted(
+                    rate(past.provenRate()),
+                    past.capacityReached()
+                        ? "higher rates overloaded a replica"
+                        : "its limit was never approached"));
+    if (past.slowdown() > 1) {
+      facts.put(
+          "Slowdown",
+          "the last hour's responses took %s times as long as before, so the replay's replicas serve as much less"
+              .formatted(TextTable.decimal(past.slowdown(), 1)));
+    }
+    facts.put(
+        "Startup time",
+        "%s s (%s)".formatted(past.startupSeconds().value(), past.startupSeconds().origin()));
+    facts.put(
+        "Minimum", "%s (%s)".formatted(past.minReplicas().value(), past.minReplicas().origin()));
+    facts.put(
+        "Size",
+        Double.isNaN(past.cores()) && Double.isNaN(past.gibibytes())
+            ? "unknown, so it has no price"
+            : "%s CPU, %s GiB"
+                .formatted(TextTable.four(past.cores()), TextTable.four(past.gibibytes())));
+    facts.put(
+        "Load",
+        service.load()
+            + (service.otherLoads().isEmpty()
+                ? ""
+                : "; not counted again: " + String.join(", ", service.otherLoads())));
+    facts.put("Replicas", match(service));
+    facts.put("Measured", TextTable.decimal(past.days(), 1) + " days with data");
+    return facts;
+  }
+}

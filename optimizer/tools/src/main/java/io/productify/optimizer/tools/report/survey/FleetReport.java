@@ -1,0 +1,104 @@
+package io.productify.optimizer.tools.report.survey;
+
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The report on a fleet.
+ *
+ * @param source the address of Prometheus; empty for an invented fleet
+ * @param found the services that were found; more than the listed ones after an interruption
+ * @param services the largest saving first
+ */
+public record FleetReport(
+    String source,
+    boolean invented,
+    String from,
+    String to,
+    String timeZone,
+    ReportOptions.@Nullable Price price,
+    int found,
+    Totals totals,
+    List<ServiceReport> services) {
+
+  /**
+   * The sums over the services that were replayed, and whose match is in no doubt.
+   *
+   * @param saving of those that would run fewer replicas, and serve no less
+   * @param extra of those that would run more
+   */
+  public record Totals(int services, double replicaHoursPerWeek, Sum saving, Sum extra) {}
+
+  /**
+   * The change in the replicas of some services.
+   *
+   * @param moneyPerMonth of the services whose size is known; {@code NaN} if there is none, or no
+   *     price
+   */
+  public record Sum(int services, double replicaHoursPerWeek, double moneyPerMonth) {
+
+    private static Sum of(List<ServiceReport> all, Predicate<ServiceReport> counts) {
+      List<ServiceReport> some =
+          all.stream().filter(each -> each.verdict() != Verdict.NO_SAVING).filter(counts).toList();
+      return new Sum(
+          some.size(),
+          Math.abs(some.stream().mapToDouble(FleetReport::saved).sum()),
+          Math.abs(
+              some.stream()
+                  .mapToDouble(each -> each.replayed(Planned::savedMoneyPerMonth))
+                  .filter(Double::isFinite)
+                  .reduce(Double::sum)
+                  .orElse(Double.NaN)));
+    }
+  }
+
+  /** Ranks and sums the services that are done. They rank by money if that of all is known. */
+  public static FleetReport of(
+      Optional<String> source, ReportOptions options, int found, List<ServiceReport> done) {
+    List<ServiceReport> replayed = done.stream().filter(each -> each.cause().isEmpty()).toList();
+    ToDoubleFunction<Planned> size =
+        replayed.stream()
+                .allMatch(each -> Double.isFinite(each.replayed(Planned::savedMoneyPerMonth)))
+            ? Planned::savedMoneyPerMonth
+            : Planned::savedHoursPerWeek;
+    TimeGrid period = options.period();
+    return new FleetReport(
+        source.orElse(""),
+        source.isEmpty(),
+        Instant.ofEpochSecond(period.epochSecondAt(-1)).toString(),
+        Instant.ofEpochSecond(period.endEpochSecond()).toString(),
+        options.zone().getId(),
+        options.price().orElse(null),
+        found,
+        new Totals(
+            replayed.size(),
+            replayed.stream().mapToDouble(each -> each.ran(Past::replicaHoursPerWeek)).sum(),
+            Sum.of(replayed, each -> saved(each) > 0 && each.verdict() != Verdict.SERVES_LESS),
+            Sum.of(replayed, each -> saved(each) < 0)),
+        done.stream()
+            .sorted(
+                Comparator.comparingDouble(
+                        (ServiceReport each) ->
+                            each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
+                    .thenComparing(ServiceReport::verdict)
+                    .thenComparing(ServiceReport::load))
+            .toList());
+  }
+
+  private static double saved(ServiceReport service) {
+    return service.replayed(Planned::savedHoursPerWeek);
+  }
+
+  public long count(Verdict verdict) {
+    return services.stream().filter(each -> each.verdict() == verdict).count();
+  }
+}

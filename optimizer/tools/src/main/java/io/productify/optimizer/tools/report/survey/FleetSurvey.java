@@ -1,0 +1,164 @@
+package io.productify.optimizer.tools.report.survey;
+
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.FleetSource;
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+
+/** START of a report. Finds the services of a fleet, and makes a task of each. */
+public record FleetSurvey(FleetSource source, ReportOptions options) {
+
+  /**
+   * Returns the tasks, that of the highest load first. They may run at the same time, and none
+   * fails.
+   *
+   * @throws MetricsUnavailableException if the loads or the workloads cannot be listed
+   * @throws IllegalArgumentException if there is no service, or an option names an unknown one
+   */
+  public List<Supplier<ServiceReport>> services() {
+    List<FoundLoad> loads = source.loads(end());
+    if (loads.isEmpty()) {
+      throw new IllegalArgumentException(
+          "Prometheus has no counter of requests at %s: check --to; optimizer doctor names the sources that it looks for"
+              .formatted(end()));
+    }
+    List<Workload> workloads = source.workloads(end());
+    FleetSurvey survey = new FleetSurvey(source, options.on(workloads));
+    List<Match> matches =
+        new WorkloadMatcher(workloads, options.selection().matches()).match(loads);
+    List<Supplier<ServiceReport>> tasks =
+        matches.stream()
+            .collect(
+                Collectors.groupingBy(Match::replicas, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .filter(same -> same.stream().anyMatch(options.selection()::includes))
+            .map(FleetSurvey::summedBySource)
+            .<Supplier<ServiceReport>>map(
+                same -> () -> survey.ofOne(same, !workloads.isEmpty()).among(same))
+            .toList();
+    if (tasks.isEmpty()) {
+      throw new IllegalArgumentException(
+          "--namespace and --name leave none of the %d loads, the highest of which is that of %s"
+              .formatted(loads.size(), matches.get(0).name()));
+    }
+    return tasks;
+  }
+
+  private Instant end() {
+    return Instant.ofEpochSecond(options.period().endEpochSecond());
+  }
+
+  /**
+   * The loads that one source has for a workload are different requests. Those of options come
+   * first, then the highest.
+   */
+  private static List<Match> summedBySource(List<Match> same) {
+    return same.stream()
+        .collect(
+            Collectors.toMap(
+                match ->
+                    List.of(
+                        match.workload().isPresent()
+                            ? match.load().load().source()
+                            : match.load().id(),
+                        match.load().matchers()),
+                match -> match,
+                Match::plus,
+                LinkedHashMap::new))
+        .values()
+        .stream()
+        .sorted(
+            Comparator.comparing((Match each) -> !each.typed())
+                .thenComparingDouble(each -> -each.load().requestsPerSecond()))
+        .toList();
+  }
+
+  /**
+   * Several sources may count the requests of the same replicas. The first that can be replayed
+   * stands for all.
+   *
+   * @param orchestrated whether the store has workloads. Replicas without one may then be a
+   *     DaemonSet, or those of another row
+   */
+  private ServiceReport ofOne(List<Match> same, boolean orchestrated) {
+    List<ServiceReport> tried = new ArrayList<>();
+    for (Match match : same) {
+      ServiceReport report = orCause(match);
+      if (report.planned() != null) {
+        return orchestrated && !match.typed() && match.workload().isEmpty()
+            ? report.unconfirmed(
+                "no workload has its name, so its replicas may be those of another row, and it is left out of the sums: add %s, or confirm them with %s"
+                    .formatted(match.option("WORKLOAD"), match.option(Match.OWN_SERIES)))
+            : report;
+      }
+      tried.add(report);
+    }
+    return Collections.min(tried, Comparator.comparing(ServiceReport::verdict));
+  }
+
+  private ServiceReport orCause(Match match) {
+    if (match.load().isQueue()) {
+      return ServiceReport.of(
+          match,
+          Verdict.NOT_REPLAYED,
+          "it is a queue, whose workers depend on the wait that you allow: run optimizer backtest --trace prometheus --max-wait 2m with this --load");
+    }
+    try {
+      return match.workloads().size() > 1
+          ? ServiceReport.of(match, Verdict.NOT_MATCHED, match.ambiguity())
+          : assess(match);
+    } catch (MetricsUnavailableException e) {
+      return ServiceReport.of(
+          match,
+          Verdict.FAILED,
+          e.getMessage()
+              + "; see the log of Prometheus, and repeat this service with --name and another --out");
+    } catch (RuntimeException e) {
+      return ServiceReport.of(
+          match,
+          Verdict.FAILED,
+          "its history could not be replayed, which is a bug of the optimizer: " + e);
+    }
+  }
+
+  private ServiceReport assess(Match match) {
+    UsageHistory read = source.history(match.load(), match.workload(), options.period());
+    if (match.count().isPresent()) {
+      read = read.with(Usage.RUNNING, step -> match.count().getAsInt());
+    } else if (match.workload().isEmpty()
+        && !(new Percentile(90).evaluate(read.points(Usage.RUNNING)) > 1)) {
+      // A single server or reporter may be a load balancer or a collector.
+      return ServiceReport.of(
+          match,
+          Verdict.NOT_MATCHED,
+          "no workload has its name, and its own series tell no count: add %s, with deployment/NAMESPACE/NAME, statefulset/NAMESPACE/NAME, nomad/NAMESPACE/JOB/GROUP, swarm/NAME or a constant count"
+              .formatted(match.option("WORKLOAD")));
+    }
+    Workload.Spec spec =
+        match
+            .workload()
+            .map(workload -> source.spec(workload, end()))
+            .orElse(Workload.Spec.UNKNOWN);
+    return ServiceHistory.of(read)
+        .map(history -> new Assessment(match, history, spec, options).report())
+        .orElseGet(
+            () ->
+                ServiceReport.of(
+                    match,
+                    Verdict.NOT_REPLAYED,
+                    "its load and its replicas are never known at the same time: try again later"));
+  }
+}

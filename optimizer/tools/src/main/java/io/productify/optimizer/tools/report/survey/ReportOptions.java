@@ -1,0 +1,106 @@
+package io.productify.optimizer.tools.report.survey;
+
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.view.advice.Platform;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.stream.DoubleStream;
+
+/**
+ * The choices of a report.
+ *
+ * @param period the ends of its steps
+ * @param serviceLevel the promise of all services, percent; empty for the one that each has reached
+ * @param min the lowest count of all services; empty for each one's own
+ * @param startupSeconds the startup time of all services; empty for each one's own
+ * @param platform that of the policy for a service without a workload
+ */
+public record ReportOptions(
+    TimeGrid period,
+    Selection selection,
+    OptionalDouble serviceLevel,
+    OptionalInt min,
+    OptionalInt startupSeconds,
+    Optional<Price> price,
+    Platform platform,
+    ZoneId zone) {
+
+  /** Returns these options with the platform of some workloads, if they all have one. */
+  ReportOptions on(List<Workload> workloads) {
+    List<Platform> all =
+        workloads.stream()
+            .map(
+                workload ->
+                    switch (workload.kind()) {
+                      case DEPLOYMENT, STATEFULSET -> Platform.KUBERNETES;
+                      case NOMAD -> Platform.NOMAD;
+                      case SWARM -> Platform.SWARM;
+                    })
+            .distinct()
+            .toList();
+    return new ReportOptions(
+        period,
+        selection,
+        serviceLevel,
+        min,
+        startupSeconds,
+        price,
+        all.size() == 1 ? all.get(0) : platform,
+        zone);
+  }
+
+  /** Returns the options for all services, without prices. */
+  public static ReportOptions of(TimeGrid period) {
+    return new ReportOptions(
+        period,
+        new Selection(List.of(), List.of(), Map.of()),
+        OptionalDouble.empty(),
+        OptionalInt.empty(),
+        OptionalInt.empty(),
+        Optional.empty(),
+        Platform.KUBERNETES,
+        ZoneOffset.UTC);
+  }
+
+  /**
+   * The services of a report.
+   *
+   * @param namespaces none for all
+   * @param names parts of the name of a service or of its load; none for all
+   * @param matches the id of a workload, or a count, by the id of a load
+   */
+  public record Selection(
+      List<String> namespaces, List<String> names, Map<String, String> matches) {
+
+    boolean includes(Match match) {
+      return (namespaces.isEmpty()
+              || namespaces.contains(match.namespace())
+              || match.workloads().stream().map(Workload::namespace).anyMatch(namespaces::contains))
+          && (names.isEmpty()
+              || names.stream()
+                  .anyMatch(
+                      part -> match.name().contains(part) || match.load().id().contains(part)));
+    }
+  }
+
+  /** The price of a core and of a gibibyte for one hour. */
+  public record Price(double coreHour, double gibibyteHour, String currency) {
+
+    /**
+     * Returns the price of a replica-hour by the known parts of its size; {@code NaN} if none is
+     * known.
+     */
+    double of(Workload.Spec replica) {
+      return DoubleStream.of(coreHour * replica.cores(), gibibyteHour * replica.gibibytes())
+          .filter(Double::isFinite)
+          .reduce(Double::sum)
+          .orElse(Double.NaN);
+    }
+  }
+}

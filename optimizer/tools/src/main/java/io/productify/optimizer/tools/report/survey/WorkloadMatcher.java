@@ -1,0 +1,155 @@
+package io.productify.optimizer.tools.report.survey;
+
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.plan.engine.policy.NearestName;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds the workload of a load by its name. The first rule that any workload meets decides. */
+final class WorkloadMatcher {
+
+  /** A part that proxies append to a name: a port, or the hash of a route. */
+  private static final Pattern SUFFIX =
+      Pattern.compile("-(\\d+|[0-9a-f]{20}|https?|grpc|web|svc|service)$");
+
+  private static final Pattern SEPARATOR = Pattern.compile("[_./]");
+  private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
+
+  private static final String WITH_NAMESPACE = "by its namespace and name";
+
+  /** These sources name the workload itself. */
+  private static final Set<String> MESHES = Set.of("istio", "linkerd");
+
+  private final List<Workload> workloads;
+  private final Map<String, String> typed;
+  private final List<Rule> rules;
+
+  private record Rule(String how, Map<String, List<Workload>> byName) {}
+
+  /**
+   * @param typed the id of a workload, or a count, by the id of a load
+   */
+  WorkloadMatcher(List<Workload> workloads, Map<String, String> typed) {
+    this.workloads = workloads;
+    this.typed = typed;
+    this.rules =
+        List.of(
+            rule("by its name", Workload::name),
+            rule(WITH_NAMESPACE, each -> each.namespace() + "-" + each.name()),
+            rule("by its job and group", each -> each.name() + "-" + each.group()),
+            rule("by the name of its group", Workload::group),
+            rule(
+                "by its name in the stack",
+                each ->
+                    each.kind() == Workload.Kind.SWARM
+                        ? each.name().substring(each.name().indexOf('_') + 1)
+                        : ""));
+  }
+
+  private Rule rule(String how, Function<Workload, String> name) {
+    return new Rule(
+        how,
+        workloads.stream()
+            .collect(Collectors.groupingBy(name.andThen(WorkloadMatcher::normalized))));
+  }
+
+  private static String normalized(String name) {
+    return SEPARATOR.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("-");
+  }
+
+  /**
+   * Returns the match of each load.
+   *
+   * @throws IllegalArgumentException if an option names a load or a workload that does not exist
+   */
+  List<Match> match(List<FoundLoad> loads) {
+    List<String> ids = loads.stream().map(FoundLoad::id).toList();
+    typed.keySet().forEach(id -> requireAmong("load", id, ids));
+    return loads.stream()
+        .map(
+            load ->
+                Optional.ofNullable(typed.get(load.id()))
+                    .map(target -> byOption(load, target))
+                    .orElseGet(() -> byName(load, normalized(Match.withoutProvider(load)), "")))
+        .toList();
+  }
+
+  private static void requireAmong(String what, String id, List<String> ids) {
+    if (!ids.contains(id)) {
+      throw new IllegalArgumentException(
+          "--match names the %s %s, which Prometheus does not have%s"
+              .formatted(what, id, NearestName.hint(id, ids)));
+    }
+  }
+
+  private Match byOption(FoundLoad load, String target) {
+    if (target.equals(Match.OWN_SERIES)) {
+      return new Match(load, List.of(), "by the load's own series", true, OptionalInt.empty());
+    }
+    if (COUNT.matcher(target).matches()) {
+      return new Match(
+          load,
+          List.of(),
+          "a constant count, by --match",
+          true,
+          OptionalInt.of(Integer.parseInt(target)));
+    }
+    requireAmong("workload", target, workloads.stream().map(Workload::id).toList());
+    return new Match(
+        load,
+        workloads.stream().filter(each -> each.id().equals(target)).toList(),
+        "by --match",
+        true,
+        OptionalInt.empty());
+  }
+
+  /**
+   * @param dropped the end of the load's name that is left out
+   */
+  private Match byName(FoundLoad load, String name, String dropped) {
+    for (Rule rule : rules) {
+      List<Workload> found =
+          rule.byName().getOrDefault(name, List.of()).stream()
+              .filter(each -> mayServe(each, load))
+              .toList();
+      if (!found.isEmpty()
+          && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {
+        return new Match(
+            load,
+            found,
+            rule.how() + (dropped.isEmpty() ? "" : ", without " + dropped),
+            false,
+            OptionalInt.empty());
+      }
+    }
+    Matcher suffix = SUFFIX.matcher(name);
+    return suffix.find() && suffix.start() > 0 && !MESHES.contains(load.load().source())
+        ? byName(load, name.substring(0, suffix.start()), suffix.group() + dropped)
+        : new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty());
+  }
+
+  /** A namespace, and the provider in a name of Traefik, rule out the workloads of others. */
+  private static boolean mayServe(Workload workload, FoundLoad load) {
+    boolean ofProvider =
+        switch (load.load().name().substring(Match.withoutProvider(load).length())) {
+          case "@nomad" -> workload.kind() == Workload.Kind.NOMAD;
+          case "@swarm", "@docker" -> workload.kind() == Workload.Kind.SWARM;
+          case "@kubernetes", "@kubernetescrd", "@kubernetesgateway" ->
+              workload.kind().isOfKubernetes();
+          default -> true;
+        };
+    return ofProvider
+        && (load.namespace().isEmpty()
+            || workload.namespace().isEmpty()
+            || load.namespace().equals(workload.namespace()));
+  }
+}

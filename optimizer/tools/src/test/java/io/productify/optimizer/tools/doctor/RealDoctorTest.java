@@ -1,0 +1,213 @@
+package io.productify.optimizer.tools.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.productify.optimizer.adapters.prometheus.RealPrometheus;
+import io.productify.optimizer.adapters.prometheus.RemoteWrite;
+import io.productify.optimizer.adapters.prometheus.Store;
+import io.productify.optimizer.testing.FreePorts;
+import io.productify.optimizer.tools.Outcome;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** The command {@code doctor}, and the option {@code --load}, on a real Prometheus. */
+@Tag("real-prometheus")
+@ParameterizedClass
+@MethodSource(Store.TESTED)
+class RealDoctorTest {
+
+  @Parameter Store store;
+
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
+
+  @TempDir private static Path directory;
+  private static RealPrometheus prometheus;
+
+  @BeforeParameterizedClassInvocation
+  static void start(Store store) throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(store, directory);
+    new RemoteWrite(NOW)
+        .counter("traefik_router_requests_total{service=shop@nomad}", 250)
+        .histogram("traefik_router_request_duration_seconds{service=shop@nomad}", 250, 0.04)
+        .counter("http_requests_total{app=cart,namespace=prod}", 40)
+        .counter("http_requests_total{app=cart,namespace=staging}", 1)
+        .counter("http_requests_total{app='${evil}\"\u001b'}", 0.5)
+        .scrapedEvery(60)
+        .counter("http_server_request_duration_seconds_count{job=pushed}", 7)
+        .to(prometheus);
+  }
+
+  @AfterParameterizedClassInvocation
+  static void stop() {
+    prometheus.close();
+  }
+
+  private static Outcome doctor(Instant at, String url, String arguments) {
+    StringWriter out = new StringWriter();
+    StringWriter err = new StringWriter();
+    int code =
+        new CommandLine(new Doctor(Clock.fixed(at, ZoneOffset.UTC)))
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(err, true))
+            .execute(("--prometheus " + url + " " + arguments).strip().split(" ", -1));
+    return new Outcome(code, out.toString(), err.toString());
+  }
+
+  private static Outcome doctor(String arguments) {
+    return doctor(NOW, prometheus.url(), arguments);
+  }
+
+  @Test
+  void listsEveryLoadWithItsRateAndIntervalAndPrintsABlock() {
+    Outcome outcome = doctor("");
+
+    assertThat(outcome.code()).isZero();
+    assertThat(outcome.out().replaceAll(" +", " "))
+        .containsSubsequence(
+            "traefik:shop@nomad 250.0 15 s\n",
+            "http:cart namespace=prod 40.0 15 s\n",
+            "otel:pushed 7.0 60 s\n",
+            "http:cart namespace=staging 1.0 15 s\n",
+            "load = \"traefik:shop@nomad\"\n")
+        .doesNotContain("\u001b");
+  }
+
+  @Test
+  void aHealthyApplicationGetsItsBlock() {
+    Outcome outcome = doctor("traefik:shop@nomad --job shop --namespace prod");
+
+    assertThat(outcome.code()).isZero();
+    assertThat(outcome.out().replaceAll(" +", " "))
+        .contains("ok load 250.0 requests/s", "ok response time 40 ms", "ok histogram")
+        .contains("namespace = \"prod\"", "job = \"shop\"")
+        .doesNotContain("metric_app_name", "task ");
+  }
+
+  @Test
+  void aMissingTimeZoneIsNamedAndFailsNothing() {
+    Outcome outcome = doctor("");
+
+    assertThat(outcome.out()).containsPattern("warning: no time zone is set.*OPTIMIZER_TIMEZONE");
+    assertThat(outcome.code()).isZero();
+  }
+
+  @Test
+  void aNameStaysTextInTheBlock() {
+    assertThat(doctor("--load http:${evil}\"\u001b").out())
+        .contains("\"http:$${evil}\\\"\\u001b\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "--load traefik:shop;1;load = \"traefik:shop@nomad\"",
+        "shop;1;load = \"traefik:shop@nomad\"",
+        "--platform kubernetes shop;1;load.name: \"traefik:shop@nomad\"",
+        "--platform kubernetes http:cart;0;set load.matchers to namespace=prod",
+        "--platform swarm http:cart;0;set swarmctl.load_matchers to namespace=prod",
+        "--load otel:pushed;0;7.0 requests/s",
+        "--load http:cart --load-matchers env=prod;1;with env=prod",
+        "--load http:cart;0;set load_matchers to namespace=prod or namespace=staging"
+      })
+  void saysWhichSettingMendsAnApplication(String arguments, int code, String remedy) {
+    Outcome outcome = doctor(arguments);
+
+    assertThat(outcome.out()).contains(remedy);
+    assertThat(outcome.code()).isEqualTo(code);
+  }
+
+  @Test
+  void aPrometheusWithoutLoadOrOutOfReachIsOneLine() {
+    Outcome empty = doctor(NOW.minusSeconds(86_400), prometheus.url(), "");
+    Outcome away = doctor(NOW, "http://127.0.0.1:" + FreePorts.next(), "");
+
+    assertThat(empty.err()).hasLineCount(1).contains("traefik, envoy", "load-sources-file");
+    assertThat(away.err()).hasLineCount(1).contains("cannot be reached", "--prometheus");
+    assertThat(List.of(empty.code(), away.code())).containsOnly(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--load trafik:shop, known are traefik",
+    "--load query, --query",
+    "--load http:cart --query up, --query needs --load query",
+    "--platform k8s, swarm or kubernetes",
+    "--job shop, --load"
+  })
+  void aWrongOptionIsNamed(String arguments, String message) {
+    Outcome outcome = doctor(arguments);
+
+    assertThat(outcome.code()).isEqualTo(2);
+    assertThat(outcome.err().lines().findFirst().orElseThrow()).contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backtest --trace prometheus --step-seconds 15 --capacity 100 --engine exact, \"trace\" : \"shop@nomad\"",
+    "calibrate --group web, \"app\" : \"shop@nomad\""
+  })
+  void otherCommandsReadANamedLoad(String command, String printed) {
+    String span = " --from %s --to %s".formatted(NOW.minusSeconds(1700), NOW);
+    String line = command + " --json --load traefik:shop@nomad --prometheus " + prometheus.url();
+
+    Outcome outcome = Outcome.of(List.of((line + span).split(" ", -1)));
+
+    assertThat(outcome.out().replaceAll(" +", " "))
+        .as(outcome.err())
+        .contains(printed.replaceAll(" +", " "));
+  }
+
+  private static JsonNode printed(String arguments, String firstKey) throws IOException {
+    String out = doctor(arguments).out();
+    assertThat(out).doesNotContain("Nomad", "policy", "strategy", " = ");
+    return new YAMLMapper().readTree(out.substring(out.indexOf("\n" + firstKey + ":")));
+  }
+
+  @Test
+  void onKubernetesItPrintsAResourceThatOnlyObserves() throws IOException {
+    JsonNode resource = printed("--platform kubernetes http:cart --namespace prod", "apiVersion");
+
+    assertThat(resource.at("/metadata/namespace").asText()).isEqualTo("prod");
+    assertThat(resource.at("/spec/mode").asText()).isEqualTo("observe");
+    assertThat(resource.at("/spec/scaleTargetRef/name").asText()).isEqualTo("cart");
+    assertThat(resource.at("/spec/load"))
+        .hasToString("{\"name\":\"http:cart\",\"serviceLevel\":99.9}");
+    assertThat(
+            printed("--platform kubernetes", "apiVersion").at("/spec/scaleTargetRef/name").asText())
+        .isEqualTo("YOUR-WORKLOAD");
+  }
+
+  @Test
+  void aNameStaysTextInTheResourceAndInTheLabels() throws IOException {
+    String load = "http:${evil}\"\u001b";
+
+    assertThat(
+            printed("--platform kubernetes " + load, "apiVersion").at("/spec/load/name").asText())
+        .isEqualTo(load);
+    assertThat(
+            printed("--platform swarm " + load, "deploy")
+                .at("/deploy/labels/swarmctl.load")
+                .asText())
+        .isEqualTo(load.replace("$", "$$"));
+  }
+}
