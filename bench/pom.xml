@@ -14,7 +14,7 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
-    <jackson.version>2.21.2</jackson.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <!-- What JMH generates warns of itself. -->
     <warnings.argument>-nowarn</warnings.argument>
     <!-- Nothing of this module ships. -->
@@ -25,10 +25,17 @@
 
   <dependencies>
     <dependency>
-      <!-- For the pure kernels alone, so without the service's own dependencies. -->
+      <!-- The rig that starts the real programs. -->
       <groupId>io.productify</groupId>
-      <artifactId>optimizer</artifactId>
+      <artifactId>e2e</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <!-- Only to compile against. bench/run takes these modules and their libraries from the built program. -->
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-core</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -37,13 +44,51 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>com.google.ortools</groupId>
-      <artifactId>ortools-java</artifactId>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-adapters</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
-      <groupId>com.google.ortools</groupId>
-      <artifactId>ortools-${solver.platform}</artifactId>
-      <version>${ortools.version}</version>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-simulation</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>optimizer-tools</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.core</artifactId>
+      <version>${jacoco.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.jacoco</groupId>
+      <artifactId>org.jacoco.agent</artifactId>
+      <version>${jacoco.version}</version>
+      <classifier>runtime</classifier>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -52,19 +97,9 @@
       <version>${commons-math.version}</version>
     </dependency>
     <dependency>
-      <!-- Reads recorded loads. -->
-      <groupId>tech.tablesaw</groupId>
-      <artifactId>tablesaw-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
@@ -115,7 +150,7 @@
 
   <profiles>
     <profile>
-      <!-- The benchmarks run from target/classes and target/lib: make bench-plan. -->
+      <!-- The benchmarks run from target/classes and target/lib: see bench/run. -->
       <id>bench</id>
       <build>
         <plugins>

@@ -17,7 +17,6 @@
     <long.runs>nightly</long.runs>
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.21.2</jackson.version>
-    <jacoco.version>0.8.14</jacoco.version>
     <selenium.version>4.52.0</selenium.version>
     <!-- The lists of dependencies are there with -Psbom alone. -->
     <excludedGroups>sbom</excludedGroups>
@@ -35,10 +34,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
-      <!-- For the reactive rules. The optimizer itself runs as the process it ships. -->
+      <!-- Only so that it is built first. The optimizer runs as the process it ships. -->
       <groupId>io.productify</groupId>
       <artifactId>optimizer</artifactId>
       <version>${project.version}</version>
+      <type>pom</type>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -95,18 +95,6 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.core</artifactId>
-      <version>${jacoco.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.jacoco</groupId>
-      <artifactId>org.jacoco.agent</artifactId>
-      <version>${jacoco.version}</version>
-      <classifier>runtime</classifier>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -273,7 +261,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Benchmarks and the demo on Swarm run from target/classes and target/lib, with nothing but a JDK. -->
+        <!-- The soak test, the real pods and the demo on Swarm run from target/classes and target/lib, with nothing but a JDK. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

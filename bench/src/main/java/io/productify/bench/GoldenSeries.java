@@ -19,7 +19,7 @@ record GoldenSeries(double[] y, double[] newY, double[][] fourierShort) {
   private static final double[][] PERIOD_AND_HARMONIC = {{3600, 1}, {3600, 2}, {900, 1}, {900, 2}};
 
   static GoldenSeries read(String name) throws IOException {
-    Path file = Path.of("optimizer/src/test/resources/golden/sarimax", name + ".json");
+    Path file = Path.of("optimizer/core/src/test/resources/golden/sarimax", name + ".json");
     JsonNode json = new ObjectMapper().readTree(file.toFile());
     double[] y = array(json.get("y"));
     return new GoldenSeries(y, array(json.get("y_new")), waves(y.length));

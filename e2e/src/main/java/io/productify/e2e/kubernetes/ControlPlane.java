@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** etcd, API server, controller manager and scheduler on the loopback interface, with RBAC on. */
-final class ControlPlane {
+public final class ControlPlane {
 
   /** The API server records every request of this user. */
   static final String CONTROLLER = "system:serviceaccount:productify:productify-controller";
@@ -225,7 +225,7 @@ final class ControlPlane {
   }
 
   /** Returns the controller's requests so far, as the API server has recorded them. */
-  List<Json> audit() {
+  public List<Json> audit() {
     try (Stream<String> lines = Files.lines(scene.path("audit.log"))) {
       return lines.map(Json::parse).filter(request -> request.has("verb")).toList();
     } catch (IOException e) {

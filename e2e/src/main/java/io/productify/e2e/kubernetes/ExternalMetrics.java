@@ -20,7 +20,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /** The external metrics API of a cluster, from which real HPAs read the load of their workloads. */
-final class ExternalMetrics {
+public final class ExternalMetrics {
 
   private static final String API = "external.metrics.k8s.io/v1beta1";
   private static final String PASSWORD = "only-here";
@@ -32,7 +32,7 @@ final class ExternalMetrics {
    *
    * @param metric returns the value of a metric by its name
    */
-  static void serve(ControlPlane plane, ToDoubleFunction<String> metric)
+  public static void serve(ControlPlane plane, ToDoubleFunction<String> metric)
       throws IOException, GeneralSecurityException {
     HttpsServer server =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -22,31 +22,31 @@ import java.util.UUID;
  * The chart, installed by Helm. Its pods are only objects, so optimizer and controller run beside
  * the cluster, the controller as the chart's service account.
  */
-final class Installation {
+public final class Installation {
 
   static final String NAMESPACE = "productify";
 
-  final ControlPlane plane;
+  public final ControlPlane plane;
   final Api api;
-  final Mesh mesh;
+  public final Mesh mesh;
   final OptimizerService optimizer;
 
   private final Scene scene;
   private final String token = UUID.randomUUID().toString();
 
   /** A controller that runs. */
-  record Controller(ChildProcess process, int port) {
+  public record Controller(ChildProcess process, int port) {
 
-    Controller awaitLead() {
+    public Controller awaitLead() {
       process.awaitLine(0, "reconciling every");
       return this;
     }
 
-    long reconciles() {
+    public long reconciles() {
       return counter("pfy_controller_reconciles_total");
     }
 
-    long counter(String series) {
+    public long counter(String series) {
       try {
         return Http.get("http://127.0.0.1:" + port + "/metrics")
             .lines()
@@ -64,7 +64,7 @@ final class Installation {
    * @param step time between two scrapes, in whole seconds
    * @param settings further variables of the optimizer
    */
-  Installation(Scene scene, Duration step, Map<String, String> settings) {
+  public Installation(Scene scene, Duration step, Map<String, String> settings) {
     this.scene = scene;
     plane = new ControlPlane(scene);
     api = plane.api;
@@ -90,7 +90,7 @@ final class Installation {
   }
 
   /** Starts a controller, without waiting for it. Its lease outlasts every test. */
-  Controller startController(String... options) {
+  public Controller startController(String... options) {
     int port = FreePorts.next();
     List<String> command = new ArrayList<>();
     command.add(
@@ -114,7 +114,7 @@ final class Installation {
         () -> api.has("/api/v1/namespaces/" + name + "/serviceaccounts/default"));
   }
 
-  Workload deployment(String name) {
+  public Workload deployment(String name) {
     return new Workload(api, "default", "Deployment", name);
   }
 

@@ -23,10 +23,10 @@ import java.util.function.ToDoubleFunction;
  * Exports the counters that Istio would have for some workloads. Their load is a function of time,
  * and requests beyond the capacity of the ready pods fail.
  */
-final class Mesh implements AutoCloseable {
+public final class Mesh implements AutoCloseable {
 
   /** Requests per second that a pod serves. */
-  static final double CAPACITY = 10;
+  public static final double CAPACITY = 10;
 
   private static final String SERIES =
       "istio_requests_total{reporter=\"destination\",destination_workload=\"%s\",destination_workload_namespace=\"%s\",response_code=\"%s\"} %s\n";
@@ -43,14 +43,14 @@ final class Mesh implements AutoCloseable {
    *
    * @param podSeconds of the pods that are ready or starting
    */
-  record Totals(double requests, double failed, double podSeconds) {
+  public record Totals(double requests, double failed, double podSeconds) {
 
-    Totals minus(Totals other) {
+    public Totals minus(Totals other) {
       return new Totals(
           requests - other.requests, failed - other.failed, podSeconds - other.podSeconds);
     }
 
-    double servedPercent() {
+    public double servedPercent() {
       return 100 * (1 - failed / requests);
     }
   }
@@ -72,7 +72,7 @@ final class Mesh implements AutoCloseable {
   }
 
   /** From now on a Deployment gets this load, in requests per second. */
-  void load(Workload workload, ToDoubleFunction<Instant> rate) {
+  public void load(Workload workload, ToDoubleFunction<Instant> rate) {
     advance();
     traffic.compute(
         workload,
@@ -89,7 +89,7 @@ final class Mesh implements AutoCloseable {
     return deployments.getOrDefault(workload.namespace() + "/" + workload.name(), Json.parse(""));
   }
 
-  Totals totals(Workload workload) {
+  public Totals totals(Workload workload) {
     advance();
     return Objects.requireNonNull(traffic.get(workload)).totals();
   }

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A workload of the group {@code apps}, and the ProductifyAutoscaler of the same name. */
-record Workload(Api api, String namespace, String kind, String name) {
+public record Workload(Api api, String namespace, String kind, String name) {
 
   /** Without a grace period, a deleted pod needs no kubelet to go. */
   private static final String MANIFEST =
@@ -35,7 +35,7 @@ record Workload(Api api, String namespace, String kind, String name) {
   }
 
   /** Creates the workload, without waiting for its pods. */
-  Workload create(int replicas, int startSeconds) {
+  public Workload create(int replicas, int startSeconds) {
     api.create(collection(), manifest(replicas, startSeconds));
     return this;
   }
@@ -45,7 +45,7 @@ record Workload(Api api, String namespace, String kind, String name) {
    *
    * @param spec its fields beside the target, in YAML's flow style
    */
-  Workload autoscale(String spec) {
+  public Workload autoscale(String spec) {
     api.create(
         resources(),
         """
@@ -75,7 +75,7 @@ record Workload(Api api, String namespace, String kind, String name) {
   }
 
   /** Creates an HPA on an external metric, which is named as the workload. */
-  String addHpa(String limitsAndBehavior, double perPod) {
+  public String addHpa(String limitsAndBehavior, double perPod) {
     String hpas = "/apis/autoscaling/v2/namespaces/" + namespace + "/horizontalpodautoscalers";
     api.create(
         hpas,
@@ -92,7 +92,7 @@ record Workload(Api api, String namespace, String kind, String name) {
     return (int) api.get(path()).number("spec/replicas");
   }
 
-  int ready() {
+  public int ready() {
     return (int) api.get(path()).number("status/readyReplicas");
   }
 
@@ -101,7 +101,7 @@ record Workload(Api api, String namespace, String kind, String name) {
     api.patch(path() + "/scale", "{'spec':{'replicas':" + replicas + "}}");
   }
 
-  Workload awaitReady(int replicas) {
+  public Workload awaitReady(int replicas) {
     await(
         path(),
         object ->

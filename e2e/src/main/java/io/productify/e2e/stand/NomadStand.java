@@ -79,7 +79,7 @@ public final class NomadStand {
   }
 
   /** Returns the label {@code instance} of Traefik's series. */
-  String traefikInstance() {
+  public String traefikInstance() {
     return "127.0.0.1:" + traefik.metricsPort();
   }
 

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * A swarm of real Docker engines with cAdvisor; node 1 is its manager. It ends with its scene.
  * Thread-safe.
  */
-final class Swarm {
+public final class Swarm {
 
   static final String TOKEN = "a-token-for-the-swarm";
 
@@ -55,7 +55,7 @@ final class Swarm {
    * Starts three nodes with the engine label {@code first=true}. Swarms that run side by side need
    * different networks.
    */
-  Swarm(Scene scene, int network) throws IOException {
+  public Swarm(Scene scene, int network) throws IOException {
     this.scene = scene;
     this.network = network;
     // The path of a socket must be short.
@@ -158,7 +158,7 @@ final class Swarm {
    * Creates a service of the test program. A word {@code +x=y} stands for the label {@code
    * swarmctl.x=y}.
    */
-  void create(String name, CharSequence options) {
+  public void create(String name, CharSequence options) {
     docker(
         "service create -d --no-resolve-image --name %1$s %2$s shop %1$s"
             .formatted(name, (" " + options).replace(" +", " --label swarmctl.")));
@@ -202,7 +202,7 @@ final class Swarm {
   }
 
   /** Waits for a state of the swarm. It looks seldom, because many tests wait at once. */
-  void await(String what, Predicate<Cluster> condition) {
+  public void await(String what, Predicate<Cluster> condition) {
     Await.until(
         what,
         () -> {
@@ -233,7 +233,7 @@ final class Swarm {
   }
 
   /** Returns the cAdvisors of the first nodes, as swarmctl takes them. */
-  String cadvisors(int nodes) {
+  public String cadvisors(int nodes) {
     return IntStream.rangeClosed(1, nodes)
         .mapToObj(node -> "http://" + address(node) + ":8080/metrics")
         .collect(Collectors.joining(","));
@@ -256,7 +256,7 @@ final class Swarm {
   }
 
   /** Starts a command of swarmctl. */
-  ChildProcess start(OptimizerService optimizer, String arguments) {
+  public ChildProcess start(OptimizerService optimizer, String arguments) {
     Launch launch = swarmctl(optimizer, arguments);
     return scene.start(launch.name(), launch.command(), launch.environment());
   }
@@ -275,12 +275,12 @@ final class Swarm {
   }
 
   /** Returns the address of the daemon. */
-  String daemon() {
+  public String daemon() {
     return "http://127.0.0.1:" + port;
   }
 
   /** Starts an optimizer whose rules wait for seconds instead of minutes. */
-  OptimizerService optimizer(Map<String, String> settings) {
+  public OptimizerService optimizer(Map<String, String> settings) {
     Map<String, String> all = new HashMap<>(settings);
     all.putIfAbsent("OPTIMIZER_PROMETHEUS_URL", "http://127.0.0.1:" + FreePorts.next());
     all.put(

@@ -1,8 +1,8 @@
 package io.productify.e2e.sources;
 
-import io.productify.e2e.bench.SampleWriter;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.PrometheusServer;
+import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
-package io.productify.e2e.stand;
+package io.productify.bench.nomad;
 
-import io.productify.e2e.bench.SampleWriter;
+import io.productify.e2e.parts.SampleWriter;
+import io.productify.e2e.stand.NomadStand;
 import io.productify.optimizer.simulation.Step;
 import io.productify.optimizer.simulation.service.Traffic;
 import java.io.IOException;

@@ -1,7 +1,8 @@
-package io.productify.e2e.stand;
+package io.productify.bench.nomad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.e2e.stand.Answer;
 import io.productify.e2e.stand.Job.Life;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,15 @@
-package io.productify.e2e.stand;
+package io.productify.bench.nomad;
 
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.stand.Answer;
+import io.productify.e2e.stand.Client;
+import io.productify.e2e.stand.Job;
+import io.productify.e2e.stand.JobFile;
+import io.productify.e2e.stand.NomadStand;
+import io.productify.e2e.stand.Policies;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Step;
 import io.productify.optimizer.simulation.Timeline;

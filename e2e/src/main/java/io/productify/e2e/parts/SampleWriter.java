@@ -1,4 +1,4 @@
-package io.productify.e2e.bench;
+package io.productify.e2e.parts;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;

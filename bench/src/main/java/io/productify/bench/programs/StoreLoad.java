@@ -1,6 +1,6 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
-import io.productify.e2e.bench.StoreGuest.Figure;
+import io.productify.bench.programs.StoreGuest.Figure;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import java.io.IOException;

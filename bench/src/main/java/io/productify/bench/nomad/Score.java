@@ -1,5 +1,6 @@
-package io.productify.e2e.stand;
+package io.productify.bench.nomad;
 
+import io.productify.e2e.stand.Answer;
 import io.productify.e2e.stand.Job.Life;
 import java.time.Instant;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
 import io.productify.e2e.goplugin.Evaluation;
 import io.productify.e2e.goplugin.PluginProcess;
@@ -128,12 +128,16 @@ record FilesOfARequest(Parts parts, Path agent) {
     }
   }
 
-  private void print(String title, String module, String base, Set<String> classes) {
-    Path sources = parts.home().resolve(module).resolve("src/main/java");
+  private void print(String title, String module, String base, Set<String> classes)
+      throws IOException {
+    List<Path> sources;
+    try (Stream<Path> folders = Files.walk(parts.home().resolve(module), 4)) {
+      sources = folders.filter(folder -> folder.endsWith("src/main/java")).toList();
+    }
     Map<String, Set<String>> packages = new TreeMap<>();
     for (String name : classes) {
       String file = name.replaceAll("[$_].*", "");
-      if (Files.exists(sources.resolve(file + ".java"))) {
+      if (sources.stream().anyMatch(folder -> Files.exists(folder.resolve(file + ".java")))) {
         String within = file.substring(base.length());
         String room = within.contains("/") ? within.substring(0, within.indexOf('/')) : "";
         packages.computeIfAbsent(room, key -> new TreeSet<>()).add(within);

@@ -1,5 +1,6 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
+import io.productify.e2e.parts.SampleWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

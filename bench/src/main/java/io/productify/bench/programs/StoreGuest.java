@@ -1,4 +1,4 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Scene;

@@ -1,4 +1,4 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -1,5 +1,6 @@
-package io.productify.e2e.stand;
+package io.productify.bench.nomad;
 
+import io.productify.e2e.stand.JobFile;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.time.Duration;

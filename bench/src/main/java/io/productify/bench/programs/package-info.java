@@ -1,5 +1,5 @@
 /** Measures the figures of docs/reference/performance.md on whole processes. */
 @NullMarked
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
 import org.jspecify.annotations.NullMarked;

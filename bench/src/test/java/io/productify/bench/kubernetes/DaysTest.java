@@ -1,4 +1,4 @@
-package io.productify.e2e.stand;
+package io.productify.bench.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

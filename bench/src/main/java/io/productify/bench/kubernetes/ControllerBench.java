@@ -1,5 +1,8 @@
-package io.productify.e2e.kubernetes;
+package io.productify.bench.kubernetes;
 
+import io.productify.e2e.kubernetes.Installation;
+import io.productify.e2e.kubernetes.Mesh;
+import io.productify.e2e.kubernetes.Workload;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;

@@ -1,4 +1,4 @@
-package io.productify.e2e.swarm;
+package io.productify.bench.swarm;
 
 import io.productify.client.Json;
 import io.productify.e2e.parts.Http;
@@ -7,6 +7,7 @@ import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.swarm.Swarm;
 import io.productify.swarm.docker.Task;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,12 @@
-package io.productify.e2e.kubernetes;
+package io.productify.bench.kubernetes;
 
+import io.productify.e2e.kubernetes.ExternalMetrics;
+import io.productify.e2e.kubernetes.Installation;
+import io.productify.e2e.kubernetes.Mesh;
+import io.productify.e2e.kubernetes.Workload;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
-import io.productify.e2e.stand.Days;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.view.baseline.Comparison;
 import io.productify.optimizer.view.baseline.NamedSettings;

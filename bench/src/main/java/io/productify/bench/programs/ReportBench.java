@@ -1,6 +1,7 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
 import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ProcessStatus;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.productify.e2e.bench;
+package io.productify.bench.programs;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
