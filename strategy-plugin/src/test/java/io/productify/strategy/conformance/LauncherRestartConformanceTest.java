@@ -161,8 +161,11 @@ class LauncherRestartConformanceTest {
   @MethodSource("io.productify.strategy.conformance.Launched#shells")
   void waitsLongerAfterEachDeathInARowAndAsksForHelp(List<String> command, @TempDir Path copy)
       throws Exception {
-    // Each second of the pauses lasts a tenth.
-    Path launcher = Launched.changedCopy(copy, Map.of("^    doze 1$", "    doze 0.1"));
+    // Each second of the pauses lasts a tenth, and no life is long enough to end the row.
+    Path launcher =
+        Launched.changedCopy(
+            copy,
+            Map.of("^    doze 1$", "    doze 0.1", "^quiet_seconds=60", "quiet_seconds=3600"));
     List<String> quick = new ArrayList<>(command);
     quick.set(command.size() - 1, launcher.toString());
     try (AgentStandIn agent = AgentStandIn.start(quick, Map.of())) {

@@ -12,12 +12,12 @@ import io.productify.swarm.metrics.Scraper;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.optimizer.Optimizer;
 import io.productify.swarm.watch.WatchLoop;
-import io.productify.timeout.FixedTimeout;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -41,6 +41,15 @@ final class Settings {
       description =
           "Metrics of cAdvisor on each node, with commas; a host tasks.NAME stands for all replicas of a service (SWARMCTL_CADVISOR).")
   String cadvisor = OptimizerOptions.env("SWARMCTL_CADVISOR", "");
+
+  @Option(
+      names = "--max-sample-age",
+      converter = Seconds.class,
+      paramLabel = "TIME",
+      defaultValue = "${env:SWARMCTL_MAX_SAMPLE_AGE}",
+      description =
+          "Age after which a sample of cAdvisor counts as missing (SWARMCTL_MAX_SAMPLE_AGE, else two intervals).")
+  @Nullable Integer sampleSeconds;
 
   @Option(
       names = "--traefik",
@@ -96,7 +105,10 @@ final class Settings {
   WatchLoop.Setup setup(Duration interval, Log log) {
     Scraper containers = new Scraper(urls("--cadvisor", cadvisor), log);
     Scraper proxies = new Scraper(urls("--traefik", traefik), log);
-    Duration maxAge = FixedTimeout.of(interval.multipliedBy(2));
+    Duration maxAge =
+        sampleSeconds == null
+            ? interval.multipliedBy(2)
+            : Duration.ofSeconds(within("--max-sample-age", sampleSeconds, 3600));
     return new WatchLoop.Setup(
         new EngineApi(host, Duration.ofSeconds(within("--docker-timeout", dockerSeconds, 3600))),
         () -> Signals.read(containers, Instant.now().minus(maxAge), proxies),

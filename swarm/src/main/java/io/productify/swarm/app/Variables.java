@@ -14,6 +14,7 @@ final class Variables {
       List.of(
           "SWARMCTL_CADVISOR",
           "SWARMCTL_DOCKER_TIMEOUT",
+          "SWARMCTL_MAX_SAMPLE_AGE",
           "SWARMCTL_HOOK_SECRET_FILE",
           "SWARMCTL_JAVA_OPTS",
           "SWARMCTL_POOLS_FILE",

@@ -1,7 +1,6 @@
 package io.productify.swarm.docker;
 
 import io.productify.client.Json;
-import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -30,7 +29,7 @@ public record Service(
   private static final Set<String> NO_DATA = Set.of("tmpfs", "npipe", "image");
 
   /** Swarm marks an update only when it begins with it, which is within this time. */
-  private static final Duration UNMARKED = FixedTimeout.ofSeconds(5);
+  private static final Duration UNMARKED = Duration.ofSeconds(5);
 
   public static Service of(Json json) {
     return new Service(

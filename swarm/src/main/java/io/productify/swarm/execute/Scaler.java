@@ -10,7 +10,6 @@ import io.productify.swarm.docker.Service;
 import io.productify.swarm.docker.Task;
 import io.productify.swarm.labels.Labels;
 import io.productify.swarm.optimizer.Optimizer;
-import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +22,7 @@ import java.util.OptionalInt;
 public final class Scaler {
 
   /** After this time, replicas that do not run yet are reported as missing. */
-  private static final Duration PATIENCE = FixedTimeout.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final Docker docker;
   private final Optimizer optimizer;

@@ -23,8 +23,7 @@ import picocli.CommandLine;
 class ReleasedNamesTest {
 
   private static List<String> released(String kind) throws IOException {
-    return Files.readAllLines(Path.of("../optimizer/releases/names.txt"))
-        .stream()
+    return Files.readAllLines(Path.of("../optimizer/releases/names.txt")).stream()
         .filter(line -> line.startsWith(kind + " "))
         .map(line -> line.substring(kind.length() + 1))
         .toList();

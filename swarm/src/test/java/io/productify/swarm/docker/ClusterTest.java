@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.client.Json;
 import io.productify.swarm.Made;
-import io.productify.timeout.FixedTimeout;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +131,7 @@ class ClusterTest {
             .with(Made.MEMORY, 1)
             .with("UpdateStatus/State", state);
 
-    Instant markIsDue = Made.NOW.plus(FixedTimeout.ofSeconds(5));
+    Instant markIsDue = Made.NOW.plusSeconds(5);
 
     assertThat(Service.of(service).rollout(markIsDue.plusSeconds(secondsOverdue)).isPresent())
         .isEqualTo(unfinished);

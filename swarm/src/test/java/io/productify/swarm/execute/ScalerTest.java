@@ -9,7 +9,6 @@ import io.productify.swarm.Made;
 import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
 import io.productify.swarm.docker.Service;
-import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,7 @@ class ScalerTest {
     swarm.startsOn = node -> false;
     apply(5, swarm.service());
 
-    assertThat(outcomesAfter(FixedTimeout.ofSeconds(120).toSeconds())).isEmpty();
+    assertThat(outcomesAfter(120)).isEmpty();
     assertThat(outcomesAfter(1)).singleElement().asString().contains("\"after\":2", "two minutes");
   }
 
