@@ -2,12 +2,14 @@ package io.productify.e2e.parts;
 
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The optimizer, started by its launcher and configured by environment variables. */
 public final class OptimizerService {
@@ -81,6 +83,20 @@ public final class OptimizerService {
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the optimizer did not answer a dry run", e);
+    }
+  }
+
+  /** Tells whether it has the thread that fits models in the background. */
+  public boolean fitsInBackground() {
+    File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();
+    return threads != null && Stream.of(threads).anyMatch(thread -> nameOf(thread).equals("fits"));
+  }
+
+  private static String nameOf(File thread) {
+    try {
+      return Files.readString(thread.toPath().resolve("comm")).strip();
+    } catch (IOException ended) {
+      return "";
     }
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,10 +20,24 @@ import java.util.stream.Stream;
 public final class Scene implements AutoCloseable {
   private final Parts parts;
   private final Path directory;
+  private final boolean asShipped;
   private final Deque<AutoCloseable> started = new ConcurrentLinkedDeque<>();
   private final Map<String, Integer> runs = new ConcurrentHashMap<>();
 
   public Scene(Parts parts, String name) {
+    this(parts, name, false);
+  }
+
+  /**
+   * Returns a scene whose programs have their own deadlines and fit in the background. They inherit
+   * none of the variables with which the build puts deadlines out of reach.
+   */
+  public static Scene asShipped(Parts parts, String name) {
+    return new Scene(parts, name, true);
+  }
+
+  private Scene(Parts parts, String name, boolean asShipped) {
+    this.asShipped = asShipped;
     this.parts = parts;
     this.directory = parts.work().resolve(name);
     clear(directory);
@@ -30,6 +45,10 @@ public final class Scene implements AutoCloseable {
 
   public Parts parts() {
     return parts;
+  }
+
+  public boolean isAsShipped() {
+    return asShipped;
   }
 
   public Path directory() {
@@ -60,7 +79,13 @@ public final class Scene implements AutoCloseable {
 
   /** Starts a program that ends with the scene; its output goes to {@code name.log}. */
   public ChildProcess start(String name, List<String> command, Map<String, String> environment) {
-    return own(ChildProcess.start(new Launch(name, command, environment, log(name))));
+    Map<String, String> all = new HashMap<>(environment);
+    if (asShipped) {
+      System.getenv().keySet().stream()
+          .filter(variable -> variable.matches("(OPTIMIZER|QUARKUS|SWARMCTL|PRODUCTIFY)_.*"))
+          .forEach(variable -> all.putIfAbsent(variable, ""));
+    }
+    return own(ChildProcess.start(new Launch(name, command, all, log(name))));
   }
 
   /** A program that is started again has another log. */

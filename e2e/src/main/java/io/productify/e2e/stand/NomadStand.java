@@ -83,6 +83,10 @@ public final class NomadStand {
     return "127.0.0.1:" + traefik.metricsPort();
   }
 
+  public OptimizerService optimizer() {
+    return optimizer;
+  }
+
   public AutoscalerAgent agent() {
     return agent;
   }
@@ -98,9 +102,10 @@ public final class NomadStand {
   }
 
   /** Tests put the plugin's deadline out of reach; benchmarks keep its default. */
-  private static String withDeadline(String job) {
+  private String withDeadline(String job) {
     String block = "strategy \"productify-scaler\" {";
     return Optional.ofNullable(System.getProperty("productify.run-deadline"))
+        .filter(deadline -> !scene.isAsShipped())
         .map(deadline -> job.replace(block, block + "\nrun_deadline = \"" + deadline + "\""))
         .orElse(job);
   }

@@ -16,6 +16,10 @@ import org.junit.jupiter.api.Test;
 /** One agent with the shipped policies, each for an application of its own. */
 class ShippedPoliciesTest {
 
+  /** Late scrapes move a rate by some percent. */
+  private static final String PLAN_FOR_550 =
+      "plan step .* from milp: 5\\d\\d requests/s now.*: \\d+ replicas, 50\\.0 requests/s each.*";
+
   private static Stage stage;
   private static AutoscalerAgent agent;
   private static GroupId busy;
@@ -43,8 +47,9 @@ class ShippedPoliciesTest {
     optimizer.plan(2);
     agent =
         stage.agent(
-            // With its guard, the moment of a scrape would decide which check gives an order.
-            stage.policy(busy).withoutGuard(),
+            // The guard reckons with 100 requests/s a replica, so the plan's count is the higher
+            // one.
+            stage.policy(busy).set("cache_size", "3\nrequests_per_second_per_replica = 50"),
             stage.policy(quiet),
             stage.policy("observe.hcl", "shop", watched).replace("[1m]", "[4s]"),
             workerQueue(),
@@ -71,37 +76,35 @@ class ShippedPoliciesTest {
   }
 
   @Test
-  void aPlanRaisesTheCountWithTheLoadAndLowersItAfterwards() {
-    agent.awaitEvaluation(busy, 0, line -> line.to() <= 4 && line.meta().contains("source:fresh"));
+  void aPlanRaisesTheCountAboveItsGuardAndLowersItAfterwards() {
+    agent.awaitEvaluation(busy, 0, line -> line.to() <= 6 && line.meta().contains("source:fresh"));
     stage.exporter.load(busy, 550);
-    ScaleCall up = stage.awaitCount(busy, count -> count >= 6);
-    EvaluationLine planned = agent.awaitEvaluation(busy, 0, ShippedPoliciesTest::isRaisedByPlan);
-    agent.awaitEvaluation(busy, 0, line -> line.from() >= 6);
+    // The guard asks for six replicas.
+    ScaleCall up = stage.awaitCall(busy, call -> isPlanned(call) && call.count().orElse(0) >= 11);
+    EvaluationLine planned =
+        agent.awaitEvaluation(
+            busy, 0, line -> line.to() >= 11 && line.reason().matches(PLAN_FOR_550));
     agent.awaitEvaluation(
         quiet,
         agent.log().mark(),
         line -> line.to() >= 1 && line.to() <= 4 && line.meta().contains("source:fresh"));
-    stage.exporter.load(busy, 50);
-    // The load may rise again as fast as a moment ago, so one replica is not enough yet.
+    stage.exporter.load(busy, 150);
     ScaleCall down =
         stage.awaitCall(
             busy,
             call ->
-                call.time().isAfter(up.time())
-                    && call.before() > 4
-                    && call.count().orElse(call.before()) <= 4);
+                isPlanned(call)
+                    && call.time().isAfter(up.time())
+                    && call.count().orElse(call.before()) < Math.min(11, call.before()));
 
-    assertThat(up.count().orElseThrow()).isBetween(6L, 20L);
-    assertThat(planned.reason()).contains("requests/s");
+    assertThat(up.count().orElseThrow()).isLessThanOrEqualTo(20);
     assertThat(planned.meta()).contains("engine:milp", "decision_id:", "app:" + busy.job());
-
-    assertThat(down.message()).contains("plan step");
     assertThat(down.meta().path("engine").asText()).isEqualTo("milp");
     assertThat(down.meta().path("decision_id").asText()).isNotBlank();
   }
 
-  private static boolean isRaisedByPlan(EvaluationLine line) {
-    return line.to() >= 6 && line.to() > line.from() && line.reason().startsWith("plan step");
+  private static boolean isPlanned(ScaleCall call) {
+    return call.message().contains("plan step");
   }
 
   @Test
