@@ -58,18 +58,21 @@
     <commons-math.version>3.6.1</commons-math.version>
     <antrun.version>3.1.0</antrun.version>
 
-    <!-- The demo alone builds with -nowarn: a newer compiler's new warnings must not stop a first look. -->
+    <!-- .ci/build sets -nowarn. -->
     <warnings.argument>-Werror</warnings.argument>
 
-    <!-- Error Prone and NullAway take more than half of the time of compiling: make check leaves them out. Two
+    <!-- Error Prone and NullAway take more than half of the time of compiling: only make test-all has them. Two
          checks are off: numerical kernels work on double[], and the records that carry them are never compared;
          immutability of enums would need annotations of the checker's. -->
     <checker.argument>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.params.Parameter -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:OnlyNullMarked=true</checker.argument>
 
-    <!-- JVMs that run test classes at the same time; -Dtest.forks=1 runs one class after the other. -->
+    <!-- JVMs that run the scenarios of e2e at the same time; -Dtest.forks=1 runs one class after the other. -->
     <test.forks>3</test.forks>
     <!-- Tests end before the second compiler pays off; without it they take a third less time. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+
+    <!-- Tests load classes faster without the verifier. The programs that they start keep it. -->
+    <unverified>-XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified>
 
     <!-- Build tools. -->
     <compiler.plugin.version>3.15.0</compiler.plugin.version>
@@ -206,11 +209,14 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${test.jvm}</argLine>
+            <argLine>${test.jvm} ${unverified}</argLine>
             <environmentVariables>
               <PRODUCTIFY_TEST_TIMEOUT_SECONDS>300</PRODUCTIFY_TEST_TIMEOUT_SECONDS>
             </environmentVariables>
             <systemPropertyVariables>
+              <!-- The rules name libraries by their packages, so reading their classes would only take time. -->
+              <archunit.classResolver>com.tngtech.archunit.core.importer.resolvers.SelectedClassResolverFromClasspath</archunit.classResolver>
+              <archunit.classResolver.args>java.time</archunit.classResolver.args>
               <sun.tools.attach.attachTimeout>300000</sun.tools.attach.attachTimeout>
             </systemPropertyVariables>
             <trimStackTrace>true</trimStackTrace>
@@ -253,13 +259,19 @@
 
   <profiles>
     <profile>
-      <!-- Runs tests on the classes that another build has compiled, and leaves those alone: see .ci/test. -->
+      <!-- make test: only the tests that need no other program than Java, and are not slow. -->
+      <id>quick</id>
+      <properties>
+        <excludedGroups>real-prometheus | real-postgresql | slow</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs tests on the classes that another build has compiled, and leaves those alone: see .ci/beside. -->
       <id>compiled</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <spotless.check.skip>true</spotless.check.skip>
-        <control.tests.skip>true</control.tests.skip>
       </properties>
       <build>
         <plugins>
@@ -279,7 +291,9 @@
             <executions>
               <execution>
                 <id>default-testCompile</id>
-                <phase>none</phase>
+                <configuration>
+                  <skip>true</skip>
+                </configuration>
               </execution>
             </executions>
           </plugin>

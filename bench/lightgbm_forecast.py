@@ -1,8 +1,8 @@
-"""Prints the error of LightGBM on recorded traces, for the table of make bench-forecast.
+"""Prints the error of LightGBM on recorded traces, for the table of make bench NAME=forecast.
 
     pip install lightgbm numpy
     python3 bench/lightgbm_forecast.py dir >lightgbm.csv
-    make bench-forecast TRACES=dir LIGHTGBM=lightgbm.csv
+    make bench NAME=forecast TRACES=dir LIGHTGBM=lightgbm.csv
 
 LightGBM forecasts from every point of the last 30 % of a trace, as the optimizer does. It has one
 model for each horizon, with lags, rolling means and the calendar, and fits it again every day. The

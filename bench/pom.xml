@@ -97,6 +97,12 @@
       <version>${commons-math.version}</version>
     </dependency>
     <dependency>
+      <!-- Reads recorded loads. -->
+      <groupId>tech.tablesaw</groupId>
+      <artifactId>tablesaw-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <version>${jspecify.version}</version>

@@ -60,14 +60,6 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- It is built along with the module whose test is named by -Dtest. -->
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

@@ -53,15 +53,6 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <skip>${control.tests.skip}</skip>
-          <!-- It is built along with the module whose test is named by -Dtest. -->
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-        </configuration>
-      </plugin>
     </plugins>
   </build>
 </project>

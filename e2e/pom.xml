@@ -154,7 +154,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Each test belongs to one of the executions, also with -Dtest=... -->
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
             <productify.run-deadline>5m</productify.run-deadline>
             <productify.home>${project.basedir}/..</productify.home>
@@ -163,9 +162,11 @@
           <environmentVariables>
             <!-- The tests start dozens of optimizers, none of which runs for long. -->
             <OPTIMIZER_JAVA_OPTS>-Xms128m ${test.jvm}</OPTIMIZER_JAVA_OPTS>
-            <!-- A missed deadline changes the answer, so none is in reach here. They are tested in virtual time. -->
+            <!-- A missed deadline changes the answer, so none is in reach here. They are tested in virtual time,
+                 and by the ShippedDeadlinesTest of each platform. -->
             <OPTIMIZER_TIMEOUT>5m</OPTIMIZER_TIMEOUT>
             <SWARMCTL_DOCKER_TIMEOUT>5m</SWARMCTL_DOCKER_TIMEOUT>
+            <SWARMCTL_MAX_SAMPLE_AGE>5m</SWARMCTL_MAX_SAMPLE_AGE>
             <OPTIMIZER_BACKGROUND_FITS>false</OPTIMIZER_BACKGROUND_FITS>
             <OPTIMIZER_REQUEST_TIMEOUT_MS>300000</OPTIMIZER_REQUEST_TIMEOUT_MS>
             <OPTIMIZER_PROMETHEUS_TIMEOUT_MS>300000</OPTIMIZER_PROMETHEUS_TIMEOUT_MS>
@@ -178,11 +179,21 @@
             <id>default-test</id>
             <configuration>
               <forkCount>${test.forks}</forkCount>
-              <excludedGroups>${excludedGroups},${long.runs},release,swarm,nomad,kubernetes</excludedGroups>
+              <excludedGroups>${excludedGroups},${long.runs},quick,release,swarm,nomad,kubernetes</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- It installs the packages on a Debian of its own; make test leaves that to CI. -->
+            <id>quick</id>
+            <phase>test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>quick</groups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- It installs the packages on a Debian of its own. -->
             <id>release</id>
             <phase>test</phase>
             <goals>
@@ -194,7 +205,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Three real swarms, whose tests mostly wait, and so run side by side. They need root: make test-swarm. -->
+            <!-- Three real swarms, whose tests mostly wait, and so run side by side. They need root: make e2e PLATFORM=swarm. -->
             <id>swarm</id>
             <phase>test</phase>
             <goals>
@@ -216,7 +227,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Real control planes, whose tests mostly wait, and so run side by side: make test-kubernetes. -->
+            <!-- Real control planes, whose tests mostly wait, and so run side by side: make e2e PLATFORM=kubernetes. -->
             <id>kubernetes</id>
             <phase>test</phase>
             <goals>
@@ -238,7 +249,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- One real Nomad, whose tests mostly wait, and so run side by side: make test-nomad. -->
+            <!-- One real Nomad, whose tests mostly wait, and so run side by side: make e2e PLATFORM=nomad. -->
             <id>nomad</id>
             <phase>test</phase>
             <goals>
@@ -282,6 +293,49 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- make test runs only the smoke tests and others without a real part. -->
+      <id>quick</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>release</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The tests that make test leaves out; -DskipTests skips those of the other modules. See .ci/test-real. -->
+      <id>scenarios</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>false</skipTests>
+            </configuration>
+            <executions>
+              <execution>
+                <id>quick</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>thorough</id>
       <activation>

@@ -282,6 +282,35 @@
       </build>
     </profile>
     <profile>
+      <!-- The tests that make test leaves out; -DskipTests skips those of the other modules. See .ci/test-real. -->
+      <id>scenarios</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>false</skipTests>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>conformance</id>
+                <phase>test</phase>
+              </execution>
+              <execution>
+                <id>bundle</id>
+                <phase>test</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- These tests are about the supervision of the JVM, which needs /proc. -->
       <id>macos</id>
       <activation>

@@ -36,6 +36,6 @@ jobs:
       # Whole days from fresh seeds.
       - run: make simulate SEEDS=50
       # The chart and the images on a real kubelet.
-      - run: make test-pods
+      - run: make e2e PLATFORM=pods
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images

@@ -104,10 +104,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <skip>${upper.tests.skip}</skip>
           <!-- Several forks would start Quarkus again for each test class (quarkusio/quarkus#43979). -->
           <forkCount>1</forkCount>
-          <!-- Each test profile loads Quarkus anew; the scenarios run the same classes with verification. -->
-          <argLine>@{argLine} -Xms1g -Xmx1g ${test.jvm} -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+          <!-- Each test profile loads Quarkus anew. -->
+          <argLine>@{argLine} -Xms1500m -Xmx1500m -XX:MetaspaceSize=800m ${test.jvm} ${unverified}</argLine>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
           </systemPropertyVariables>
@@ -115,4 +116,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The tests of this module in make test; -DskipTests skips those of the others. See .ci/test. -->
+      <id>upper</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>false</skipTests>
+              <!-- Quarkus would build their applications before JUnit sees their tags. -->
+              <excludes>
+                <exclude>**/DriftScenarioTest.java</exclude>
+                <exclude>**/RealMicrometerTest.java</exclude>
+                <exclude>**/*$*</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -13,6 +13,11 @@
   <name>Productify Optimizer: simulation</name>
   <description>The real optimizer in virtual time, with services and faults.</description>
 
+  <properties>
+    <!-- The options of the launcher for the JIT compiler. -->
+    <calculating.jvm>-XX:+UseSerialGC -Xms1g -XX:CompileCommand=quiet -XX:CompileCommand=MaxNodeLimit,*BOBYQAOptimizer::*,1000 -XX:InlineSmallCode=1000 -XX:FreqInlineSize=100 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</calculating.jvm>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.productify</groupId>
@@ -34,4 +39,23 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The scenarios only calculate. They share one JVM, so that its second compiler works once for all. -->
+          <argLine>${calculating.jvm} ${unverified}</argLine>
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+            </configurationParameters>
+          </properties>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

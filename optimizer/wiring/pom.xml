@@ -24,6 +24,12 @@
       <artifactId>smallrye-config</artifactId>
     </dependency>
     <dependency>
+      <!-- Without Quarkus, SmallRye writes the class of the configuration with it. -->
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.smallrye</groupId>
       <artifactId>smallrye-context-propagation</artifactId>
     </dependency>

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * {@code make bench-controller}: 1,000 Deployments with a steady load each, and the controller's
- * defaults. The API server's audit log counts the writes.
+ * {@code make bench NAME=controller}: 1,000 Deployments with a steady load each, and the
+ * controller's defaults. The API server's audit log counts the writes.
  */
 public final class ControllerBench {
 

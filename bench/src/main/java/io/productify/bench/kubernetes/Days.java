@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The load of {@code make bench-hpa}: short days with a night, a sharp morning, a ramp to the peak
- * and an evening. The last day but one has a burst that nothing announces.
+ * The load of {@code make bench NAME=hpa}: short days with a night, a sharp morning, a ramp to the
+ * peak and an evening. The last day but one has a burst that nothing announces.
  *
  * @param begin start of the first day
  * @param count number of days

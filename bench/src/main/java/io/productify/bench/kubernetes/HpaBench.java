@@ -26,8 +26,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * {@code make bench-hpa}: plays the same {@link Days} to Deployments that real HPAs scale, and to
- * the backtest's {@code hpa}. All of them see the mean load of the last step.
+ * {@code make bench NAME=hpa}: plays the same {@link Days} to Deployments that real HPAs scale, and
+ * to the backtest's {@code hpa}. All of them see the mean load of the last step.
  */
 public final class HpaBench {
 

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * {@code make bench-nomad}: plays a {@link Morning} in the simulation, and then to jobs on a real
- * Nomad, all at the same time.
+ * {@code make bench NAME=nomad}: plays a {@link Morning} in the simulation, and then to jobs on a
+ * real Nomad, all at the same time.
  */
 public final class NomadBench {
   private static final Duration SCRAPE = Duration.ofSeconds(15);

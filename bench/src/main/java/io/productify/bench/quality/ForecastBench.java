@@ -31,7 +31,8 @@ public final class ForecastBench {
   public static void main(String[] arguments)
       throws IOException, InterruptedException, ExecutionException {
     if (arguments.length == 0 || !Files.isDirectory(Path.of(arguments[0]))) {
-      System.err.println("make bench-forecast TRACES=dir: a directory of name_<step>s.csv files");
+      System.err.println(
+          "make bench NAME=forecast TRACES=dir: a directory of name_<step>s.csv files");
       System.exit(2);
     }
     List<String> wanted = new ArrayList<>();

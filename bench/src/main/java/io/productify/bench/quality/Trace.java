@@ -53,7 +53,8 @@ record Trace(String name, TimeGrid grid, double[] values) {
     }
     int step = Integer.parseInt(name.group(2));
     try {
-      io.productify.optimizer.simulation.service.Trace trace = new TraceFile(file).read(OptionalInt.of(step));
+      io.productify.optimizer.simulation.service.Trace trace =
+          new TraceFile(file).read(OptionalInt.of(step));
       TimeGrid grid = trace.grid();
       // Whole history steps, so that each of their means is of whole points.
       long start =

@@ -22,7 +22,7 @@ import java.util.Random;
 
 /**
  * Measures start, cycle and memory of the daemon on a real swarm, with a real Prometheus and the
- * default intervals: {@code make bench-swarm}.
+ * default intervals: {@code make bench NAME=swarm}.
  */
 public final class SwarmBench {
 

@@ -27,7 +27,8 @@ final class RealNode {
 
   RealNode(Scene scene) {
     if (System.getenv("PODS_DISK") == null) {
-      throw new IllegalStateException("a kubelet would change this machine: run make test-pods");
+      throw new IllegalStateException(
+          "a kubelet would change this machine: run make e2e PLATFORM=pods");
     }
     this.scene = scene;
     plane = new ControlPlane(scene, true);

@@ -13,7 +13,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** {@code make test-pods}: follows the manual on real pods, while a client sends requests. */
+/**
+ * {@code make e2e PLATFORM=pods}: follows the manual on real pods, while a client sends requests.
+ */
 public final class RealPods {
 
   private static final String LOAD = "traefik:default-shop-8000@kubernetes";

@@ -169,8 +169,7 @@ class ChartTest {
   void theReleasedChartIsUpgradedInPlace(boolean serverSide) {
     uninstall();
     plane.run("kubectl", "delete crd productifyautoscalers.productify.io").orThrow();
-    Path released =
-        SCENE.parts().home().resolve("optimizer/releases/9951f2bf/chart.tgz");
+    Path released = SCENE.parts().home().resolve("optimizer/releases/9951f2bf/chart.tgz");
     plane
         .run(
             "helm",

@@ -18,11 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulated Nomad behaves as Nomad's API documentation says. */
+@Tag("quick")
 class NomadApiTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final GroupId WEB = new GroupId("shop", "web");

@@ -88,6 +88,7 @@ class DocumentedCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "--help, 0, demo-exporter",
+    "--help, 0, select-order",
     "--version, 0, productify-optimizer",
     "demo-exporter --help, 0, --peak-rps",
     "serve --help, 0, OPTIMIZER_PROMETHEUS_URL",

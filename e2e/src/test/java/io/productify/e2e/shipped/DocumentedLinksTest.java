@@ -11,11 +11,13 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every link between the documents leads to a file, and to a heading where it names one. */
+@Tag("quick")
 class DocumentedLinksTest {
   private static final Path HOME = Parts.fromSystemProperties().home();
   private static final Pattern CODE = Pattern.compile("(?ms)^```.*?^```");

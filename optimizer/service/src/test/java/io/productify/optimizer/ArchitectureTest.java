@@ -46,7 +46,23 @@ class ArchitectureTest {
   /** The groups of the core and then the other modules. Each may use only those before it. */
   private static final List<String> LAYERS =
       List.of(
-          "time", "load", "forecast", "learn", "plan", "state", "pipeline", "view", "adapters", "wiring", "simulation", "tools", "api", "demo", "telemetry", "tls", "app");
+          "time",
+          "load",
+          "forecast",
+          "learn",
+          "plan",
+          "state",
+          "pipeline",
+          "view",
+          "adapters",
+          "wiring",
+          "simulation",
+          "tools",
+          "api",
+          "demo",
+          "telemetry",
+          "tls",
+          "app");
 
   private static final String[] CORE = packages(LAYERS.subList(0, LAYERS.indexOf("adapters")));
 
@@ -123,7 +139,10 @@ class ArchitectureTest {
       noClasses()
           .that(
               resideOutsideOfPackages(
-                  ROOT + "adapters.time", ROOT + "api..", ROOT + "adapters.sql..", ROOT + "adapters.http.."))
+                  ROOT + "adapters.time",
+                  ROOT + "api..",
+                  ROOT + "adapters.sql..",
+                  ROOT + "adapters.http.."))
           .should()
           .callMethodWhere(
               JavaCall.Predicates.target(
@@ -189,7 +208,10 @@ class ArchitectureTest {
           .ignoreDependency(
               alwaysTrue(),
               resideInAnyPackage(
-                  ROOT + "tools.options", ROOT + "tools.output", ROOT + "tools.traces", ROOT + "tools.replay"));
+                  ROOT + "tools.options",
+                  ROOT + "tools.output",
+                  ROOT + "tools.traces",
+                  ROOT + "tools.replay"));
 
   @ArchTest
   static final ArchRule ONLY_THE_COMMITTER_COMMITS =
@@ -226,7 +248,8 @@ class ArchitectureTest {
 
   @Test
   void theStoryFitsOnOneScreen() throws IOException {
-    Path pipeline = Path.of("../core/src/main/java/io/productify/optimizer/pipeline/PlanningPipeline.java");
+    Path pipeline =
+        Path.of("../core/src/main/java/io/productify/optimizer/pipeline/PlanningPipeline.java");
     List<String> lines = Files.readAllLines(pipeline);
     assertThat(lines.subList(lines.indexOf("/**"), lines.size())).hasSizeLessThanOrEqualTo(60);
   }

@@ -120,7 +120,8 @@ class ReleasedNamesTest {
   @Test
   void metrics() throws IOException {
     Set<String> words = new HashSet<>();
-    for (String module : List.of("optimizer/adapters", "optimizer/service", "strategy-plugin", "swarm")) {
+    for (String module :
+        List.of("optimizer/adapters", "optimizer/service", "strategy-plugin", "swarm")) {
       try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           String source = Files.readString(file);

@@ -64,10 +64,7 @@ class ObserveModeTest {
   @Test
   void whatIsRecordedIsWhatWasAnswered() {
     Decision observed =
-        answer(
-            Mode.OBSERVE,
-            new ExactEngine(),
-            Pipelines.request(9, ONE_TO_TWENTY));
+        answer(Mode.OBSERVE, new ExactEngine(), Pipelines.request(9, ONE_TO_TWENTY));
     assertThat(listener.answers).containsExactly(observed);
   }
 
@@ -75,11 +72,7 @@ class ObserveModeTest {
   @Test
   void theCurrentCountIsNotBroughtWithinTheLimits() {
     assertThat(
-            answer(
-                    Mode.OBSERVE,
-                    new ExactEngine(),
-                    Pipelines.request(30, ONE_TO_TWENTY))
-                .desired())
+            answer(Mode.OBSERVE, new ExactEngine(), Pipelines.request(30, ONE_TO_TWENTY)).desired())
         .containsExactly(30, 30, 30, 30);
   }
 
@@ -127,10 +120,7 @@ class ObserveModeTest {
   void anEngineThatReadsNoLoadIsObservedToo() {
     PlanRequest.Options byHold = new PlanRequest.Options(60, Optional.of("hold"), Map.of());
     Decision observed =
-        answer(
-            Mode.OBSERVE,
-            new ExactEngine(),
-            Pipelines.request(30, ONE_TO_TWENTY, byHold));
+        answer(Mode.OBSERVE, new ExactEngine(), Pipelines.request(30, ONE_TO_TWENTY, byHold));
     assertThat(observed.desired()).containsExactly(30, 30, 30, 30);
     assertThat(observed.reason())
         .startsWith("observe mode: would have answered 20; scaling is on hold at 30");

@@ -90,8 +90,7 @@ final class Pipelines {
   }
 
   static PlanningPipeline pipeline(MetricsSource source) {
-    return pipeline(
-        source, List.of(new ExactEngine(), new Hold()), Runnable::run);
+    return pipeline(source, List.of(new ExactEngine(), new Hold()), Runnable::run);
   }
 
   static PlanningPipeline pipeline(MetricsSource source, List<Engine> engines, Executor compute) {

@@ -97,7 +97,8 @@ class GuardBeans {
               throw new IllegalArgumentException(
                   "optimizer.nodes-from must be nomad or prometheus, was " + config.nodesFrom());
         };
-    return new Wiring(config).signalCollector(signals, new NodeShare(nodes, metrics::warn), metrics::warn);
+    return new Wiring(config)
+        .signalCollector(signals, new NodeShare(nodes, metrics::warn), metrics::warn);
   }
 
   @Produces

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * forecasts become wrong, the models are fitted again because of drift, and the new forecasts are
  * right.
  */
+@Tag("slow")
 @QuarkusTest
 @TestProfile(DriftScenarioTest.Stepped.class)
 class DriftScenarioTest {

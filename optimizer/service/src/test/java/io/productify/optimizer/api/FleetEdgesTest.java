@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @QuarkusTest
 @ExtendWith(StoppedClock.class)
 @WithTestResource(StubbedPrometheus.class)
-@TestProfile(ReactiveHttpTest.Patient.class)
+@TestProfile(ReactiveHttpTest.OnStubbedPrometheus.class)
 class FleetEdgesTest {
 
   @BeforeEach

@@ -20,19 +20,16 @@ import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.startsWith;
 
-import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
-import com.github.tomakehurst.wiremock.core.WireMockConfiguration;
 import com.github.tomakehurst.wiremock.http.Fault;
-import io.quarkus.test.common.QuarkusTestResource;
-import io.quarkus.test.common.QuarkusTestResourceLifecycleManager;
+import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -46,37 +43,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers of {@code POST /optimize} to rare faults of Prometheus. */
 @QuarkusTest
-@QuarkusTestResource(value = MetricsFaultsTest.Prometheus.class, restrictToAnnotatedClass = true)
+@TestProfile(ReactiveHttpTest.OnStubbedPrometheus.class)
+@WithTestResource(StubbedPrometheus.class)
 class MetricsFaultsTest {
-
-  /** A server that replaces Prometheus. */
-  public static final class Prometheus implements QuarkusTestResourceLifecycleManager {
-
-    static final WireMockServer SERVER =
-        new WireMockServer(WireMockConfiguration.options().dynamicPort().bindAddress("127.0.0.1"));
-
-    @Override
-    public Map<String, String> start() {
-      SERVER.start();
-      return Map.of(
-          "optimizer.token", "right",
-          "optimizer.prometheus-url", "http://127.0.0.1:" + SERVER.port(),
-          "optimizer.training-window-minutes", "30",
-          "optimizer.full-refresh-seconds", "0");
-    }
-
-    @Override
-    public void stop() {
-      SERVER.stop();
-    }
-  }
 
   private static final String LOAD = "/api/v1/query_range";
   private static final String ALLOCATION = "/api/v1/query";
 
   @BeforeEach
   void aSoundPrometheus() {
-    Prometheus.SERVER.resetAll();
+    StubbedPrometheus.SERVER.resetAll();
     stub(LOAD, "", okJson(answer("matrix", "")));
     stub(LOAD, "pfy_total_requests", okJson(answer("matrix", load(0, at -> "250"))));
     allocate(500);
@@ -105,8 +81,8 @@ class MetricsFaultsTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
   void aPrometheusThatCannotBeReadIsUnavailable(String name, ResponseDefinitionBuilder fault) {
-    Prometheus.SERVER.resetAll();
-    Prometheus.SERVER.stubFor(any(anyUrl()).willReturn(fault));
+    StubbedPrometheus.SERVER.resetAll();
+    StubbedPrometheus.SERVER.stubFor(any(anyUrl()).willReturn(fault));
     optimize(3)
         .statusCode(503)
         .body("error", equalTo("metrics_unavailable"))
@@ -123,7 +99,7 @@ class MetricsFaultsTest {
         .statusCode(200)
         .body("desired[0]", equalTo(3))
         .body("fallback", equalTo(false));
-    Prometheus.SERVER.verify(
+    StubbedPrometheus.SERVER.verify(
         name.equals("closed") ? 2 : 1,
         getRequestedFor(urlPathEqualTo(LOAD))
             .withQueryParam("query", containing('"' + app + '"').and(containing("[300s]"))));
@@ -183,14 +159,14 @@ class MetricsFaultsTest {
 
   @Test
   void oneFailedPollDoesNotMakeTheServiceUnready() {
-    Prometheus.SERVER.resetAll();
+    StubbedPrometheus.SERVER.resetAll();
     optimize(3).statusCode(503);
     given().get("/health/ready").then().statusCode(200).body("status", equalTo("UP"));
   }
 
   @Test
   void aFaultTellsNothingOfTheAddress() {
-    Prometheus.SERVER.resetAll();
+    StubbedPrometheus.SERVER.resetAll();
     String body = optimize(3).extract().asString();
     assertThat(body).startsWith("{\"error\":\"metrics_unavailable\"").doesNotContain("127.0.0.1");
   }
@@ -221,7 +197,7 @@ class MetricsFaultsTest {
   }
 
   private static void stub(String path, String query, ResponseDefinitionBuilder answer) {
-    Prometheus.SERVER.stubFor(
+    StubbedPrometheus.SERVER.stubFor(
         get(urlPathEqualTo(path)).withQueryParam("query", containing(query)).willReturn(answer));
   }
 

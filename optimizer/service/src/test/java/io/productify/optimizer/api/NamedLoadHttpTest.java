@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Requests that name their load, namespace or job. The load is 400 requests a second. */
 @QuarkusTest
 @ExtendWith(StoppedClock.class)
-@TestProfile(ReactiveHttpTest.Patient.class)
+@TestProfile(ReactiveHttpTest.OnStubbedPrometheus.class)
 @WithTestResource(StubbedPrometheus.class)
 class NamedLoadHttpTest {
 

@@ -9,7 +9,6 @@ import io.productify.optimizer.pipeline.PlanningDispatcher;
 import io.productify.optimizer.testing.Await;
 import io.quarkus.test.common.WithTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.RestAssured;
 import jakarta.inject.Inject;
@@ -19,7 +18,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -31,18 +29,11 @@ import org.junit.jupiter.api.Test;
 
 /** A service that accepts three requests at once. Its Prometheus answers only on command. */
 @QuarkusTest
-@TestProfile(OverloadTest.ThreePlaces.class)
+@TestProfile(ReactiveHttpTest.OnStubbedPrometheus.class)
 @WithTestResource(StubbedPrometheus.class)
 class OverloadTest {
 
-  private static final int PLACES = 3;
-
-  public static final class ThreePlaces implements QuarkusTestProfile {
-    @Override
-    public Map<String, String> getConfigOverrides() {
-      return Map.of("optimizer.max-queued-requests", "" + PLACES);
-    }
-  }
+  static final int PLACES = 3;
 
   private static final StubbedPrometheus.Gate GATE = StubbedPrometheus.Gate.INSTANCE;
   private static final Pattern ACTIVE =

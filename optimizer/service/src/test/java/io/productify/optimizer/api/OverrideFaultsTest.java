@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Invalid numbers, values of a wrong type and unknown keys are listed by name. */
 @QuarkusTest
 @WithTestResource(StubbedPrometheus.class)
-@TestProfile(ReactiveHttpTest.Patient.class)
+@TestProfile(ReactiveHttpTest.OnStubbedPrometheus.class)
 class OverrideFaultsTest {
 
   @BeforeEach

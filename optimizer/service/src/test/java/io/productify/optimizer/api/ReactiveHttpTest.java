@@ -37,16 +37,20 @@ import org.junit.jupiter.api.Test;
 /** Signals from Prometheus change the count, and demand for hosts keeps nodes, over HTTP. */
 @QuarkusTest
 @WithTestResource(StubbedPrometheus.class)
-@TestProfile(ReactiveHttpTest.Patient.class)
+@TestProfile(ReactiveHttpTest.OnStubbedPrometheus.class)
 class ReactiveHttpTest {
 
-  /** A busy machine must not cause a timeout. */
-  public static final class Patient implements QuarkusTestProfile {
+  /** All tests on the stubbed Prometheus share it, because each profile starts Quarkus anew. */
+  public static final class OnStubbedPrometheus implements QuarkusTestProfile {
     @Override
     public Map<String, String> getConfigOverrides() {
       try {
         Path folder = Files.createTempDirectory(Path.of("target"), "reactive-http");
-        return Map.of("optimizer.decisions.url", "jdbc:sqlite:" + folder.resolve("log.db"));
+        return Map.of(
+            "optimizer.max-queued-requests",
+            "" + OverloadTest.PLACES,
+            "optimizer.decisions.url",
+            "jdbc:sqlite:" + folder.resolve("log.db"));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }

@@ -17,13 +17,16 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.service.ServiceProfile;
-import io.productify.optimizer.testing.RandomCases;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -48,6 +51,12 @@ class HealingTest {
           RATE_LIMITED.of(200).lasting("20m"),
           PROMETHEUS_AWAY.lasting("10m"));
 
+  /** Two hours, the longest event, and half of the ten minutes that are compared. */
+  private static final int COMPARED_SECONDS = 7200 + 1200 + 300;
+
+  /** The counts of each seed's service, which all its events share. */
+  private static final Map<Long, List<Integer>> WITHOUT_EVENTS = new ConcurrentHashMap<>();
+
   static LongStream seeds() {
     return InvariantsTest.seeds();
   }
@@ -58,19 +67,38 @@ class HealingTest {
    */
   private static double countAfter(Run run, long seconds) {
     run.play(seconds - 300 + "s");
-    return new Median()
-        .evaluate(run.play("10m").counts().stream().mapToDouble(count -> count).toArray());
+    return median(run.play("10m").counts());
+  }
+
+  private static double countAround(List<Integer> counts, long second) {
+    int stepSeconds = COMPARED_SECONDS / counts.size();
+    return median(
+        counts.subList((int) (second - 300) / stepSeconds, (int) (second + 300) / stepSeconds));
+  }
+
+  private static double median(List<Integer> counts) {
+    return new Median().evaluate(counts.stream().mapToDouble(count -> count).toArray());
+  }
+
+  /** Every event is played, and the services take turns. */
+  static Stream<Arguments> passingEvents() {
+    long[] seeds = seeds().toArray();
+    return IntStream.range(0, Math.max(seeds.length, PASSING.size()))
+        .mapToObj(i -> Arguments.of(PASSING.get(i % PASSING.size()), seeds[i % seeds.length]));
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  void anHourAfterAPassingEventTheCountIsThatWithoutIt(long seed) {
+  @MethodSource("passingEvents")
+  void anHourAfterAPassingEventTheCountIsThatWithoutIt(Event passing, long seed) {
     Scenario scenario = new RandomScenario(seed, true).scenario;
-    Event event = PASSING.get(Math.floorMod(seed - 1, PASSING.size())).at("1h");
-    long seconds = 7200 + event.lengthSeconds();
-    double without = countAfter(scenario.start(), seconds);
+    long seconds = 7200 + passing.lengthSeconds();
+    double without =
+        countAround(
+            WITHOUT_EVENTS.computeIfAbsent(
+                seed, same -> scenario.start().play(COMPARED_SECONDS + "s").counts()),
+            seconds);
 
-    assertThat(countAfter(scenario.with(event).start(), seconds))
+    assertThat(countAfter(scenario.with(passing.at("1h")).start(), seconds))
         .as("%s", scenario)
         .isCloseTo(without, within(Math.max(1, 0.15 * without)));
   }
@@ -80,6 +108,7 @@ class HealingTest {
    * together. Clients do not retry, because that is load.
    */
   @Test
+  @Tag("slow")
   void errorsAtAnyLoadChangeTheReplicaHoursByAtMostFivePercent() {
     double[] shares = {0.001, 0.003, 0.02, 0.1, 0.3};
     double[] ratios =
@@ -104,6 +133,7 @@ class HealingTest {
 
   @ParameterizedTest
   @MethodSource("errors")
+  @Tag("slow")
   void soTheyDoForASingleServiceWheneverTheyBegin(double share, boolean later) {
     ServiceProfile service = new ServiceProfile().workers(4, 1).timeout(20);
     Scenario scenario = new Scenario().service(service);
@@ -153,11 +183,10 @@ class HealingTest {
 
   static Stream<Arguments> errors() {
     return Stream.of(
-            Arguments.of(0.003, false),
-            Arguments.of(0.003, true),
-            Arguments.of(0.03, true),
-            Arguments.of(0.3, false),
-            Arguments.of(1, true))
-        .limit(RandomCases.of(5));
+        Arguments.of(0.003, false),
+        Arguments.of(0.003, true),
+        Arguments.of(0.03, true),
+        Arguments.of(0.3, false),
+        Arguments.of(1, true));
   }
 }

@@ -21,6 +21,7 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -196,6 +197,7 @@ class LastingHarmTest {
     "FAILING_DEPENDENCY, 0.01, 2m",
     "SLOW_DEPENDENCY, 1, 2m"
   })
+  @Tag("slow")
   void coincidencesDoNotAddUp(Fault fault, double amount, String length) {
     Scenario scenario = new Scenario();
     double usual = scenario.start().play("6h").capacity();

@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class LearnedCapacityTest {
 
   @ParameterizedTest
   @EnumSource(names = {"POOL", "SINGLE", "SHEDDING"})
+  @Tag("slow")
   void aSlowerReleaseLowersItWithinMinutesAndAFasterOneRaisesItAgain(ReplicaKind kind) {
     Run shop = shop(kind, 35).start();
     Timeline before = shop.play("3h");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ReplicaKind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ class OpeningHoursTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PROMETHEUS_AWAY", "SLOW_PROMETHEUS", "OPTIMIZER_CRASH"})
+  @Tag("slow")
   void blindFromTheNightOnTheCountStillRisesForTheDay(Fault fault) {
     Run shop = shop().history("1d").start();
     Timeline planned = shop.play("2h");

@@ -11,6 +11,7 @@ import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void aSourceThatHidesTheWaitingKeepsThePromise() {
     service.hidesWaiting();
     Timeline all = scenario.start().play("8h");

@@ -58,9 +58,9 @@ public record EmbeddedOptimizer(
     PrometheusSignals signals = new PrometheusSignals(connector, prometheus, names);
     SignalCollector cluster =
         wiring.signalCollector(
-                signals,
-                (policy, now) -> CompletableFuture.completedStage(Optional.empty()),
-                warning -> {});
+            signals,
+            (policy, now) -> CompletableFuture.completedStage(Optional.empty()),
+            warning -> {});
     FitListener ignored = new FitListener() {};
     return wiring.pipelineOn(
         scheduler.after(Duration.ZERO),

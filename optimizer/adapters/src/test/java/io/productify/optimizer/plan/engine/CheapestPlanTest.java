@@ -30,9 +30,7 @@ class CheapestPlanTest {
   }
 
   static Stream<Named<Engine>> engines() {
-    return Stream.of(
-        Named.of("milp", UnaidedMilp.engine()),
-        Named.of("exact", new ExactEngine()));
+    return Stream.of(Named.of("milp", UnaidedMilp.engine()), Named.of("exact", new ExactEngine()));
   }
 
   @Test

@@ -36,8 +36,7 @@ class EveryEngineTest {
   /** Engine, whether it finds the cheapest plan, and number of problems. */
   static Stream<Arguments> engines() {
     return Stream.of(
-        Arguments.of(
-            Named.of("milp", UnaidedMilp.engine()), true, RandomCases.of(300)),
+        Arguments.of(Named.of("milp", UnaidedMilp.engine()), true, RandomCases.of(300)),
         Arguments.of(Named.of("exact", new ExactEngine()), true, RandomCases.of(4000)),
         Arguments.of(Named.of("proportional", new Proportional()), false, RandomCases.of(4000)));
   }

@@ -21,6 +21,7 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings.Transform;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
 import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -208,6 +209,7 @@ class StrategiesTest {
 
   /** 83 states have work for 30 looks: a fourth fit from nothing lost what three had gained. */
   @Test
+  @Tag("slow")
   void aSearchThatReachesItsLimitKeepsTheOldParameters() {
     EnsembleFitter fitter =
         new EnsembleFitter(

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,6 +43,7 @@ class GoldenFitTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("targetsOfOrdinaryUnits")
+  @Tag("slow")
   void reachesTheBestAndStatsmodels(Golden.Case golden) {
     assertReaches(golden, new SarimaxFitter(golden.order()).fit(golden.y(), golden.columns()));
   }

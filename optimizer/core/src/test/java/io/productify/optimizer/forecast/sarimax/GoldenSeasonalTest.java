@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -100,6 +101,7 @@ class GoldenSeasonalTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("cases")
+  @Tag("slow")
   void fitReachesStatsmodels(Seasonal golden) {
     SarimaxFit fit =
         new SarimaxFitter(golden.model().order())

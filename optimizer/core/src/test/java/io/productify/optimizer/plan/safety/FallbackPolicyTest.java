@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FallbackPolicyTest {
 
   static Stream<JsonNode> cases() throws IOException {
-    JsonNode table = new ObjectMapper().readTree(new File("../../docs/contract/fallback-cases.json"));
+    JsonNode table =
+        new ObjectMapper().readTree(new File("../../docs/contract/fallback-cases.json"));
     return StreamSupport.stream(table.spliterator(), false);
   }
 

@@ -65,11 +65,7 @@ class RealMicrometerTest {
           "optimizer.only-test-data",
           "true",
           "quarkus.micrometer.binder.http-server.ignore-patterns",
-          "/metrics",
-          "quarkus.http.host",
-          "127.0.0.1",
-          "quarkus.http.test-host",
-          "127.0.0.1");
+          "/metrics");
     }
   }
 

@@ -10,7 +10,6 @@ import io.productify.optimizer.time.VirtualScheduler;
 import io.productify.optimizer.view.decisions.Decisions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -23,7 +22,8 @@ class SimulatedStoreTest {
 
   @Test
   void likeSqlite(@TempDir Path folder) {
-    assertTheSameDocuments(new Database("jdbc:sqlite:" + folder.resolve("log.db"), Optional.empty()));
+    assertTheSameDocuments(
+        new Database("jdbc:sqlite:" + folder.resolve("log.db"), Optional.empty()));
   }
 
   @Test
@@ -49,7 +49,8 @@ class SimulatedStoreTest {
         int writer = random.nextInt(2);
         long read = Math.max(0, simulated.document(shop).version() + random.nextInt(-3, 2));
         StateRecord next = new StateRecord.Document(shop, read, random.nextInt(2), "text " + i);
-        (writer == 0 ? one : other).write(List.of(), StoreContract.known(Decisions.NOON.toEpochMilli(), next));
+        (writer == 0 ? one : other)
+            .write(List.of(), StoreContract.known(Decisions.NOON.toEpochMilli(), next));
         connections.get(writer).save(next, Decisions.NOON);
         connections.get(writer).write();
         assertThat(StoreContract.facts(one, 10)).containsExactly(simulated.document(shop));

@@ -124,7 +124,8 @@ public final class PrometheusReader {
   }
 
   /** Returns what a plan with a given capacity would read; it may hold no load. */
-  public static MetricsReading reading(PrometheusSettings settings, ScalingTarget target, Instant now) {
+  public static MetricsReading reading(
+      PrometheusSettings settings, ScalingTarget target, Instant now) {
     return ask(
         settings,
         vertx -> {

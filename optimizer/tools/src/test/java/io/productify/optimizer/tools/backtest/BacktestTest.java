@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void onReplicasThatQueueALearnedCapacityKeepsMoreRequestsGoodThanTheThroughput()
       throws IOException {
     String play =

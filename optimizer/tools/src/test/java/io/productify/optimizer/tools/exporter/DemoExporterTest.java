@@ -243,7 +243,9 @@ class DemoExporterTest {
     all.addAll(arguments);
     StringWriter err = new StringWriter();
     int code =
-        Outcome.commandLine().setErr(new PrintWriter(err, true)).execute(all.toArray(String[]::new));
+        Outcome.commandLine()
+            .setErr(new PrintWriter(err, true))
+            .execute(all.toArray(String[]::new));
     assertThat(code).isEqualTo(2);
     assertThat(err.toString())
         .startsWith("optimizer demo-exporter: " + message)

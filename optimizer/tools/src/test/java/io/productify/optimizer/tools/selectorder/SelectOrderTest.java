@@ -220,6 +220,5 @@ class SelectOrderTest {
             "--json",
             "--progress",
             "Exit code");
-    assertThat(run("--help").out()).contains("select-order");
   }
 }

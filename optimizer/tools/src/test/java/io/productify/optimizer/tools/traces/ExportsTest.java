@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class ExportsTest {
 
   /** The day is above 12, so that the order of a date shows. */
   @Test
+  @Tag("slow")
   void aRandomSeriesSavedInAnOrdinaryWayIsReadBackEqual() throws IOException {
     for (int seed = 0; seed < RandomCases.of(3000); seed++) {
       Random random = new Random(seed * 7919L);

@@ -213,8 +213,7 @@ class BindingLimitsTest {
     assertThat(limits(UnaidedMilp.engine(), with(problem, queue(problem, 5000))))
         .containsExactly("max");
     PlanProblem served = within(3, new Limits(0, 3), 200, 200, 200);
-    assertThat(limits(UnaidedMilp.engine(), with(served, queue(served, 100))))
-        .isEmpty();
+    assertThat(limits(UnaidedMilp.engine(), with(served, queue(served, 100)))).isEmpty();
   }
 
   private static Workload queue(PlanProblem problem, double initialBacklog) {

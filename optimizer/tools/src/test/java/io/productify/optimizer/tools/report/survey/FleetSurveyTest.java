@@ -31,6 +31,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +103,7 @@ class FleetSurveyTest {
   }
 
   @Test
+  @Tag("slow")
   void theNextDayOfAnOversizedServiceReachesWhatWasStated() {
     Scenario oversized = shop().earlierCount(30);
     ServiceReport report = report(oversized);
