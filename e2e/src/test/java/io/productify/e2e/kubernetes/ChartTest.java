@@ -22,7 +22,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart with a real Helm and API server. Its pods run in {@link RealPods}. */
 @Tag("kubernetes")
@@ -165,11 +164,11 @@ class ChartTest {
 
   /** Helm 3 applies on the client, and Helm 4 on the server. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void theReleasedChartIsUpgradedInPlace(boolean serverSide) {
+  @CsvSource({"9951f2bf, false", "9951f2bf, true", "ceeef472, false", "ceeef472, true"})
+  void theReleasedChartIsUpgradedInPlace(String release, boolean serverSide) {
     uninstall();
     plane.run("kubectl", "delete crd productifyautoscalers.productify.io").orThrow();
-    Path released = SCENE.parts().home().resolve("optimizer/releases/9951f2bf/chart.tgz");
+    Path released = SCENE.parts().home().resolve("optimizer/releases/" + release + "/chart.tgz");
     plane
         .run(
             "helm",
@@ -177,7 +176,7 @@ class ChartTest {
                 .formatted(released, serverSide, URL))
         .orThrow();
     String token = plane.token();
-    Workload old = cluster.deployment("old-" + serverSide).create(1, 0);
+    Workload old = cluster.deployment("old-" + release + "-" + serverSide).create(1, 0);
     Await.until("the definition", () -> plane.api.has(old.resources()));
     old.autoscale("static: {numServers: 3}");
     plane.api.patch(

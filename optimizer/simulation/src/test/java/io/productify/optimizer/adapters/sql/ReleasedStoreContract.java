@@ -42,7 +42,7 @@ abstract class ReleasedStoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf"})
+  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472"})
   void allRowsAreReadBeforeAndAfterTheUpdate(String release) throws SQLException, IOException {
     Database database = writtenBy(release);
     assertRows(release, database);
@@ -125,21 +125,10 @@ abstract class ReleasedStoreContract {
       List<StateRecord> saved = StoreContract.facts(store, 10);
       assertThat(RestoredState.firstDecision(saved).slo().orElseThrow().served())
           .isCloseTo(27.408, within(0.01));
-      migrated =
-          saved.stream()
-              .flatMap(
-                  record ->
-                      record instanceof StateRecord.Document document
-                              && document.target().app().startsWith("bookshop")
-                          ? Stream.of(document.text())
-                          : Stream.empty())
-              .findAny()
-              .orElseThrow();
+      migrated = documentOf("bookshop", saved);
     }
-    Run shop = new Scenario().start();
-    shop.installation().store().edit(shop.installation().target(), none -> migrated);
 
-    Decision first = shop.play("15s").lastDecision();
+    Decision first = firstDecision(new Scenario(), migrated);
 
     SloStatus slo = first.slo().orElseThrow();
     assertThat(slo.served()).isCloseTo(99.790, within(0.001));
@@ -155,6 +144,59 @@ abstract class ReleasedStoreContract {
                     line ->
                         !line.matches("replica\\.(startup_seconds|probe_loss|background|trial).*"))
                 .toList());
+  }
+
+  /** The figures are the release's last answer for {@code bookshop}. */
+  @Test
+  void theDocumentOfAServiceGoesOnInARunningOptimizer() throws SQLException {
+    String document = documentOf("bookshop", "ceeef472");
+
+    Decision first = firstDecision(new Scenario(), document);
+
+    SloStatus slo = first.slo().orElseThrow();
+    assertThat(slo.served()).isCloseTo(97.182, within(0.01));
+    assertThat(slo.measured().orElseThrow().lost()).isCloseTo(2.818, within(0.01));
+    assertThat(first.capacity().orElseThrow().requestsPerSecond()).isCloseTo(72.76, within(0.01));
+    assertThat(first.parameters().startupDelaySteps() * first.stepSeconds()).isEqualTo(60);
+    assertThat(savedAgain(document).lines()).containsAll(document.lines().toList());
+  }
+
+  /** The figures are the release's last answer for {@code mailer}. */
+  @Test
+  void theDocumentOfAQueueGoesOnInARunningOptimizer() throws SQLException {
+    String document = documentOf("mailer", "ceeef472");
+
+    Decision first = firstDecision(new Scenario().queue("1m").load(second -> 10), document);
+
+    SloStatus slo = first.slo().orElseThrow();
+    assertThat(slo.served()).isCloseTo(88.082, within(0.01));
+    assertThat(slo.measured().orElseThrow().lost()).isCloseTo(11.918, within(0.01));
+    assertThat(first.reason()).contains("of 22.1 items/s (learned");
+    assertThat(savedAgain(document).lines()).containsAll(document.lines().toList());
+  }
+
+  private String documentOf(String app, String release) throws SQLException {
+    try (Store store = new Store(writtenBy(release))) {
+      return documentOf(app, StoreContract.facts(store, 10));
+    }
+  }
+
+  private static String documentOf(String app, List<StateRecord> saved) {
+    return saved.stream()
+        .flatMap(
+            record ->
+                record instanceof StateRecord.Document document
+                        && document.target().app().startsWith(app)
+                    ? Stream.of(document.text())
+                    : Stream.empty())
+        .findAny()
+        .orElseThrow();
+  }
+
+  private static Decision firstDecision(Scenario scenario, String document) {
+    Run run = scenario.start();
+    run.installation().store().edit(run.installation().target(), none -> document);
+    return run.play("15s").lastDecision();
   }
 
   private static String savedAgain(String document) {
