@@ -6,6 +6,7 @@ RIG := java -XX:TieredStopAtLevel=1 -cp "e2e/target/classes:e2e/target/lib/*"
 # Only the command line sets these; some systems have them in the environment.
 NAME :=
 PLATFORM :=
+ALL := $(filter test-all,$(MAKECMDGOALS))
 
 help:
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -20,11 +21,12 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 	$(MVN) -q -T 2 spotless:apply test -Dspotless.check.skip=true -Dchecker.argument=-g -Dtest="$$(.ci/changed-tests)" && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: ## run the tests that need only a JDK, in five minutes
-	@.ci/test $(if $(filter test-all,$(MAKECMDGOALS)),--checked) $(TEST_ARGS)
+test: quick-tests ## run the tests that need only a JDK, in five minutes
+	@$(if $(ALL),,.ci/summary)
 
-test-all: test ## also run the checkers, and the tests with real servers, a browser, the platforms and the release (needs root)
-	@.ci/test-real $(TEST_ARGS)
+test-all: scenario-tests checked-format test store-tests ## also run the checkers, real servers, a browser, the platforms and the release (needs root; faster with -j2)
+	@e2e/parts check
+	@.ci/summary
 
 e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, pods or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
@@ -52,4 +54,4 @@ release: ## build anew, and write archives, Debian packages and checksums into t
 clean: ## remove the files of the build
 	@$(MVN) -q clean
 
-include .ci/more.mk
+include .ci/tests.mk .ci/more.mk

@@ -266,11 +266,12 @@
       </properties>
     </profile>
     <profile>
-      <!-- Runs tests on the classes that another build has compiled, and leaves those alone: see .ci/beside. -->
+      <!-- Runs tests on the classes that another build has compiled, and leaves those alone: see .ci/test. -->
       <id>compiled</id>
       <properties>
         <maven.main.skip>true</maven.main.skip>
         <maven.resources.skip>true</maven.resources.skip>
+        <protoc.skip>true</protoc.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>

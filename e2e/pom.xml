@@ -316,7 +316,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The tests that make test leaves out; -DskipTests skips those of the other modules. See .ci/test-real. -->
+      <!-- The tests that make test leaves out; -DskipTests skips those of the other modules. See .ci/test. -->
       <id>scenarios</id>
       <build>
         <plugins>

@@ -166,7 +166,7 @@ abstract class ReleasedStoreContract {
   void theDocumentOfAQueueGoesOnInARunningOptimizer() throws SQLException {
     String document = documentOf("mailer", "ceeef472");
 
-    Decision first = firstDecision(new Scenario().queue("1m").load(second -> 10), document);
+    Decision first = firstDecision(new Scenario().queue("1m").load(second -> 0.1), document);
 
     SloStatus slo = first.slo().orElseThrow();
     assertThat(slo.served()).isCloseTo(88.082, within(0.01));

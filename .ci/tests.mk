@@ -1,0 +1,17 @@
+# The order of the steps of .ci/test. The scenarios mostly wait, so with make -j2 the other tests run beside them, and give way.
+.PHONY: built checked-format quick-tests store-tests scenario-tests
+
+built:
+	@.ci/test $(if $(ALL),checked-build,build) $(TEST_ARGS)
+
+checked-format: built
+	@nice -n 5 $(MVN) -q spotless:check
+
+quick-tests: built
+	@$(if $(ALL),nice -n 5) .ci/test quick $(TEST_ARGS)
+
+store-tests: quick-tests
+	@nice -n 5 .ci/test stores $(TEST_ARGS)
+
+scenario-tests: built
+	@.ci/test scenarios $(TEST_ARGS)
