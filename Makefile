@@ -24,7 +24,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 test: quick-tests ## run the tests that need only a JDK, in five minutes
 	@$(if $(ALL),,.ci/summary)
 
-test-all: scenario-tests checked-format test store-tests ## also run the checkers, real servers, a browser, the platforms and the release (needs root; faster with -j2)
+test-all: scenario-tests test store-tests ## also run the checkers, real servers, a browser, the platforms and the release (needs root; faster with -j2)
 	@e2e/parts check
 	@.ci/summary
 

@@ -21,7 +21,7 @@
   <modules>
     <module>control</module>
     <module>client</module>
-    <module>optimizer/parent.xml</module>
+    <module>optimizer/parent</module>
     <module>optimizer/core</module>
     <module>optimizer/adapters</module>
     <module>optimizer/wiring</module>

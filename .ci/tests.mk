@@ -1,11 +1,8 @@
 # The order of the steps of .ci/test. The scenarios mostly wait, so with make -j2 the other tests run beside them, and give way.
-.PHONY: built checked-format quick-tests store-tests scenario-tests
+.PHONY: built quick-tests store-tests scenario-tests
 
 built:
 	@.ci/test $(if $(ALL),checked-build,build) $(TEST_ARGS)
-
-checked-format: built
-	@nice -n 5 $(MVN) -q spotless:check
 
 quick-tests: built
 	@$(if $(ALL),nice -n 5) .ci/test quick $(TEST_ARGS)

@@ -39,7 +39,7 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: /root/.m2/repository
-          key: maven-${{ matrix.platform }}-${{ hashFiles('**/pom.xml', 'optimizer/parent.xml') }}
+          key: maven-${{ matrix.platform }}-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-${{ matrix.platform }}-
       - uses: actions/cache@v4
         with:

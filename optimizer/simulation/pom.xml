@@ -7,7 +7,7 @@
     <groupId>io.productify</groupId>
     <artifactId>optimizer-parent</artifactId>
     <version>0.2.0</version>
-    <relativePath>../parent.xml</relativePath>
+    <relativePath>../parent</relativePath>
   </parent>
   <artifactId>optimizer-simulation</artifactId>
   <name>Productify Optimizer: simulation</name>

@@ -7,7 +7,7 @@
     <groupId>io.productify</groupId>
     <artifactId>optimizer-parent</artifactId>
     <version>0.2.0</version>
-    <relativePath>../parent.xml</relativePath>
+    <relativePath>../parent</relativePath>
   </parent>
   <artifactId>optimizer-tools</artifactId>
   <name>Productify Optimizer: tools</name>

@@ -175,6 +175,13 @@ class ChartTest {
             "install productify %s --namespace productify --server-side=%s %s"
                 .formatted(released, serverSide, URL))
         .orThrow();
+    if (plane.token().isEmpty()) {
+      // From ceeef472 on, the controller draws the token, and not Helm.
+      try (ChildProcess first =
+          cluster.startController("--token-secret=productify-token").awaitLead().process()) {
+        first.stop();
+      }
+    }
     String token = plane.token();
     Workload old = cluster.deployment("old-" + release + "-" + serverSide).create(1, 0);
     Await.until("the definition", () -> plane.api.has(old.resources()));

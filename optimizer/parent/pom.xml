@@ -7,6 +7,7 @@
     <groupId>io.productify</groupId>
     <artifactId>productify-autoscaler</artifactId>
     <version>0.2.0</version>
+    <relativePath>../..</relativePath>
   </parent>
   <artifactId>optimizer-parent</artifactId>
   <packaging>pom</packaging>
@@ -17,7 +18,7 @@
     <classgraph.version>4.8.200</classgraph.version>
     <uplot.version>1.6.30</uplot.version>
     <sqlite-jdbc.version>3.53.0.0</sqlite-jdbc.version>
-    <!-- One list of libraries covers all modules: see pom.xml. -->
+    <!-- One list of libraries covers all modules: see ../pom.xml. -->
     <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
 
