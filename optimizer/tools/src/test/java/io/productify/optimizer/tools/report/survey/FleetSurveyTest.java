@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Reports on simulated services, whose clients know the truth. A saturated replica serves 16
  * requests per second.
  */
+@Tag("slow")
 class FleetSurveyTest {
   private static final TimeGrid PERIOD =
       InventedFleet.PERIOD.part(10 * ServiceHistory.DAY, 14 * ServiceHistory.DAY);
@@ -103,7 +104,6 @@ class FleetSurveyTest {
   }
 
   @Test
-  @Tag("slow")
   void theNextDayOfAnOversizedServiceReachesWhatWasStated() {
     Scenario oversized = shop().earlierCount(30);
     ServiceReport report = report(oversized);
