@@ -4,6 +4,7 @@ import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,8 @@ class ShippedDeadlinesTest {
                   swarm.prometheus(traefik),
                   "OPTIMIZER_TRAINING_WINDOW_MINUTES",
                   "5"));
-      Daemon daemon =
-          new Daemon(swarm, optimizer, Map.of(), "--traefik http://%s/metrics".formatted(traefik));
+      ChildProcess daemon =
+          swarm.watch(optimizer, "--traefik http://%s/metrics".formatted(traefik));
       swarm.create(
           "shipped",
           """
@@ -45,7 +46,7 @@ class ShippedDeadlinesTest {
       rate.set(38);
 
       swarm.awaitRunning("shipped", 4);
-      daemon.awaitWhy("shipped", "requests/s now");
+      daemon.awaitLine(0, "requests/s now");
     }
   }
 }
