@@ -21,7 +21,7 @@ check: ## format, compile everything, and run the unit tests of the changed clas
 	$(MVN) -q -T 2 spotless:apply test -Dspotless.check.skip=true -Dchecker.argument=-g -Dtest="$$(.ci/changed-tests)" && \
 	echo "checked in $$(($$(date +%s) - start)) s"
 
-test: quick-tests ## run the tests that need only a JDK, in five minutes
+test: quick-tests ## run the tests that need only a JDK
 	@$(if $(ALL),,.ci/summary)
 
 test-all: scenario-tests test store-tests ## also run the checkers, real servers, a browser, the platforms and the release (needs root; faster with -j2)

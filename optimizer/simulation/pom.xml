@@ -47,6 +47,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The scenarios only calculate. They share one JVM, so that its second compiler works once for all. -->
+          <forkCount>1</forkCount>
           <argLine>${calculating.jvm} ${unverified}</argLine>
           <properties>
             <configurationParameters>
