@@ -1,4 +1,4 @@
-/** What the optimizer learns of an application, and the named values in which it is saved. */
+/** The learned knowledge of an application, and the named values in which it is saved. */
 @NullMarked
 package io.productify.optimizer.learn;
 

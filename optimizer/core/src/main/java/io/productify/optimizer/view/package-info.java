@@ -1,4 +1,4 @@
-/** What people see of the decisions. No count depends on it. */
+/** The views of the decisions for people. No count depends on them. */
 @NullMarked
 package io.productify.optimizer.view;
 
