@@ -31,10 +31,11 @@ test-all: scenario-tests test store-tests ## also run the checkers, real servers
 e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, pods or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
 
-simulate: ## check the invariants on random scenarios (SEED=random SEEDS=1 HOURS=24)
+simulate: ## search random worlds for harm (SEED=random SEEDS=10); with HOURS, check the invariants instead
 	@seed=$(or $(SEED),$$(date +%s)); echo "from seed $$seed"; \
-	$(MVN) -q test -pl optimizer/simulation -Dtest=InvariantsTest -Dspotless.check.skip=true \
-		-Dsimulation.seed=$$seed -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(or $(HOURS),24) && echo "all invariants held"
+	$(MVN) -q test -pl optimizer/simulation -Dspotless.check.skip=true -Dsimulation.seed=$$seed \
+		$(if $(HOURS),-Dtest=InvariantsTest -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(HOURS),-Dtest='HarmSearchTest#clients*' -Dsimulation.seeds=$(or $(SEEDS),10)) \
+		&& echo "$(if $(HOURS),all invariants held,the search has passed)"
 
 soak: ## inject faults into real programs under load, and check that no count is too low (MINUTES=10 SEED=random)
 	@e2e/parts install || test $$? = 4

@@ -34,8 +34,12 @@ jobs:
       - run: .ci/run -Dtests.thorough
       - run: make soak MINUTES=60
       # Whole days from fresh seeds.
-      - run: make simulate SEEDS=50
+      - run: make simulate SEEDS=50 HOURS=24
       # The chart and the images on a real kubelet.
       - run: make e2e PLATFORM=pods
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images
+      # What the clients of fresh random worlds see. It reports only, because the optimizer is below
+      # the mark of the search: see docs/reference/performance.md.
+      - run: make simulate SEEDS=200
+        continue-on-error: true

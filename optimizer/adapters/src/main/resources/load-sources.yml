@@ -117,6 +117,7 @@ nginx:
       scope_labels: [namespace]
       namespace_label: exported_namespace
       requests: nginx_ingress_controller_requests
+      served_elsewhere: '{canary=~".+"}'
       abandoned: '{status="499"}'
       blind_spots:
         - its rate limiter's refusals count as failed, unless limit-req-status-code and limit-conn-status-code are 429

@@ -72,6 +72,9 @@ record PlanRequest(
       body.put(
           "order_refused",
           workload.pods().obstacle().filter(cause -> cause.refusesOrder(now)).isPresent());
+      if (workload.rollingOut()) {
+        body.put("rolling_out", true);
+      }
     }
     if (resource.followsNodes()) {
       Map<String, Object> eligible = new TreeMap<>();

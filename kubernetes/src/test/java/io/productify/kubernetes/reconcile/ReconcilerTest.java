@@ -247,6 +247,7 @@ class ReconcilerTest {
 
     assertThat(at(0, plan(1))).isEqualTo(3);
     assertThat(condition(1)).isEqualTo("Rollout");
+    assertThat(calls.get(0)).contains("\"rolling_out\":true");
     assertThat(cluster.status.number("scaling/targetServers")).isOne();
   }
 

@@ -161,7 +161,7 @@ class ArchitectureTest {
                 @Override
                 public SliceIdentifier getIdentifierOf(JavaClass type) {
                   return type.getPackageName()
-                          .matches(".*\\.optimizer\\.(pipeline|state|plan\\.(limits|overload))")
+                          .matches(".*\\.optimizer\\.(pipeline|state|plan\\.(limits|reason))")
                       ? SliceIdentifier.of(type.getName().split("\\$", 2)[0])
                       : SliceIdentifier.ignore();
                 }

@@ -39,6 +39,7 @@ final class OverrideKeys {
           "max_wait",
           "learn_capacity",
           "refusals_are_overload",
+          "vanished_load_hold",
           "enabled",
           "min_replicas",
           "max_replicas",

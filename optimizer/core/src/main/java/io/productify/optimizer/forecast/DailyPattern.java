@@ -13,6 +13,7 @@ public final class DailyPattern {
 
   private static final int DAYS_SEARCHED = 14;
   private static final int EARLIER_WEEKDAYS = 2;
+  private static final int RECENT_DAYS = 7;
 
   private final LoadHistory history;
   private final CalendarCursor calendar;
@@ -40,6 +41,27 @@ public final class DailyPattern {
             .toArray();
     Arrays.sort(usual);
     return usual.length == 0 ? 0 : usual[usual.length / 2] * multiplier(fromEpochSecond, seconds);
+  }
+
+  /**
+   * Returns the lowest load around a time of day in the last week, requests per second; 0 if no day
+   * is known.
+   */
+  public double lowest(long epochSecond, int secondsAround) {
+    if (history.isEmpty()) {
+      return 0;
+    }
+    return IntStream.rangeClosed(1, RECENT_DAYS)
+        .mapToLong(days -> calendar.sameTimeDaysAgo(epochSecond, days))
+        .mapToObj(
+            then ->
+                IntStream.rangeClosed(
+                    history.grid().nearestIndex(then - secondsAround),
+                    history.grid().nearestIndex(then + secondsAround)))
+        .flatMapToDouble(points -> points.mapToDouble(history::rateAt))
+        .filter(Double::isFinite)
+        .min()
+        .orElse(0);
   }
 
   private int weekday(long epochSecond) {

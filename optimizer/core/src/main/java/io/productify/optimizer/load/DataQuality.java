@@ -11,6 +11,7 @@ import java.util.Set;
  *   defect          lowers a count   is forecast   judges forecasts   teaches the headroom
  *   none            yes              yes           yes                yes
  *   SATURATED       yes              yes           no                 no
+ *   INCIDENT        yes              yes           no                 no, nor later
  *   MISSING_INPUT   no               yes           yes                no
  *   ESTIMATED       no               yes           no                 no
  *   PARTIAL         no               no            no                 no
@@ -29,10 +30,16 @@ public record DataQuality(Set<Defect> defects, Optional<String> doubt) {
   public static final DataQuality SATURATED =
       new DataQuality(Set.of(Defect.SATURATED), Optional.empty());
 
+  /** An incident shapes the load, so it says nothing about the next days. */
+  public static final DataQuality INCIDENT =
+      new DataQuality(Set.of(Defect.INCIDENT), Optional.empty());
+
   /** A way in which data falls short. */
   public enum Defect {
     /** More requests may be waiting than are answered. */
     SATURATED,
+    /** Retries or requests without work inflate the rate, or it has vanished. */
+    INCIDENT,
     /** The request rate is whole, and another input of the plan is not. */
     MISSING_INPUT,
     /** Some reporters are not measured, and their load is estimated from the others. */

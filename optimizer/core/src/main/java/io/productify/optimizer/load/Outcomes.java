@@ -20,12 +20,14 @@ public record Outcomes(
     Optional<Outcomes> backfill) {
 
   /**
-   * Requests per second. Each request is in one of these.
+   * Requests per second. Each request is in one of the first six.
    *
    * @param refused by a full replica or by a rate limiter
    * @param abandoned their client gave up
    * @param withoutWork answers that may have taken no work, such as 404s
    * @param failedAtCallers they did not reach the counter of the load
+   * @param elsewhere those of the others that replicas of another workload have served, as a canary
+   *     does
    */
   public record Rates(
       double answered,
@@ -33,7 +35,8 @@ public record Outcomes(
       double refused,
       double abandoned,
       double withoutWork,
-      double failedAtCallers) {
+      double failedAtCallers,
+      double elsewhere) {
 
     /** Returns those that are surely load. */
     public double accepted() {

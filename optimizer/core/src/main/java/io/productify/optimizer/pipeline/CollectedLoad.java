@@ -7,8 +7,8 @@ import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.demand.DemandModel.Levels;
-import io.productify.optimizer.plan.overload.Overload;
-import io.productify.optimizer.plan.overload.OverloadSignals;
+import io.productify.optimizer.plan.learning.Lesson;
+import io.productify.optimizer.plan.learning.LoadKind;
 import java.util.Set;
 
 /**
@@ -17,6 +17,7 @@ import java.util.Set;
  * @param load the request rate
  * @param levels current values of the other series that add to the demand
  * @param present the series that Prometheus has
+ * @param evidence what the kind of the load has read beside it
  * @param objectives latency and error budget of the team
  */
 public record CollectedLoad(
@@ -24,18 +25,12 @@ public record CollectedLoad(
     Levels levels,
     Allocation allocation,
     Set<Series> present,
-    OverloadSignals overloadSignals,
+    LoadKind.Evidence evidence,
     Objectives objectives) {
 
-  /**
-   * Returns this load with the defects that an overload shows, and the requests that it has shed.
-   */
-  CollectedLoad with(Overload overload) {
-    ShedLoad shed =
-        overload
-            .measured()
-            .map(measured -> measured.next().unanswered().shed())
-            .orElse(ShedLoad.NONE);
+  /** Returns this load with the defects that a lesson shows, and the requests that were shed. */
+  CollectedLoad with(Lesson lesson) {
+    ShedLoad shed = lesson.next().shed();
     MeasuredLoad offered =
         new MeasuredLoad(
             load.grid(),
@@ -44,12 +39,11 @@ public record CollectedLoad(
             load.past(),
             load.quality());
     return new CollectedLoad(
-        offered.with(overload.quality()), levels, allocation, present, overloadSignals, objectives);
+        offered.with(lesson.quality()), levels, allocation, present, evidence, objectives);
   }
 
   /** Returns this load with further defects. */
   CollectedLoad with(DataQuality further) {
-    return new CollectedLoad(
-        load.with(further), levels, allocation, present, overloadSignals, objectives);
+    return new CollectedLoad(load.with(further), levels, allocation, present, evidence, objectives);
   }
 }

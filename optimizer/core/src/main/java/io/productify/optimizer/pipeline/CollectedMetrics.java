@@ -2,8 +2,10 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsUnavailableException;
-import io.productify.optimizer.plan.overload.OverloadSignals;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
 import java.util.Optional;
@@ -17,6 +19,7 @@ import java.util.OptionalInt;
  * @param measurements the measurements of the state, after this load
  * @param loadError the error to answer if the load is missing and no replica is added without it
  * @param quality of the inputs beside the load
+ * @param startupSeconds empty if none is learned
  */
 record CollectedMetrics(
     ApplicationState state,
@@ -24,17 +27,19 @@ record CollectedMetrics(
     Optional<Measurements> measurements,
     SignalCollector.Collected cluster,
     Optional<MetricsUnavailableException> loadError,
-    DataQuality quality) {
+    DataQuality quality,
+    OptionalInt startupSeconds) {
 
-  /** Returns a context with the startup time that was learned, if requests are counted. */
+  /** Returns a context with the startup time that was learned. */
   PlanningContext learned(PlanningContext context) {
-    OptionalInt seconds = state.replicas().startup().learnedSeconds();
-    return seconds.isPresent() && overloadSignals().filter(OverloadSignals::hasOutcomes).isPresent()
-        ? context.withLearnedStartup(seconds.getAsInt())
+    return startupSeconds.isPresent()
+        ? context.withLearnedStartup(startupSeconds.getAsInt())
         : context;
   }
 
-  Optional<OverloadSignals> overloadSignals() {
-    return load.map(CollectedLoad::overloadSignals);
+  /** The stage {@code learn}; without a load it has no result. */
+  Optional<Lesson> learn(PlanningContext context, Fleet fleet) {
+    context.begin(Stage.LEARN);
+    return load.map(read -> read.evidence().learn(context, fleet, read.load()));
   }
 }

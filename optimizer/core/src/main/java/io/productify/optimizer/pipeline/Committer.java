@@ -1,19 +1,21 @@
 package io.productify.optimizer.pipeline;
 
-import io.productify.optimizer.learn.capacity.ReplicaKnowledge;
-import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.capacity.CapacityLearner;
+import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.pipeline.Decision.Mode;
 import io.productify.optimizer.plan.engine.reactive.ReactiveState;
 import io.productify.optimizer.plan.engine.reactive.RuleInput;
-import io.productify.optimizer.plan.overload.CountedState;
-import io.productify.optimizer.plan.overload.Overload;
+import io.productify.optimizer.plan.learning.Learned;
+import io.productify.optimizer.plan.learning.Lesson;
+import io.productify.optimizer.plan.request.LateException;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.StateChanges;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -31,14 +33,24 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
 
   /** Returns the state that a request begins with. */
   CompletionStage<ApplicationState> load(PlanningContext context) {
-    return states.load(context.target(), context.now(), context.request().options().dryRun());
+    return states.load(
+        context.target(),
+        context.now(),
+        Duration.ofSeconds(context.time().plannedSeconds()),
+        context.request().options().dryRun());
   }
 
   /** Returns the answer, unless the request has been answered already. */
   Decision commit(
-      PlanningContext context, CollectedMetrics metrics, Overload overload, Decision decision) {
+      PlanningContext context,
+      CollectedMetrics metrics,
+      Optional<Lesson> lesson,
+      Decision decision) {
     decision.plan().faults().forEach(listener::engineFailed);
     context.begin(Stage.COMMIT);
+    if (!context.timer().claimAnswer()) {
+      throw new LateException(Stage.COMMIT);
+    }
     boolean raises =
         decision.plan().desired()[0] > decision.problem().orElseThrow().fleet().withPending();
     Optional<MetricsUnavailableException> error = metrics.loadError().filter(any -> !raises);
@@ -51,26 +63,26 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
         new StateChanges(
             Optional.of(metrics.state().lease()),
             metrics.measurements(),
-            Optional.of(overload.next()),
             before ->
                 answer
                     .map(given -> after(given, timers.apply(before)))
                     .orElseGet(() -> timers.apply(before)),
             answer.stream().mapToInt(given -> given.desired()[0]).findAny(),
-            overload
-                .measured()
-                .map(
-                    measured ->
-                        counted(metrics.state(), answer.orElse(decision), measured.next()))));
+            lesson.map(learned -> learning(metrics.state(), answer.orElse(decision), learned))));
     return answer.orElseThrow(error::orElseThrow);
   }
 
-  private static StateChanges.Counted counted(
-      ApplicationState read, Decision answer, CountedState next) {
-    return new StateChanges.Counted(
-        read.counted(),
-        next.with(after(answer, withoutOverruledProbe(answer, next.replicas()))),
-        answer.problem().flatMap(problem -> problem.terms().headroom()).flatMap(Headroom::booked));
+  /** Only a load with outcomes learns a startup time, and probes. */
+  private static StateChanges.Learning learning(
+      ApplicationState read, Decision answer, Lesson lesson) {
+    Learned next = lesson.next();
+    return new StateChanges.Learning(
+        read.learned(),
+        lesson.measurement().isPresent()
+            ? next.with(
+                after(answer, next.startup()), withoutOverruledProbe(answer, next.capacity()))
+            : next,
+        lesson.booking());
   }
 
   /** Returns the answer to a request whose time is up. */
@@ -117,9 +129,9 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
         : state.answered(new ReactiveState.Acted(total, target, answer.stamp().now()), input);
   }
 
-  private static ReplicaKnowledge withoutOverruledProbe(Decision answer, ReplicaKnowledge known) {
+  private static CapacityLearner withoutOverruledProbe(Decision answer, CapacityLearner known) {
     return answer.desired()[0] > answer.request().counts().current()
-        ? known.with(known.capacity().withoutProbe(answer.stamp().now().getEpochSecond()))
+        ? known.withoutProbe(answer.stamp().now().getEpochSecond())
         : known;
   }
 
@@ -127,21 +139,20 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
    * Follows the first order of an answer, or that of the observed autoscaler, to learn the startup
    * time.
    */
-  private static ReplicaKnowledge after(Decision answer, ReplicaKnowledge known) {
+  private static StartupTime after(Decision answer, StartupTime known) {
     PlanRequest request = answer.request();
     int running = request.counts().current();
     boolean observed = request.reported().observed();
     int[] desired = observed ? new int[] {running + request.counts().pending()} : answer.desired();
     boolean open =
         known
-            .startup()
             .order()
             .filter(
                 order -> !Instant.ofEpochSecond(order.epochSecond()).isAfter(answer.stamp().now()))
             .isPresent();
     if (request.reported().orderRefused()
         || (!open && !observed && request.counts().pending() > 0)) {
-      return known.with(known.startup().withoutOrder());
+      return known.withoutOrder();
     }
     int step =
         open
@@ -151,9 +162,7 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
                 .findFirst()
                 .orElse(0);
     long orderedAt = answer.stamp().now().getEpochSecond() + (long) step * answer.stepSeconds();
-    return known.with(
-        (open ? known.startup() : known.startup().withoutOrder())
-            .answered(running, desired[step], orderedAt));
+    return (open ? known : known.withoutOrder()).answered(running, desired[step], orderedAt);
   }
 
   /** Publishes a request that has no answer. */

@@ -75,13 +75,13 @@ public record Decision(
             .orElse(guarded.plan());
     SafePlan priced = pricesRaised ? noted.with(Plan.Note.pricesRaised()) : noted;
     SafePlan plan =
-        load.flatMap(expected -> expected.overload().note()).map(priced::with).orElse(priced);
+        load.flatMap(expected -> expected.lesson().remarks().note())
+            .map(priced::with)
+            .orElse(priced);
     String reason =
         load.map(
                 expected ->
-                    (expected.overload().queue().isPresent()
-                            ? QueueReason.forPlan(expected, problem, served.first(), plan)
-                            : Reason.forPlan(expected, problem, served.first(), plan))
+                    Reason.forPlan(expected, problem, served.first(), plan)
                         + Reason.spare(context.parameters().spareReplicas(), problem, plan))
             .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
     return new Decision(
@@ -189,12 +189,12 @@ public record Decision(
 
   /** Returns the capacity of a replica, if it is learned. */
   public Optional<Capacity> capacity() {
-    return load.flatMap(expected -> expected.overload().capacity());
+    return load.flatMap(expected -> expected.lesson().need().capacity());
   }
 
   /** Returns the backlog, if the load is a queue. */
   public Optional<QueueState.Figures> queue() {
-    return load.flatMap(expected -> expected.overload().queue()).map(QueueState::figures);
+    return load.flatMap(expected -> expected.lesson().need().queue()).map(QueueState::figures);
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */

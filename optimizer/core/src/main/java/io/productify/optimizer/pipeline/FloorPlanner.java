@@ -127,8 +127,7 @@ public final class FloorPlanner {
   private static Floors ofLoad(PlanningContext context, ExpectedLoad load, PlanProblem problem) {
     PlanningParameters parameters = context.parameters();
     DailyPattern pattern = new DailyPattern(load.collected().load().past());
-    int useful =
-        load.overload().queue().map(queue -> queue.broker().maxWorkers()).orElse(Integer.MAX_VALUE);
+    int useful = load.lesson().need().mostUseful();
     double perReplica = UTILIZATION * problem.replica().requestsPerSecond();
     long affordable =
         parameters.budgetReplicaSteps(problem.replica(), context.horizon()).orElse(Long.MAX_VALUE)

@@ -4,6 +4,7 @@ import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.latency.LatencyBaseline;
 import io.productify.optimizer.learn.objectives.LearnedLatency;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.load.Allocation;
@@ -21,10 +22,8 @@ import io.productify.optimizer.load.quality.LoadImputation;
 import io.productify.optimizer.load.quality.ReadingRules;
 import io.productify.optimizer.plan.demand.DemandModel.Levels;
 import io.productify.optimizer.plan.engine.Engine.Need;
-import io.productify.optimizer.plan.overload.CountedRequests;
-import io.productify.optimizer.plan.overload.LatencyBaseline;
-import io.productify.optimizer.plan.overload.OverloadDetector;
-import io.productify.optimizer.plan.overload.OverloadSignals;
+import io.productify.optimizer.plan.learning.LoadKind;
+import io.productify.optimizer.plan.learning.ResponseTimes;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
@@ -32,6 +31,7 @@ import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -96,15 +96,21 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                       Optional.empty(),
                       cluster,
                       Optional.empty(),
-                      quality));
+                      quality,
+                      OptionalInt.empty()));
     }
-    MetricsQuery query = sources.signals().withWarmUp(query(context, state), context.request());
+    LoadKind kind = LoadKind.of(context, sources.windows(), state.learned());
+    MetricsQuery query = sources.signals().withWarmUp(query(context, kind), context.request());
     CompletionStage<MetricsReading> window = sources.windows().read(query);
     CompletionStage<SignalCollector.Collected> signals =
         query.signals()
             ? window.thenCompose(read -> sources.signals().collect(context, state, read.signals()))
             : sources.signals().collect(context, state, Optional.empty());
-    return load(context, state, query, window)
+    return load(
+            context,
+            state,
+            kind,
+            window.thenApply(reading -> admit(context, query, state.measurements(), reading)))
         .thenCompose(
             read ->
                 signals.thenApply(
@@ -115,7 +121,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                             Optional.of(read.next()),
                             cluster,
                             Optional.empty(),
-                            quality)))
+                            quality,
+                            kind.startupSeconds())))
         .exceptionallyCompose(
             failure ->
                 failure.getCause() instanceof MetricsUnavailableException error
@@ -144,18 +151,14 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         Optional.empty(),
         cluster,
         reported ? Optional.empty() : Optional.of(error),
-        DataQuality.ofInput(doubt).and(state.lease().quality()));
+        DataQuality.ofInput(doubt).and(state.lease().quality()),
+        OptionalInt.empty());
   }
 
-  private MetricsQuery query(PlanningContext context, ApplicationState state) {
+  private static MetricsQuery query(PlanningContext context, LoadKind kind) {
     PlanRequest request = context.request();
-    PlanningParameters parameters = context.parameters();
-    boolean counted =
-        parameters.serviceLevel() > 0 && sources.windows().countsErrors(request.target());
     Size size =
-        parameters.capacityPerReplica(1).isPresent()
-                || (counted && parameters.learnsCapacity())
-                || isQueue(context)
+        context.parameters().capacityPerReplica(1).isPresent() || kind.findsCapacity()
             ? Size.OPTIONAL
             : Size.REQUIRED;
     return new MetricsQuery(
@@ -164,14 +167,14 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         context.now(),
         request.reported().allocation().isPresent() ? Size.REPORTED : size,
         context.engine().needs().contains(Need.SIGNALS) && request.reported().signals().isEmpty(),
-        counted ? Optional.of(CountedRequests.query(context, state.counted())) : Optional.empty());
+        kind.outcomes());
   }
 
   private CompletionStage<LoadReading> load(
       PlanningContext context,
       ApplicationState state,
-      MetricsQuery query,
-      CompletionStage<MetricsReading> window) {
+      LoadKind kind,
+      CompletionStage<Admitted> window) {
     ScalingTarget target = context.target();
     LocalCalendar calendar = sources.calendars().apply(target.name());
     CompletionStage<ForecastTask.Past> past =
@@ -179,23 +182,34 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .histories()
             .history(target, context.now())
             .thenApply(history -> new ForecastTask.Past(history, calendar));
-    boolean learns = query.outcomes().isPresent() && context.parameters().learnsCapacity();
     Optional<LatencyObjective> latency =
-        context.parameters().latency().filter(any -> !learns && !isQueue(context));
+        context.parameters().latency().filter(any -> !kind.findsCapacity());
     Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, learned, context.now());
-    return window
-        .thenApply(reading -> admit(context, query, state.measurements(), reading))
-        .thenCompose(
-            read ->
-                overloadSignals(context, state, read)
-                    .thenCompose(signals -> withOutcomes(context, state, read, signals))
-                    .thenCompose(
-                        slow ->
-                            past.thenCombine(
-                                objectives,
-                                (known, own) -> measured(context, read, slow, known, own))));
+    return window.thenCompose(
+        read ->
+            kind.read(read.reading(), responseTimes(context, read), further(context, state, read))
+                .thenCompose(
+                    evidence ->
+                        past.thenCombine(
+                            objectives, (known, own) -> measured(read, evidence, known, own))));
+  }
+
+  private LoadKind.Sources further(PlanningContext context, ApplicationState state, Admitted read) {
+    PlanningParameters parameters = context.parameters();
+    return new LoadKind.Sources(
+        sources.windows(),
+        sources.objectives(),
+        () -> sources.signals().cpuPercent(context, read.reading().signals()),
+        state
+            .learners()
+            .headroom()
+            .hasBudgetLeft(parameters.serviceLevel(), parameters.serviceLevelWindowDays()),
+        state
+            .learners()
+            .headroom()
+            .hasLossMargin(parameters.serviceLevel(), parameters.serviceLevelWindowDays()));
   }
 
   /**
@@ -206,22 +220,6 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
    */
   private record Admitted(
       MetricsQuery query, MetricsReading reading, Set<Series> present, Measurements next) {}
-
-  private boolean isQueue(PlanningContext context) {
-    return context.parameters().maxWaitSeconds().isPresent()
-        && sources.windows().isQueue(context.target());
-  }
-
-  private CompletionStage<OverloadSignals> withOutcomes(
-      PlanningContext context, ApplicationState state, Admitted read, OverloadSignals signals) {
-    OutcomeCollector outcomes = new OutcomeCollector(sources.objectives(), context, state);
-    if (isQueue(context)) {
-      return outcomes.items(sources.windows(), read.reading()).thenApply(signals::with);
-    }
-    return read.query().outcomes().isPresent()
-        ? outcomes.counted(read.reading()).thenApply(signals::with)
-        : CompletableFuture.completedStage(signals);
-  }
 
   private Admitted admit(
       PlanningContext context, MetricsQuery query, Measurements known, MetricsReading reading) {
@@ -247,38 +245,29 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         query, admitted, reading.window().present(), known.after(admitted, whole.next()));
   }
 
-  /** Reads the processor use of the replicas only if requests may be waiting. */
-  private CompletionStage<OverloadSignals> overloadSignals(
-      PlanningContext context, ApplicationState state, Admitted read) {
-    MetricsWindow window = read.reading().window();
-    double baseline =
-        read.next()
-            .baseline()
-            .map(LatencyBaseline::seconds)
-            .or(() -> window.level(Series.RESPONSE_TIME).filter(seconds -> seconds > 0))
-            .orElse(defaults.responseTimeSeconds());
+  private double baselineSeconds(Admitted read) {
+    return read.next()
+        .baseline()
+        .map(LatencyBaseline::seconds)
+        .or(
+            () ->
+                read.reading().window().level(Series.RESPONSE_TIME).filter(seconds -> seconds > 0))
+        .orElse(defaults.responseTimeSeconds());
+  }
+
+  private ResponseTimes responseTimes(PlanningContext context, Admitted read) {
+    double baseline = baselineSeconds(read);
     double work = baseline * defaults.requestWeight();
     OptionalDouble capacity = context.parameters().capacityPerReplica(work);
-    OverloadSignals signals =
-        OverloadSignals.of(
-            window,
-            baseline,
-            capacity.isPresent() ? capacity.getAsDouble() / work : Double.POSITIVE_INFINITY);
-    boolean learns = read.query().outcomes().isPresent() && context.parameters().learnsCapacity();
-    return !learns && new OverloadDetector(context, signals, state.overload()).mayQueue()
-        ? sources
-            .signals()
-            .cpuPercent(context, read.reading().signals())
-            .thenApply(signals::withCpu)
-        : CompletableFuture.completedStage(signals);
+    return ResponseTimes.of(
+        read.reading().window(),
+        baseline,
+        capacity.isPresent() ? capacity.getAsDouble() / work : Double.POSITIVE_INFINITY);
   }
 
   private LoadReading measured(
-      PlanningContext context,
-      Admitted read,
-      OverloadSignals slow,
-      ForecastTask.Past past,
-      Objectives objectives) {
+      Admitted read, LoadKind.Evidence evidence, ForecastTask.Past past, Objectives objectives) {
+    ScalingTarget target = read.query().target();
     MetricsWindow window = read.reading().window();
     double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
     // A latency is learned from the number of allocations, also where the capacity is given.
@@ -289,7 +278,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .map(series -> "the series %s is negative".formatted(series.metrics().get(0).key()))
             .or(() -> read.reading().sizeDoubt().filter(why -> sized))
             .or(objectives::doubt)
-            .or(() -> sources.histories().doubt(context.target()));
+            .or(() -> sources.histories().doubt(target));
     return new LoadReading(
         new CollectedLoad(
             new MeasuredLoad(
@@ -298,11 +287,11 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                 samples,
                 past,
                 window.quality().and(DataQuality.ofInput(doubt))),
-            Levels.of(window, slow.baselineSeconds()),
+            Levels.of(window, baselineSeconds(read)),
             read.reading().allocation().or(read.next()::size).orElse(defaults.allocation()),
             read.present(),
-            slow,
+            evidence,
             objectives),
-        read.next().with(context.target(), objectives.learned()));
+        read.next().with(target, objectives.learned()));
   }
 }

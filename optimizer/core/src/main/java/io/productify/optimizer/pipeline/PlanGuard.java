@@ -2,13 +2,14 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.plan.engine.PlanProblem;
-import io.productify.optimizer.plan.overload.Overload;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
+import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
 import io.productify.optimizer.plan.safety.SafetyShell;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The stage {@code guard}: passes the plan of an engine through the safety rules. */
 public record PlanGuard(SafetyShell shell) {
@@ -26,26 +27,22 @@ public record PlanGuard(SafetyShell shell) {
       DataQuality quality) {
     context.begin(Stage.GUARD);
     PlanProblem problem = solved.problem();
+    Optional<Floor> doubt =
+        load.flatMap(expected -> expected.collected().load().quality().doubt())
+            .or(quality::doubt)
+            .map(why -> Floor.inDoubt(problem.fleet(), why));
     ServedSteps served =
         new ServedSteps(
             context.horizon().firstStep(),
             context.horizon().answerSteps(),
             problem.workload().demand()[0] > 0 || context.request().check().demandPresent(),
-            load.flatMap(expected -> expected.collected().load().quality().doubt())
-                .or(quality::doubt),
-            load.map(expected -> expected.overload().minReplicas()).orElse(0),
-            load.map(expected -> knownGood(context, problem, expected)).orElse(0),
+            Stream.concat(
+                    doubt.stream(),
+                    load.stream().flatMap(expected -> expected.lesson().floors().stream()))
+                .toList(),
             context.orderSteps());
     // The rescue engine gets the time that is left.
     PlanProblem inTime = problem.withTimeLimit(context.solverTimeLimit());
     return new Guarded(problem, served, shell.admit(solved.proposal(), inTime, served));
-  }
-
-  /** A count comes back in one order, unless the user has limited that. */
-  private static int knownGood(PlanningContext context, PlanProblem problem, ExpectedLoad load) {
-    int count = load.overload().measured().map(Overload.Findings::knownGood).orElse(0);
-    return context.parameters().isScaleUpTyped()
-        ? Math.min(count, problem.fleet().highestNext())
-        : count;
   }
 }

@@ -116,7 +116,11 @@ public final class PlanningDispatcher {
         .scheduler()
         .within(Duration.ofMillis(Math.max(0, timer.remainingMillis())), planned.copy())
         .exceptionallyCompose(
-            failure -> CompletableFuture.supplyAsync(() -> lateOrFailed(context, failure), late))
+            failure ->
+                // A plan that is being committed is the answer, also if the time is up meanwhile.
+                failure instanceof TimeoutException && !context.timer().claimAnswer()
+                    ? planned.exceptionallyCompose(own -> lateOrFailedAsync(context, own))
+                    : lateOrFailedAsync(context, failure))
         .thenCompose(pipeline.committer()::flush);
   }
 
@@ -129,6 +133,11 @@ public final class PlanningDispatcher {
       pipeline.committer().fail(context, refusal);
       throw refusal;
     }
+  }
+
+  private CompletableFuture<Decision> lateOrFailedAsync(
+      PlanningContext context, Throwable failure) {
+    return CompletableFuture.supplyAsync(() -> lateOrFailed(context, failure), late);
   }
 
   private Decision lateOrFailed(PlanningContext context, Throwable failure) {

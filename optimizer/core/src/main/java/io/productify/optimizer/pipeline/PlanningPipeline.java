@@ -3,10 +3,9 @@ package io.productify.optimizer.pipeline;
 import io.productify.optimizer.pipeline.PlanGuard.Guarded;
 import io.productify.optimizer.pipeline.PlanSolver.Solved;
 import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.limits.EffectiveLimits;
 import io.productify.optimizer.plan.limits.LimitsResolver;
-import io.productify.optimizer.plan.overload.Overload;
-import io.productify.optimizer.plan.overload.OverloadDetector;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.plan.request.Stage;
@@ -50,14 +49,12 @@ public record PlanningPipeline(
 
   private Decision decide(PlanningContext context, ApplicationState state, CollectedMetrics read) {
     EffectiveLimits limits = resolver.resolveLimits(context, state.lastCount());
-    Overload overload =
-        OverloadDetector.detectOverload(
-            context, read.overloadSignals(), limits.fleet(), state.overload());
-    Optional<ExpectedLoad> load = forecaster.forecast(context, read, overload);
+    Optional<Lesson> lesson = read.learn(context, limits.fleet());
+    Optional<ExpectedLoad> load = forecaster.forecast(context, read, lesson);
     PlanProblem problem = sizer.size(context, read, limits.fleet(), load);
     Solved solved = PlanSolver.solve(context, problem, load.isPresent());
     Guarded safe = guard.guard(context, solved, load, read.quality());
     Guarded plan = floors.addFloors(context, limits, load, safe);
-    return committer.commit(context, read, overload, Decision.of(context, limits, load, plan));
+    return committer.commit(context, read, lesson, Decision.of(context, limits, load, plan));
   }
 }

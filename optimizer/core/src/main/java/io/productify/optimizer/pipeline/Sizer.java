@@ -2,12 +2,8 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.LoadWindow;
-import io.productify.optimizer.learn.capacity.Capacity;
-import io.productify.optimizer.learn.capacity.Probe;
-import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.headroom.HeadroomTask;
-import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.plan.demand.DemandModel;
 import io.productify.optimizer.plan.demand.DemandModel.Demand;
@@ -18,7 +14,7 @@ import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.plan.engine.PlanProblem.Workload;
 import io.productify.optimizer.plan.engine.Prices;
-import io.productify.optimizer.plan.overload.Overload;
+import io.productify.optimizer.plan.learning.Need;
 import io.productify.optimizer.plan.request.Horizon;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
@@ -52,10 +48,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     return load.map(
             expected ->
                 ofLoad(
-                    context,
-                    new QueueSizer(context, expected).limited(fleet),
-                    expected,
-                    state.learners()))
+                    context, expected.lesson().need().limited(fleet), expected, state.learners()))
         .orElseGet(() -> withoutLoad(context, fleet))
         .withSignals(metrics.cluster().with(state.reactive()));
   }
@@ -65,12 +58,11 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     PlanningParameters parameters = context.parameters();
     CollectedLoad collected = load.collected();
     Demand demand = demand(parameters, collected, load.forecast());
-    ReplicaProfile replica = replica(parameters, collected, load.overload());
+    ReplicaProfile replica = replica(parameters, collected, load.lesson().need());
     Optional<Headroom> headroom =
         headroomTask(context, fleet, load, replica)
             .map(task -> learners.headroom(task, collected.objectives().budgetLeft()))
-            .map(needed -> probing(needed, load, replica, parameters))
-            .map(needed -> new QueueSizer(context, load).needed(needed, fleet));
+            .map(needed -> load.lesson().need().room(needed, load.forecast(), fleet));
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))
@@ -97,26 +89,6 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
         terms);
   }
 
-  /** Lowers the headroom to the count of a probe, unless the load is about to rise. */
-  private static Headroom probing(
-      Headroom needed, ExpectedLoad load, ReplicaProfile replica, PlanningParameters parameters) {
-    int count = load.overload().measured().map(Overload.Findings::probe).orElse(0);
-    if (count == 0) {
-      return needed;
-    }
-    double peak = load.collected().overloadSignals().counted().orElseThrow().peak();
-    double[] needs = needed.requestsPerSecond();
-    double[] forecast = load.forecast().mean();
-    double need = needs[Math.min(needs.length - 1, parameters.startupDelaySteps())];
-    return Probe.rises(Math.max(peak, forecast[0]), forecast)
-            || Probe.rises(Math.max(peak / Trial.RELIEVED, need), needs)
-        ? needed
-        : needed.atMost(
-            Math.max(1, count - parameters.spareReplicas().within(count))
-                * replica.requestsPerSecond(),
-            "lowered to probe whether %d replicas are enough".formatted(count));
-  }
-
   /** Adds the spare replicas to each demand that the plan covers. */
   private static Workload withSpare(
       Workload workload, ReplicaProfile replica, SpareReplicas spare) {
@@ -140,15 +112,12 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
    * Returns a replica with its capacity: learned, by its latency, by the policy, or by its size.
    */
   private ReplicaProfile replica(
-      PlanningParameters parameters, CollectedLoad collected, Overload learned) {
+      PlanningParameters parameters, CollectedLoad collected, Need need) {
     double workPerRequest = demandModel.workPerRequest(collected.levels());
     ReplicaProfile sized =
         costModel.profile(collected.allocation(), parameters.capacityPerReplica(workPerRequest));
     double assumed = demandModel.requestsPerSecondPerReplica(sized.capacity(), collected.levels());
-    return learned
-        .capacity()
-        .map(Capacity::requestsPerSecond)
-        .or(() -> learned.queue().map(QueueState::capacity))
+    return need.perReplica()
         .or(() -> collected.objectives().capacity().map(measured -> measured.insteadOf(assumed)))
         .map(rate -> new ReplicaProfile(rate * workPerRequest, sized.costPerHour(), rate))
         .orElse(sized.serving(assumed));
@@ -168,7 +137,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
    */
   private static double offered(ExpectedLoad load, int running) {
     CollectedLoad collected = load.collected();
-    double growth = Math.min(2, (double) load.overload().minReplicas() / Math.max(1, running));
+    double growth = Math.min(2, (double) load.lesson().fewestReplicas() / Math.max(1, running));
     return collected.load().quality().has(DataQuality.Defect.SATURATED)
         ? Math.min(HIGHEST_RATE, growth * collected.load().latest())
         : 0;
@@ -206,7 +175,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             parameters.serviceLevelWindowDays(),
             offered(load, context.request().counts().current()),
             collected.load().quality(),
-            load.overload().measured().map(Overload.Findings::measurement));
+            load.lesson().measurement());
     return Optional.of(task);
   }
 

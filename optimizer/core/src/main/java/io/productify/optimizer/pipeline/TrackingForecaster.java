@@ -8,7 +8,7 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.forecast.fit.Fallback;
 import io.productify.optimizer.load.DataQuality;
-import io.productify.optimizer.plan.overload.Overload;
+import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.request.Horizon;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
@@ -32,14 +32,18 @@ public record TrackingForecaster(Forecaster forecaster, double refitThreshold, b
 
   /** Returns the load to plan for; empty if none was read. */
   Optional<ExpectedLoad> forecast(
-      PlanningContext context, CollectedMetrics metrics, Overload overload) {
-    return metrics
-        .load()
-        .map(read -> forecast(context, read.with(overload), overload, metrics.state().learners()));
+      PlanningContext context, CollectedMetrics metrics, Optional<Lesson> learned) {
+    return learned.map(
+        lesson ->
+            forecast(
+                context,
+                metrics.load().orElseThrow().with(lesson),
+                lesson,
+                metrics.state().learners()));
   }
 
   private ExpectedLoad forecast(
-      PlanningContext context, CollectedLoad collected, Overload overload, Learners learners) {
+      PlanningContext context, CollectedLoad collected, Lesson lesson, Learners learners) {
     context.begin(Stage.FORECAST);
     MeasuredLoad load = collected.load();
     Horizon horizon = context.horizon();
@@ -62,7 +66,7 @@ public record TrackingForecaster(Forecaster forecaster, double refitThreshold, b
         Fallback.PENDING.explains(forecast)
             ? collected.with(DataQuality.ofInput(Optional.of(Fallback.PENDING.explanation())))
             : collected,
-        overload,
+        lesson,
         surging ? forecast.atLeast(load.latest(), answered) : forecast,
         health,
         surging);

@@ -1,6 +1,7 @@
 package io.productify.optimizer.state;
 
 import io.productify.optimizer.forecast.accuracy.AccuracyTracker;
+import io.productify.optimizer.learn.latency.LatencyBaseline;
 import io.productify.optimizer.learn.objectives.LearnedLatency;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.BoundedMap;
@@ -8,8 +9,7 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.quality.LoadImputation;
 import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
 import io.productify.optimizer.plan.engine.reactive.ReactiveState;
-import io.productify.optimizer.plan.overload.LatencyBaseline;
-import io.productify.optimizer.plan.overload.OverloadState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class ApplicationRegistry {
     LoadImputation imputation = LoadImputation.NEW;
     Optional<StateRecord.LatencyLimit> latencyLimit = Optional.empty();
     Optional<LearnedLatency> latency = Optional.empty();
-    OverloadState overload = OverloadState.NONE;
+
     ReactiveState reactive = ReactiveState.NEW;
     OptionalInt answered = OptionalInt.empty();
 
@@ -76,32 +76,33 @@ public final class ApplicationRegistry {
   /**
    * Returns the state for a request, with what other instances have saved.
    *
+   * @param planned the time for which the caller follows an answer
    * @param dryRun whether the learners are frozen, and an unknown application stays unknown
    */
-  public CompletionStage<ApplicationState> load(ScalingTarget target, Instant now, boolean dryRun) {
+  public CompletionStage<ApplicationState> load(
+      ScalingTarget target, Instant now, Duration planned, boolean dryRun) {
     return store
         .load(target, this::restore)
-        .thenApply(answers -> read(target, now, answers, dryRun));
+        .thenApply(answers -> read(target, lease -> lease.renew(now, planned, answers), dryRun));
   }
 
   private synchronized ApplicationState read(
-      ScalingTarget target, Instant now, boolean storeAnswers, boolean dryRun) {
+      ScalingTarget target, UnaryOperator<Lease> renewal, boolean dryRun) {
     Entry entry =
         dryRun && !entries.containsKey(target)
             ? new Entry(new LearnedState(target, 0, store))
             : entry(target);
     return new ApplicationState(
-        entry.lease.renew(now, storeAnswers),
+        renewal.apply(entry.lease),
         new Measurements(
             entry.imputation,
             Optional.ofNullable(sizes.get(sizeKey(target))),
             Optional.ofNullable(baselines.get(target.app())),
             entry.latencyLimit,
             entry.latency),
-        entry.overload,
         entry.reactive,
         new Learners(entry.accuracy, entry.learned.headroom(), dryRun),
-        entry.learned.counted());
+        entry.learned.current());
   }
 
   /** Applies the changes of a request, and saves those that must survive a restart. */
@@ -111,7 +112,7 @@ public final class ApplicationRegistry {
     MemoryByCount memory;
     synchronized (this) {
       entry.lease = changes.lease().orElse(entry.lease);
-      entry.overload = changes.overload().orElse(entry.overload);
+
       changes.measurements().ifPresent(next -> commit(target, entry, next, save));
 
       ReactiveState before = entry.reactive;
@@ -131,7 +132,7 @@ public final class ApplicationRegistry {
       }
     }
     if (changes.measurements().isPresent() || memory.before().isPresent()) {
-      entry.learned.commit(changes.counted(), memory, now);
+      entry.learned.commit(changes.learning(), memory, now);
     }
   }
 

@@ -4,7 +4,7 @@ import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.headroom.HeadroomEstimator;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
-import io.productify.optimizer.plan.overload.CountedState;
+import io.productify.optimizer.plan.learning.Learned;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class LearnedState {
   private final long author;
   private final StateStore store;
   private final HeadroomEstimator headroom = new HeadroomEstimator();
-  private final AtomicReference<CountedState> counted = new AtomicReference<>(CountedState.NONE);
+  private final AtomicReference<Learned> learned = new AtomicReference<>(Learned.NONE);
   private MemoryByCount memory = MemoryByCount.UNKNOWN;
   private long readVersion;
   private int savedRevision;
@@ -44,18 +44,18 @@ final class LearnedState {
     return headroom;
   }
 
-  CountedState counted() {
-    return Objects.requireNonNull(counted.get());
+  Learned current() {
+    return Objects.requireNonNull(learned.get());
   }
 
   /** Ends a request, and saves the document if that is due. */
   synchronized void commit(
-      Optional<StateChanges.Counted> changes, MemoryByCount readings, Instant now) {
+      Optional<StateChanges.Learning> changes, MemoryByCount readings, Instant now) {
     memory = readings;
-    if (changes.isPresent() && counted.compareAndSet(changes.get().read(), changes.get().next())) {
-      changes.get().budget().ifPresent(headroom::commit);
+    if (changes.isPresent() && learned.compareAndSet(changes.get().read(), changes.get().next())) {
+      changes.get().booking().ifPresent(headroom::book);
     }
-    if (headroom.isKnown() || memory.before().isPresent()) {
+    if (headroom.isKnown() || memory.before().isPresent() || current().vanished().vanished()) {
       unsaved = Optional.of(now);
       // Each application has its own second of the hour, so that they are not all written at once.
       long hour = Math.floorDiv(now.getEpochSecond() + target.hashCode(), HOUR_SECONDS);
@@ -67,13 +67,7 @@ final class LearnedState {
   }
 
   private int revision() {
-    return Objects.hash(
-        headroom.revision(),
-        memory.before(),
-        counted().replicas().revision(),
-        counted().workers().revision(),
-        counted().rollback().revision(),
-        counted().unanswered().refusals().revision());
+    return Objects.hash(headroom.revision(), memory.before(), current().revision());
   }
 
   synchronized void save() {
@@ -81,9 +75,7 @@ final class LearnedState {
         since -> {
           Checkpoint state = new Checkpoint();
           headroom.save(state.part(HEADROOM));
-          if (!counted().equals(CountedState.NONE)) {
-            counted().exchange(state);
-          }
+          current().save(state);
           if (memory.before().isPresent()) {
             memory.exchange(state.part(MEMORY));
           }
@@ -104,7 +96,7 @@ final class LearnedState {
     }
     Checkpoint state = Checkpoint.read(stored.text());
     headroom.restore(state.part(HEADROOM));
-    counted.set(counted().replacedBy(state));
+    learned.set(current().load(state));
     memory = memory.exchange(state.part(MEMORY));
     readVersion = stored.version();
     savedRevision = revision();

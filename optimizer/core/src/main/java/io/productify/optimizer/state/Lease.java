@@ -18,8 +18,12 @@ public record Lease(Instant began, Instant renewed, boolean synced) {
   /** The longest cooldown of the built-in policy. */
   private static final Duration COOLDOWN = Duration.ofMinutes(5);
 
-  Lease renew(Instant now, boolean storeAnswers) {
-    return Duration.between(renewed, now).compareTo(COOLDOWN) >= 0
+  /**
+   * @param planned the time for which the caller follows an answer; twice that is no pause
+   */
+  Lease renew(Instant now, Duration planned, boolean storeAnswers) {
+    Duration pause = Duration.between(renewed, now);
+    return pause.compareTo(COOLDOWN) >= 0 && pause.compareTo(planned.multipliedBy(2)) > 0
         ? new Lease(now, now, storeAnswers)
         : new Lease(now.isBefore(began) ? now : began, now, synced || storeAnswers);
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.state;
 
+import io.productify.optimizer.learn.latency.LatencyBaseline;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.LearnedLatency;
 import io.productify.optimizer.load.Allocation;
@@ -8,7 +9,6 @@ import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.quality.LoadImputation;
-import io.productify.optimizer.plan.overload.LatencyBaseline;
 import java.time.Instant;
 import java.util.Optional;
 

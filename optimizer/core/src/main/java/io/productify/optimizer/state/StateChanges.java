@@ -1,9 +1,8 @@
 package io.productify.optimizer.state;
 
-import io.productify.optimizer.learn.headroom.ErrorBudget;
+import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.plan.engine.reactive.ReactiveState;
-import io.productify.optimizer.plan.overload.CountedState;
-import io.productify.optimizer.plan.overload.OverloadState;
+import io.productify.optimizer.plan.learning.Learned;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
@@ -17,23 +16,22 @@ import java.util.function.UnaryOperator;
 public record StateChanges(
     Optional<Lease> lease,
     Optional<Measurements> measurements,
-    Optional<OverloadState> overload,
     UnaryOperator<ReactiveState> reactive,
     OptionalInt answered,
-    Optional<Counted> counted) {
+    Optional<Learning> learning) {
 
   /**
-   * The result of counted outcomes. It is committed as a whole, so that none is booked twice.
+   * The result of the stage {@code learn}. It is committed as a whole, so that no request is booked
+   * twice.
    *
    * @param read the state that the request began with; if that has been replaced meanwhile, the
    *     result is dropped
    */
-  public record Counted(CountedState read, CountedState next, Optional<ErrorBudget> budget) {}
+  public record Learning(Learned read, Learned next, Optional<Booking> booking) {}
 
   /** Returns the changes of a request that was answered without a plan. */
   public static StateChanges ofAnswer(int count) {
     return new StateChanges(
-        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         timers -> timers,

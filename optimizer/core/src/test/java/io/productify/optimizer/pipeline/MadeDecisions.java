@@ -94,8 +94,7 @@ public final class MadeDecisions {
                     terms.budgetReplicaSteps(),
                     terms.timeLimit(),
                     Optional.of(
-                        new Headroom(
-                            new double[0], slo, List.of(), "", new double[0], Optional.empty()))))),
+                        new Headroom(new double[0], slo, List.of(), "", new double[0], 0))))),
         decision.plan(),
         decision.reason(),
         decision.stageMillis());

@@ -50,7 +50,7 @@ class MetricsCollectorTest {
   private static CompletableFuture<CollectedMetrics> collect(MetricsCollector.Sources sources) {
     PlanningContext context = threeRun();
     return new ApplicationRegistry(1, StateStore.NONE)
-        .load(context.target(), context.now(), false)
+        .load(context.target(), context.now(), Duration.ZERO, false)
         .thenCompose(state -> Pipelines.collector(sources).collectMetrics(context, state))
         .toCompletableFuture();
   }

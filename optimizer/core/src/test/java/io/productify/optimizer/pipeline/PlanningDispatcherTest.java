@@ -158,6 +158,34 @@ class PlanningDispatcherTest {
   }
 
   @Test
+  void aPlanThatIsBeingCommittedWhenTheTimeIsUpIsTheOnlyAnswer() throws Exception {
+    List<Decision> told = new ArrayList<>();
+    DecisionListener slow =
+        new DecisionListener() {
+          @Override
+          public void decided(Decision decision) {
+            told.add(decision);
+            clock.advanceTo(Pipelines.NOW.plusMillis(2 * LONG_ENOUGH_MILLIS));
+          }
+        };
+    Pipelines.Deciders deciders =
+        Pipelines.deciders(
+            List.of(new Proportional()), new Proportional(), Pipelines.committer(Mode.SERVE, slow));
+    CompletionStage<Decision> answer =
+        new PlanningDispatcher(
+                Pipelines.pipeline(source, deciders, Runnable::run),
+                new PlanningDispatcher.Bounds(10, LONG_ENOUGH_MILLIS),
+                new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", Pipelines.NOW), clock),
+                Runnable::run)
+            .answer(request(3));
+
+    answerReads();
+
+    assertThat(told).containsExactly(answer.toCompletableFuture().get());
+    assertThat(told.get(0).fallback()).isFalse();
+  }
+
+  @Test
   void aFailureReachesEveryoneWhoShares() {
     PlanningDispatcher dispatcher = dispatcher(10, LONG_ENOUGH_MILLIS);
     CompletionStage<Decision> first = dispatcher.answer(request(3));

@@ -9,6 +9,8 @@ import io.productify.optimizer.forecast.Loads;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.plan.reason.Figures;
+import io.productify.optimizer.plan.reason.RequestReason;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -41,7 +43,7 @@ class ReasonTest {
 
   private static String outlook(double now, LocalCalendar calendar, Forecast forecast) {
     double[] rates = {40, now};
-    return Reason.outlook(
+    return RequestReason.outlook(
         new MeasuredLoad(
             Loads.window(rates).grid(),
             rates,
@@ -131,8 +133,8 @@ class ReasonTest {
     Forecast forecast = forecast(new Forecast.Model("persistence", ""), 1e300);
     assertThat(outlook(UTC, forecast))
         .isEqualTo("no forecast, planned for 1.00e+300 requests/s (upper 1.50e+300)");
-    assertThat(Reason.plain(999_999_999)).isEqualTo("999999999");
-    assertThat(Reason.plain(1e9)).isEqualTo("1.00e+09");
+    assertThat(Figures.plain(999_999_999)).isEqualTo("999999999");
+    assertThat(Figures.plain(1e9)).isEqualTo("1.00e+09");
   }
 
   @Test

@@ -24,6 +24,7 @@ import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateStore;
 import io.productify.optimizer.testing.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -209,7 +210,7 @@ class ShadowsTest {
     PlanRequest request = Pipelines.request(3, ONE_TO_A_HUNDRED);
     assertThat(
             states
-                .load(request.target(), Pipelines.NOW, true)
+                .load(request.target(), Pipelines.NOW, Duration.ZERO, true)
                 .toCompletableFuture()
                 .join()
                 .reactive())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.latency.LatencyBaseline;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsWindow;
@@ -12,8 +13,8 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.quality.LoadImputation;
 import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
-import io.productify.optimizer.plan.overload.CountedState;
-import io.productify.optimizer.plan.overload.LatencyBaseline;
+import io.productify.optimizer.plan.learning.Learned;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +35,11 @@ class ApplicationRegistryTest {
       new ApplicationRegistry(2, (record, since) -> saved.add(record));
 
   private Measurements measurements(ScalingTarget target) {
-    return states.load(target, NOW, true).toCompletableFuture().join().measurements();
+    return states
+        .load(target, NOW, Duration.ZERO, true)
+        .toCompletableFuture()
+        .join()
+        .measurements();
   }
 
   private Optional<Double> baseline(ScalingTarget target) {
@@ -58,7 +63,6 @@ class ApplicationRegistryTest {
         new StateChanges(
             Optional.empty(),
             Optional.of(next),
-            Optional.empty(),
             timers -> timers,
             OptionalInt.empty(),
             Optional.empty()),
@@ -137,13 +141,13 @@ class ApplicationRegistryTest {
         .hasMessage("optimizer.serving-capacity must be at least 1, was 0");
   }
 
-  private CountedState counted() {
-    return states.load(SHOP, NOW, false).toCompletableFuture().join().counted();
+  private Learned learned() {
+    return states.load(SHOP, NOW, Duration.ZERO, false).toCompletableFuture().join().learned();
   }
 
   @Test
   void aDocumentThatComesDuringARequestIsNotReplacedByWhatThatRequestLearned() {
-    CountedState blank = counted();
+    Learned blank = learned();
     states.restore(
         new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90\nheadroom.newest 100\n"));
 
@@ -152,14 +156,11 @@ class ApplicationRegistryTest {
         new StateChanges(
             Optional.empty(),
             Optional.of(measurements(SHOP)),
-            Optional.empty(),
             timers -> timers,
             OptionalInt.empty(),
             Optional.of(
-                new StateChanges.Counted(
-                    blank,
-                    blank.exchange(Checkpoint.read("replica.capacity 12")),
-                    Optional.empty()))),
+                new StateChanges.Learning(
+                    blank, blank.load(Checkpoint.read("replica.capacity 12")), Optional.empty()))),
         NOW);
     states.saveAll();
 
@@ -178,7 +179,7 @@ class ApplicationRegistryTest {
     states.restore(new StateRecord.Document(SHOP, 4, 1, "replica.startup_seconds 90"));
     states.restore(new StateRecord.Document(SHOP, 3, 1, "replica.startup_seconds 30"));
 
-    assertThat(counted().replicas().startup().learnedSeconds()).hasValue(90);
+    assertThat(learned().startup().learnedSeconds()).hasValue(90);
   }
 
   @Test
@@ -192,7 +193,6 @@ class ApplicationRegistryTest {
         new StateChanges(
             Optional.empty(),
             Optional.empty(),
-            Optional.empty(),
             timers -> timers.restored(heap),
             OptionalInt.empty(),
             Optional.empty()),
@@ -204,7 +204,7 @@ class ApplicationRegistryTest {
 
     assertThat(
             restarted
-                .load(SHOP, NOW, true)
+                .load(SHOP, NOW, Duration.ZERO, true)
                 .toCompletableFuture()
                 .join()
                 .reactive()

@@ -110,6 +110,10 @@ public record OptimizeRequest(
         @Nullable Boolean orderRefused,
     @Schema(
             description =
+                "True while new replicas replace the old ones. Their slowness then buys no replica, and nothing is probed.")
+        @Nullable Boolean rollingOut,
+    @Schema(
+            description =
                 "The nodes by name, for the engine node-share. Nomad's are read if it is missing.")
         @Nullable Map<String, @Nullable NodeReport> nodes,
     @Schema(
@@ -265,6 +269,7 @@ public record OptimizeRequest(
             Boolean.TRUE.equals(countReset),
             orElse(orderIntervalSeconds, 0),
             Boolean.TRUE.equals(orderRefused),
+            Boolean.TRUE.equals(rollingOut),
             clusterNodes(),
             Boolean.TRUE.equals(observe),
             account));

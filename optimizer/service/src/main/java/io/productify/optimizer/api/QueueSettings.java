@@ -13,7 +13,11 @@ import java.util.function.BiConsumer;
 record QueueSettings(LoadSources sources, Map<Parameter, Object> configured) {
 
   private static final List<Parameter> OF_REQUESTS =
-      List.of(Parameter.LATENCY_MS, Parameter.LATENCY_PERCENT, Parameter.REFUSALS_ARE_OVERLOAD);
+      List.of(
+          Parameter.LATENCY_MS,
+          Parameter.LATENCY_PERCENT,
+          Parameter.REFUSALS_ARE_OVERLOAD,
+          Parameter.VANISHED_LOAD_HOLD);
 
   List<Violation> violations(PlanRequest request) {
     Map<Parameter, Object> typed = request.options().overrides();

@@ -7,9 +7,16 @@ import io.productify.optimizer.view.baseline.SimulatedReplicas;
 /** The orchestrator: starts and stops replicas, and replaces those that crash. */
 public final class Cluster {
 
+  /** Nomad takes at least this time for the deployment of a changed count. */
+  private static final int DEPLOYMENT_SECONDS = 30;
+
   private final SimulatedReplicas replicas;
   private final Events events;
+  private final int startupSeconds;
   private int desired;
+  private boolean deploys;
+  private long deployedAt = Long.MIN_VALUE;
+  private long refusedAt = Long.MIN_VALUE;
 
   /**
    * @param ready replicas that serve from the beginning
@@ -17,7 +24,17 @@ public final class Cluster {
   public Cluster(int ready, int startupSeconds, Events events) {
     this.replicas = new SimulatedReplicas(ready, startupSeconds);
     this.events = events;
+    this.startupSeconds = startupSeconds;
     this.desired = ready;
+  }
+
+  /** Lets it refuse orders as Nomad does: during a rollout, and until the last order is done. */
+  void refuseOrdersWhileDeploying() {
+    deploys = true;
+  }
+
+  boolean hasRefusedAnOrderAt(long epochSecond) {
+    return refusedAt == epochSecond;
   }
 
   int ready() {
@@ -37,7 +54,14 @@ public final class Cluster {
 
   /** Takes an order unless it is refused, and returns the change of the desired count. */
   int order(int count, long now) {
-    int change = events.has(Fault.REFUSED_ORDERS, now) ? 0 : count - desired;
+    boolean refuses =
+        events.has(Fault.REFUSED_ORDERS, now)
+            || (deploys && (now < deployedAt || events.has(Fault.ROLLOUT, now)));
+    int change = refuses ? 0 : count - desired;
+    if (change != 0) {
+      deployedAt = now + Math.max(DEPLOYMENT_SECONDS, change > 0 ? startupSeconds : 0);
+    }
+    refusedAt = refuses && count != desired ? now : refusedAt;
     desired += change;
     place(now);
     return change;

@@ -1,8 +1,11 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.control.Platform.OrderTiming;
 import io.productify.optimizer.adapters.prometheus.WindowSettings;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.EngineRegistry;
+import io.productify.optimizer.plan.engine.Hybrid;
 import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
@@ -25,6 +28,7 @@ import io.productify.optimizer.view.baseline.PodAutoscaler;
 import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,6 +82,8 @@ public final class Scenario {
   private int scrapeOffsetSeconds;
   private int proxies = 1;
   private boolean nomad = true;
+  private boolean deployments;
+  private boolean hybrid;
   private long seed = 1;
   private int partitions;
   private Optional<ReplicaKind> coarse = Optional.empty();
@@ -175,6 +181,18 @@ public final class Scenario {
     return this;
   }
 
+  /** Lets Nomad refuse orders while it deploys an earlier one, or a rollout. */
+  public Scenario withDeployments() {
+    deployments = true;
+    return this;
+  }
+
+  /** Lets the engine {@code hybrid} plan, whose rules see the workers' utilization as CPU. */
+  public Scenario hybrid() {
+    hybrid = true;
+    return this;
+  }
+
   public Scenario proxies(int count) {
     proxies = count;
     return this;
@@ -216,10 +234,18 @@ public final class Scenario {
     }
     PlanRequest.Options options =
         new PlanRequest.Options(
-            broker().isPresent() ? STEP_SECONDS : PLAN_SECONDS, Optional.empty(), policy);
+            broker().isPresent() ? STEP_SECONDS : PLAN_SECONDS,
+            Optional.of("hybrid").filter(any -> hybrid),
+            policy);
     return new Run(
         simulation,
-        agent(new SimulatedPlugin(installation, options, limits, startupSeconds)),
+        agent(
+            new SimulatedPlugin(
+                installation,
+                options,
+                limits,
+                SimulatedPlugin.timing(
+                    startupSeconds, deployments ? OrderTiming.NOMAD.interval() : Duration.ZERO))),
         installation);
   }
 
@@ -273,11 +299,11 @@ public final class Scenario {
                 load.applyAsDouble(begin() - origin())
                     / profile.throughput()
                     / earlierUtilization));
-    return new Simulation(
-        new TimeGrid(begin(), step, 1),
-        service,
-        new Cluster(limits.clamp(first), startupSeconds, all),
-        installation);
+    Cluster cluster = new Cluster(limits.clamp(first), startupSeconds, all);
+    if (deployments) {
+      cluster.refuseOrdersWhileDeploying();
+    }
+    return new Simulation(new TimeGrid(begin(), step, 1), service, cluster, installation);
   }
 
   private Agent earlierAgent() {
@@ -317,8 +343,11 @@ public final class Scenario {
             ? Installation.Setup.coarseWindow(
                 scrapeSeconds, 60 * config.trainingWindowMinutes() / scrapeSeconds)
             : PrometheusWiring.prometheus(config).window();
+    Engine exact = new ExactEngine();
     EngineRegistry engines =
-        new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact"));
+        new EngineRegistry(
+            hybrid ? List.of(exact, new Hybrid(exact)) : List.of(exact),
+            EngineRegistry.Roles.only("exact"));
     return new Installation.Setup(
         config,
         window,
@@ -327,7 +356,8 @@ public final class Scenario {
         Installation.Setup::unobserved);
   }
 
-  static String clock(long second) {
+  /** Formats a second of the run as hours, minutes and seconds. */
+  public static String clock(long second) {
     return String.format(
         Locale.ROOT, "%02d:%02d:%02d", second / 3600, second / 60 % 60, second % 60);
   }
@@ -337,6 +367,10 @@ public final class Scenario {
   public String toString() {
     return "%s; %s, startup %d s, %d proxies scraped every %d s, %s"
             .formatted(profile, limits, startupSeconds, proxies, scrapeSeconds, policy)
+        + (hybrid ? ", hybrid" : "")
+        + (deployments ? ", deployments block orders" : "")
+        + ", history of %d s".formatted(historySeconds)
+        + (earlierCount.isPresent() ? " on " + earlierCount.getAsInt() + " replicas" : "")
         + events.stream()
             .sorted(Comparator.comparingLong(Event::second))
             .map(

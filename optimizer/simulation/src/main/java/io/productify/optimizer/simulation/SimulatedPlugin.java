@@ -17,6 +17,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanRequest.Check;
 import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.view.baseline.Autoscaler;
 import io.productify.optimizer.view.baseline.Snapshot;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class SimulatedPlugin implements Autoscaler {
   private final double serviceLevel;
   private final Check check;
 
+  private final Duration orderInterval;
   private State state = State.NONE;
   private int plans;
   private int fallbacks;
@@ -51,13 +53,19 @@ public final class SimulatedPlugin implements Autoscaler {
    */
   public SimulatedPlugin(
       Installation installation, PlanRequest.Options options, Limits limits, int startupSeconds) {
+    this(installation, options, limits, timing(startupSeconds, Duration.ZERO));
+  }
+
+  SimulatedPlugin(
+      Installation installation, PlanRequest.Options options, Limits limits, OrderTiming timing) {
+    this.orderInterval = timing.interval();
     this.installation = installation;
     this.target = installation.target();
     this.options = options;
     this.limits = limits;
     this.follower =
         new Follower(
-            Platform.nomad(timing(Duration.ofSeconds(startupSeconds)), true),
+            Platform.nomad(timing, true),
             io.productify.control.Limits.of(limits.min(), limits.max()),
             Stabilization.OFF,
             options);
@@ -67,14 +75,13 @@ public final class SimulatedPlugin implements Autoscaler {
     this.check = new Check("load", "prometheus", new PluginSamples("", List.of()));
   }
 
-  /**
-   * A simulated replica counts as running only when it serves, and no deployment blocks an order.
-   */
-  private static OrderTiming timing(Duration startup) {
+  /** A simulated replica counts as running only when it serves. */
+  static OrderTiming timing(int startupSeconds, Duration orderInterval) {
+    Duration startup = Duration.ofSeconds(startupSeconds);
     OrderTiming usual = OrderTiming.NOMAD;
     return new OrderTiming(
         Collections.max(List.of(usual.startupGrace(), startup)),
-        Duration.ZERO,
+        orderInterval,
         usual.refusedAfter().plus(startup));
   }
 
@@ -86,7 +93,8 @@ public final class SimulatedPlugin implements Autoscaler {
             .with(Condition.HAS_DEMAND, snapshot.hasLoad() && snapshot.utilization() > 0);
     state = follower.observe(state, workload, now);
     if (state.needsPlan(now)) {
-      ask(workload).ifPresent(decision -> state = state.keeping(planOf(decision), now));
+      ask(workload, rollsOut(snapshot.epochSecond()))
+          .ifPresent(decision -> state = state.keeping(planOf(decision), now));
     }
     Optional<Plan.Step> step = state.step(now);
     fallbacks += step.isEmpty() ? 1 : 0;
@@ -98,7 +106,13 @@ public final class SimulatedPlugin implements Autoscaler {
         : OptionalInt.of(result.count());
   }
 
-  private Optional<Decision> ask(Workload workload) {
+  /** Without the series of Nomad it stands for the controller, which tells of a rollout. */
+  private boolean rollsOut(long epochSecond) {
+    return !installation.scrapes().setup().nomad()
+        && installation.events().has(Fault.ROLLOUT, epochSecond);
+  }
+
+  private Optional<Decision> ask(Workload workload, boolean rollingOut) {
     int running = workload.running();
     boolean reset = follower.resetFrom(state, workload).isPresent();
     Optional<Decision> answer =
@@ -109,7 +123,15 @@ public final class SimulatedPlugin implements Autoscaler {
                 new PlanRequest.Counts(running, state.pending(running), limits),
                 options,
                 new PlanRequest.Reported(
-                    Optional.empty(), Optional.empty(), reset, 0, state.orderRefused())));
+                    Optional.empty(),
+                    Optional.empty(),
+                    reset,
+                    (int) orderInterval.toSeconds(),
+                    state.orderRefused(),
+                    rollingOut,
+                    Optional.empty(),
+                    false,
+                    Optional.empty())));
     plans += answer.isPresent() ? 1 : 0;
     fallbacks += answer.filter(Decision::fallback).isPresent() ? 1 : 0;
     return answer;

@@ -55,6 +55,11 @@ public final class Simulation {
         installation.flatMap(Installation::decision));
   }
 
+  /** Tells whether the orchestrator has refused an order in the last step. */
+  public boolean hasRefusedAnOrder() {
+    return cluster.hasRefusedAnOrderAt(now - stepSeconds);
+  }
+
   /** Returns the beginning of the next step. */
   public long epochSecond() {
     return now;

@@ -19,4 +19,10 @@ public record Step(
     int desired,
     int change,
     Traffic traffic,
-    Optional<Decision> decision) {}
+    Optional<Decision> decision) {
+
+  /** Returns this step without its decision, which is large. */
+  public Step withoutDecision() {
+    return new Step(epochSecond, seconds, ready, desired, change, traffic, Optional.empty());
+  }
+}

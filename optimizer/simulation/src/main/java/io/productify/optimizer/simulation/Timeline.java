@@ -22,15 +22,7 @@ public final class Timeline {
   private Optional<Decision> last = Optional.empty();
 
   public void add(Step step) {
-    steps.add(
-        new Step(
-            step.epochSecond(),
-            step.seconds(),
-            step.ready(),
-            step.desired(),
-            step.change(),
-            step.traffic(),
-            Optional.empty()));
+    steps.add(step.withoutDecision());
     reasons.add(step.decision().map(Decision::reason).orElse(""));
     last = step.decision().or(() -> last);
   }

@@ -84,11 +84,14 @@ final class Invariants {
 
   /**
    * A round has ten minutes, and twice a minute and the startup time. Only more replicas begin
-   * another.
+   * another, or a harm that lasts while none can come.
    */
   private void everyTrialEndsByTheClock(Step step) {
     trialSeconds =
-        trying && step.ready() <= ready && !events.has(Fault.STORE_AWAY, step.epochSecond())
+        trying
+                && step.ready() <= ready
+                && Stream.of(Fault.STORE_AWAY, Fault.FULL_CLUSTER, Fault.REFUSED_ORDERS)
+                    .noneMatch(fault -> events.has(fault, step.epochSecond()))
             ? trialSeconds + step.seconds()
             : 0;
     step.decision()

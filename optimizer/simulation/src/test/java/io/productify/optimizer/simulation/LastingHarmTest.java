@@ -204,9 +204,11 @@ class LastingHarmTest {
     IntStream.range(0, 17)
         .forEach(i -> scenario.with(fault.of(amount).at(60 + 17 * i + "m").lasting(length)));
 
-    Timeline all = scenario.start().play("6h");
+    Run shop = scenario.start();
+    Timeline flapping = shop.play("6h");
 
-    assertThat(all.capacity()).as("%s", all).isCloseTo(usual, withinPercentage(15));
+    assertThat(flapping.replicaHours()).as("%s", flapping).isLessThan(6 * 3 * 8);
+    assertThat(shop.play("1h").capacity()).isCloseTo(usual, withinPercentage(15));
   }
 
   @ParameterizedTest

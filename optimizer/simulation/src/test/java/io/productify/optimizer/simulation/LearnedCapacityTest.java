@@ -78,7 +78,8 @@ class LearnedCapacityTest {
     assertThat(release.lastDecision().reason())
         .contains("(learned at the knee: ", "until the release at 03:0");
     assertThat(shop.play("100m").good()).isGreaterThan(99.8);
-    Timeline faster = shop.play("5h");
+    // Probes reach the knee again once the margin of the lost requests has drained.
+    Timeline faster = shop.play("9h");
     assertThat(faster.capacity())
         .as("%s", faster)
         .isCloseTo(before.capacity(), withinPercentage(10));

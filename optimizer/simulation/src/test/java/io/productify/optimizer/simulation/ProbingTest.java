@@ -103,12 +103,16 @@ class ProbingTest {
   }
 
   @Test
-  void thereIsNoneWithoutBudget() {
-    Run shop = scenario.with(SURGE.of(6).at("1m").lasting("5m")).start();
-    shop.play("10m");
+  void noneTakesTheMarginOfASpentBudgetOnceTheKneeIsKnown() {
+    Run shop = scenario.with(SURGE.of(6).at("2h").lasting("5m")).start();
+    shop.play("130m");
 
-    assertThat(shop.play("50m").reasons())
-        .allMatch(reason -> reason.contains("budget is spent") && !reason.contains(PROBE));
+    Timeline spent = shop.play("2h");
+
+    assertThat(spent.reasons()).allMatch(reason -> reason.contains("budget is spent"));
+    assertThat(spent.counts())
+        .as("%s", spent)
+        .allMatch(count -> count * service.throughput() > 125);
   }
 
   @ParameterizedTest

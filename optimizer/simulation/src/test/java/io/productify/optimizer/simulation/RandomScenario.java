@@ -22,6 +22,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
@@ -32,6 +33,10 @@ final class RandomScenario {
   /** They often share their cause with an outage of the store. */
   private static final Set<Fault> TAKEOVERS =
       Set.of(Fault.RESTART, Fault.OPTIMIZER_CRASH, Fault.FAILOVER);
+
+  /** These change what clients get, and no part that the invariants are about. */
+  private static final Set<Fault> ONLY_SEARCHED =
+      Set.of(Fault.SMALLER_POOL, Fault.ROLLOUT, Fault.COSTLY_REQUESTS);
 
   final Scenario scenario;
   final Limits limits;
@@ -86,7 +91,11 @@ final class RandomScenario {
 
   /** Adds about six events an hour. Half of them come within minutes of the one before. */
   RandomScenario withFaults(int hours) {
-    return withFaults(hours, Fault.values());
+    return withFaults(
+        hours,
+        Arrays.stream(Fault.values())
+            .filter(kind -> !ONLY_SEARCHED.contains(kind))
+            .toArray(Fault[]::new));
   }
 
   RandomScenario withFaults(int hours, Fault... kinds) {
@@ -105,6 +114,8 @@ final class RandomScenario {
     return switch (fault) {
       case SURGE -> pick(0.0, 0.3, 1.8, 3.0);
       case RELEASE -> pick(0.5, 0.7, 1.4);
+      case SMALLER_POOL, ROLLOUT, COSTLY_REQUESTS ->
+          throw new IllegalArgumentException(fault + " is only searched");
       case FAILING_DEPENDENCY -> pick(0.02, 0.5, 1.0);
       case SLOW_DEPENDENCY, SLOW_PROMETHEUS, SLOW_SOLVER -> pick(0.3, 0.7, 3.0);
       case SHARED_LIMIT -> peak * pick(0.3, 0.7);

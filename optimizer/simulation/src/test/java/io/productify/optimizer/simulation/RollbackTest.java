@@ -9,6 +9,8 @@ import static io.productify.optimizer.simulation.fault.Fault.SURGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -127,7 +129,10 @@ class RollbackTest {
     Timeline all = scenario.start().play("3h");
 
     assertThat(all.reasons()).anyMatch(reason -> reason.contains(ROLLED_BACK));
-    assertThat(all.lastDecision().served().knownGood()).as("%s", all).isLessThanOrEqualTo(12);
+    assertThat(
+            Floor.highest(all.lastDecision().served().floors(), SafePlan.Correction.Kind.ROLLBACK))
+        .as("%s", all)
+        .isLessThanOrEqualTo(12);
   }
 
   @Test

@@ -158,6 +158,7 @@ record EndingQueries(SourceQueries load, String prefix) {
         selectors ->
             selectors.stream()
                 .flatMap(each -> each.beyond(series.convention().requests()).stream());
+    double elsewhere = take(new ArrayList<>(left), endings.elsewhere().stream().map(List::of));
     double refused = take(left, endings.refused().stream().map(List::of));
     double abandoned = take(left, statuses.apply(endings.abandoned()));
     double withoutWork = take(left, endings.withoutWork().stream().map(List::of));
@@ -175,7 +176,8 @@ record EndingQueries(SourceQueries load, String prefix) {
             refused / seconds,
             (abandoned + abandonedApart + total(answer.series(prefix + UNANSWERED))) / seconds,
             withoutWork / seconds,
-            total(answer.series(prefix + CALLERS)) / seconds));
+            total(answer.series(prefix + CALLERS)) / seconds,
+            elsewhere / seconds));
   }
 
   /** Removes the series that meet all conditions of some status, and returns their sum. */

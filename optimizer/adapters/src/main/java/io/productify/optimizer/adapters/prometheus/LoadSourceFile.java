@@ -54,6 +54,7 @@ public final class LoadSourceFile {
           "refused",
           "abandoned",
           "without_work",
+          "served_elsewhere",
           "arrivals",
           "retries",
           "in_progress",
@@ -233,6 +234,7 @@ public final class LoadSourceFile {
         each(fields, "refused", LoadSourceFile::status),
         each(fields, "abandoned", selector),
         each(fields, "without_work", LoadSourceFile::status),
+        each(fields, "served_elsewhere", LoadSourceFile::status),
         new Endings.Arrivals(
             each(fields, "arrivals", selector),
             each(fields, "retries", selector),

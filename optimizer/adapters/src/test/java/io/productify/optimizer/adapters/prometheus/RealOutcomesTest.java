@@ -103,6 +103,8 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
                             series.counter(
                                 row[0].replace("%s", row[i]), List.of(80, 12, 30, 8).get(i - 1))));
     series
+        .counter("nginx_ingress_controller_requests{service=split,status=200}", 60)
+        .counter("nginx_ingress_controller_requests{service=split,status=200,canary=next-80}", 40)
         .counter("envoy_cluster_upstream_rq_total{envoy_cluster_name=all}", 128)
         .counter("envoy_cluster_upstream_rq_pending_overflow{envoy_cluster_name=all}", 7)
         .counter("envoy_cluster_upstream_rq_retry{envoy_cluster_name=all}", 5)
@@ -274,9 +276,15 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
     "envoy:all, 0"
   })
   void eachRequestHasOneEndAndRefusalsAreLoadUnlessTheyAreJudged(String load, double atCallers) {
-    assertThat(rates(load, NOW)).isEqualTo(new Outcomes.Rates(80, 12, 30, 8, 0, atCallers));
+    assertThat(rates(load, NOW)).isEqualTo(new Outcomes.Rates(80, 12, 30, 8, 0, atCallers, 0));
     assertLoad(target(load), 100);
     assertLoad(target(load, "", ""), 130);
+  }
+
+  @Test
+  void theRequestsOfACanaryAreLoadAndAreKnownToBeServedElsewhere() {
+    assertThat(rates("nginx:split", NOW)).isEqualTo(new Outcomes.Rates(100, 0, 0, 0, 0, 0, 40));
+    assertLoad(target("nginx:split"), 100);
   }
 
   @ParameterizedTest

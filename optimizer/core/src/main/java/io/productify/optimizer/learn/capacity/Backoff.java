@@ -8,7 +8,7 @@ record Backoff(long sinceEpochSecond, long seconds) {
 
   static final Backoff NONE = new Backoff(0, 0);
 
-  /** A coincidence holds for ten minutes, and what was found four times for a day. */
+  /** Each repetition multiplies the wait by eight, up to a day. */
   private static final int FACTOR = 8;
 
   /** It ends also if the clock is set back. */

@@ -1,12 +1,12 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Shortage.Losses;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -14,10 +14,12 @@ import java.util.Optional;
  * Sorts samples into evidence for the {@link CapacityModel}, and runs its experiments.
  *
  * <pre>
- * a sample shows                          consequence
- * harm that its rate does not explain     a {@link Shortage}: more replicas are tried
- * harm that starts or stops may explain   nothing
- * anything else                           it joins a window of two minutes, which teaches
+ * a sample shows                                consequence
+ * harm that a {@link Verdict} explains          nothing
+ * harm that starts or stops may explain         nothing
+ * other harm                                    a {@link Shortage}: more replicas are tried
+ * work that these replicas may not have done    nothing
+ * anything else                                 it joins a window of two minutes, which teaches
  * </pre>
  *
  * <p>After a healthy window a {@link Probe} may try fewer replicas. Not thread-safe; each request
@@ -25,14 +27,33 @@ import java.util.Optional;
  */
 public final class CapacityLearner {
 
+  /** A window with few requests teaches after this time. */
+  private static final int LONG_WINDOW_SECONDS = 600;
+
+  /** If a larger share of the replicas has just started, their response times teach nothing. */
+  private static final double MANY_STARTED = 0.1;
+
+  /** A fall of the capacity to this share is named in the reason. */
+  private static final double LARGE_FALL = 0.8;
+
   private CapacityModel model = new CapacityModel();
   private LoadCurve curve = new LoadCurve();
   private Shortage shortage = Shortage.NONE;
+  private Verdict verdict = Verdict.NONE;
   private Probe probe = Probe.NONE;
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
   /** The samples since the last lesson. */
   private Sample window = Sample.NONE;
+
+  /** Requests per second that a rate limiter refused in the newest sample. */
+  private double limited;
+
+  /** Whether many requests of the newest sample failed, and no more were answered than before. */
+  private boolean failing;
+
+  /** Whether that sample had many requests without work. */
+  private boolean free;
 
   /** The latency and the weight of a slow request that the model has learned with. */
   private double latencySeconds;
@@ -47,18 +68,23 @@ public final class CapacityLearner {
     copy.model = model.copy();
     copy.curve = curve.copy();
     copy.shortage = shortage;
+    copy.verdict = verdict;
     copy.probe = probe;
     copy.drop = drop;
     copy.window = window;
+    copy.limited = limited;
+    copy.failing = failing;
+    copy.free = free;
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
     return copy;
   }
 
-  void exchange(Checkpoint state) {
+  public void exchange(Checkpoint state) {
     model.exchange(state);
     curve.exchange(state.part("histogram"));
     shortage = shortage.exchange(state.part("shortage"));
+    verdict = verdict.exchange(state.part("verdict"));
     probe = probe.exchange(state.part("probe"));
     drop =
         new Capacity.Drop(
@@ -66,16 +92,28 @@ public final class CapacityLearner {
             state.number("drop.before", drop.before()),
             state.flag("drop.release", drop.release()));
     window = window.exchange(state, "window");
+    limited = state.number("limited", limited);
     latencySeconds = state.number("latency_seconds", latencySeconds);
     slowWeight = state.number("slow_weight", slowWeight);
   }
 
+  /** Takes over what a document of version 1 has under other names. */
+  public void migrate(Checkpoint document) {
+    FirstVersion first = new FirstVersion(document);
+    verdict = first.verdict();
+    limited = verdict.limited();
+    shortage = first.withWaitingRefusals(shortage);
+    first.confirmDoubt(model);
+  }
+
   /** Returns a number that changes whenever the state is worth saving again. */
-  int revision() {
+  public int revision() {
     return Objects.hash(
-        Math.round(Math.log1p(model.capacity()) / Math.log(CapacityModel.SAME)),
+        Math.round(Math.log1p(model.capacity()) / Math.log(CapacityModel.SAME_RATE)),
         model.limit(),
         shortage.trial().newestEpochSecond(),
+        verdict,
+        limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
         probe);
   }
 
@@ -122,64 +160,125 @@ public final class CapacityLearner {
   }
 
   /**
-   * Learns from a sample, and returns the requests that replicas were lacking for.
+   * Learns from a sample.
    *
+   * @param counted with all refusals
    * @param turnover the starts and stops that may have harmed it
    */
-  public double observe(Sample sample, ServingReplicas.Turnover turnover, Conditions conditions) {
-    begin(sample.rate(), conditions, sample.endEpochSecond());
-    Knee knee = model.unloaded().knee(conditions.objective());
-    if (shortage.isOpen()) {
-      shortage = shortage.after(sample, knee, conditions.patienceSeconds());
-      return shortage.isOpen() ? 0 : conclude(conditions);
+  public Causes observe(Sample counted, Turnover turnover, Conditions conditions) {
+    double limitedBefore = limited;
+    limited = limited(counted, conditions);
+    Sample sample = counted.withoutRefusals(limited);
+    if (sample.requests() == 0 || !model.hasBegun()) {
+      return Causes.NONE;
     }
-    if (model.limit().isKnown()) {
-      curve.fit(
-          sample.rate() / model.capacity(),
-          knee.lost(sample) / sample.requests(),
-          conditions.objective());
+    free = model.hasFreeRequests(sample);
+    failing =
+        model.knee(conditions.objective()).excess(sample) > Unloaded.OUTAGE
+            && (1 - sample.failedShare()) * sample.load()
+                < CapacityModel.SAME_RATE * model.lastLoad();
+    double shedShare = counted.refused() > 0 ? sample.refused() / counted.refused() : 0;
+    boolean ends =
+        forgetEndedErrors(sample, conditions.objective())
+            || limitedBefore > Math.max(sample.refused(), 2 * limited);
+    if (ends && !shortage.isOpen() && model.knee(conditions.objective()).isDegraded(sample)) {
+      // The sample in which an explained harm ends still has a part of it.
+      window = Sample.NONE;
+      return Causes.ofNewest(fullness(counted, conditions) == Fullness.ROOM ? 0 : shedShare, 0);
     }
+    double lost = shortage.isOpen() ? 0 : outsideATrial(sample, turnover, conditions);
+    return shortage.isOpen()
+        ? duringATrial(sample, turnover, shedShare, conditions)
+        : Causes.ofNewest(shedShare, lost);
+  }
+
+  /** Ends what the last sample has shown, because an interval has had no request. */
+  public void observeNoRequest() {
+    limited = 0;
+    failing = false;
+    free = false;
+  }
+
+  /** Returns whether a sample shows that the usual errors, or those of the verdict, are over. */
+  private boolean forgetEndedErrors(Sample sample, Objective objective) {
+    if (free) {
+      return false;
+    }
+    Unloaded unloaded = model.unloaded();
+    Verdict before = verdict;
+    model.see(sample, objective);
+    verdict = verdict.after(sample, objective);
+    return !verdict.equals(before) || !unloaded.equals(model.unloaded());
+  }
+
+  private double limited(Sample counted, Conditions conditions) {
+    Fullness seen = fullness(counted, conditions);
+    // A trial compares refusals, so it leaves a rate limiter no more than its noise.
+    Fullness strict =
+        seen == Fullness.ROOM && shortage.isOpen() && limited > 0 ? Fullness.LIKELY_FULL : seen;
+    return conditions
+        .refusalsAreOverload()
+        .map(overload -> overload ? 0 : counted.refused())
+        .orElseGet(() -> verdict.limited(counted, strict, limited > 0));
+  }
+
+  private Fullness fullness(Sample sample, Conditions conditions) {
+    return Fullness.of(sample, limited, model, conditions.objective());
+  }
+
+  /** Returns the requests that replicas were lacking for. */
+  private double outsideATrial(Sample sample, Turnover turnover, Conditions conditions) {
+    Knee knee = model.knee(conditions.objective());
+    double lost = knee.lost(turnover.excusingSlowness(sample));
     // Closing streams add their lifetime to the response time.
     Sample sure =
         turnover.excusing(
             knee.stretch(sample) > Slowness.FACTOR
-                ? sample.in(Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
+                ? sample.withResponseSeconds(
+                    Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
                 : sample);
+    boolean teaches = teaches(sample, conditions) && !turnover.rollingOut();
+    if (teaches && model.limit().isKnown()) {
+      curve.fit(sample.rate() / model.capacity(), lost / sample.requests(), conditions.objective());
+    }
+    if (knee.isDegraded(sure)) {
+      return startTrialUnlessExplained(sample, lost, conditions);
+    }
     boolean excused =
         (!sure.equals(sample) && !knee.isHealthy(sample))
-            || (turnover.started() > CapacityModel.STEP
-                && knee.stretch(sample) > 1 + CapacityModel.STEP);
-    if (knee.isDegraded(sure)) {
-      window = knee.isDegraded(window) ? window.plus(sample) : sample;
-      return suffer(sample, knee.lost(sample), conditions);
-    }
-    boolean anew =
-        knee.isDegraded(window) || (probe.replicas() > 0 && sample.replicas() < window.replicas());
+            || (turnover.started() > MANY_STARTED && knee.stretch(sample) > 1 + MANY_STARTED);
+    boolean anew = probe.replicas() > 0 && sample.replicas() < window.replicas();
     window = excused ? Sample.NONE : anew ? sample : window.plus(sample);
     if (!excused && !knee.isHealthy(sample) && knee.isDegraded(window)) {
-      return suffer(window, knee.lost(sample), conditions);
+      return startTrialUnlessExplained(window, lost, conditions);
     }
-    if (!excused) {
+    if (!excused && teaches) {
       curve.add(sample, knee.excess(sample), model.capacity());
       learnFromWindow(conditions);
+    } else if (knee.isHealthy(window)) {
+      window = Sample.NONE;
     }
-    return sample.rate() > Trial.RELIEF * model.proven() ? knee.lost(sample) : 0;
+    return model.isLight(sample) ? 0 : lost;
+  }
+
+  private boolean teaches(Sample sample, Conditions conditions) {
+    return conditions.measuresRate() && !model.hasFreeRequests(sample);
   }
 
   /** A window that is neither healthy nor explained by its rate grows, until it shows a harm. */
   private void learnFromWindow(Conditions conditions) {
     Objective objective = conditions.objective();
-    boolean proves = window.requests() >= objective.proofRequests();
-    if (window.seconds() < (proves ? 2 * Conditions.SETTLING_SECONDS : Trial.DEADLINE_SECONDS)) {
+    boolean proves = window.requests() >= objective.proofRequests() || model.isRegaining();
+    if (window.seconds() < (proves ? 2 * Conditions.SETTLING_SECONDS : LONG_WINDOW_SECONDS)) {
       return;
     }
+    forgetEndedErrors(window, objective);
     CapacityModel taught = model.copy();
-    taught.observe(window, conditions);
-    Knee knee = taught.unloaded().knee(objective);
+    taught.observe(window, seeing(conditions));
+    Knee knee = taught.knee(objective);
     served = Optional.of(window).filter(knee::isHealthy);
     probe = knee.isPassed(window) ? probe.ended(window.endEpochSecond()) : probe;
     if (served.isPresent()
-        || taught.capacity() < model.capacity()
         || !taught.limit().equals(model.limit())
         || window.seconds() > Duration.ofHours(1).toSeconds()) {
       model = taught;
@@ -187,88 +286,98 @@ public final class CapacityLearner {
     }
   }
 
-  /**
-   * Starts a trial, unless the plan will end the harm. After another trial, errors of replicas that
-   * have room must last to get one.
-   */
-  private double suffer(Sample harm, double lost, Conditions conditions) {
-    Knee knee = model.unloaded().knee(conditions.objective());
-    long now = harm.endEpochSecond();
-    probe = probe.ended(now);
-    boolean saturated = knee.stretch(harm) > 2 * Slowness.FACTOR;
-    if (knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR)) {
-      model.exceeded(harm);
-      if (harm.rate() > model.capacity()) {
-        window = Sample.NONE;
-        curve.add(harm, knee.excess(harm), model.capacity());
-        return lost;
-      }
+  /** Beside many refusals of a rate limiter, those of full replicas would not show. */
+  private Conditions seeing(Conditions conditions) {
+    return conditions.refusalsAreOverload().isEmpty()
+            && limited > Conclusion.NOTABLE_SHARE * model.lastLoad()
+        ? conditions.blindToOverload()
+        : conditions;
+  }
+
+  /** Starts a trial, unless a verdict explains the harm or the plan will end it. */
+  private double startTrialUnlessExplained(Sample harm, double lost, Conditions conditions) {
+    Knee knee = model.knee(conditions.objective());
+    probe = probe.ended(harm.endEpochSecond());
+    window = Sample.NONE;
+    verdict = free ? verdict : verdict.after(harm, conditions.objective());
+    boolean refuses = knee.breaksPromise(harm) && 2 * harm.refusedShare() > harm.failedShare();
+    if (verdict.explains(harm, knee) || !(conditions.setsCapacity() || refuses)) {
+      return 0;
     }
-    boolean paused =
-        shortage.ended(Trial.Verdict.EXPIRED, Trial.DEADLINE_SECONDS, now)
-            || (shortage.ended(Trial.Verdict.HELPED, Duration.ofHours(1).toSeconds(), now)
-                && window.seconds() <= conditions.coldSeconds());
-    if (!paused
-        || model.isFull(harm)
-        || knee.waits(harm, Slowness.FACTOR)
-        || new Knee(shortage.harm(), conditions.objective()).failsFarMore(harm)) {
-      window = Sample.NONE;
-      shortage = Shortage.of(harm, lost, saturated && model.isFull(harm));
+    boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
+    boolean beyondTheKnee =
+        mild
+            && conditions.setsCapacity()
+            && teaches(harm, conditions)
+            && model.exceeded(harm, conditions.objective());
+    if (beyondTheKnee && harm.rate() > model.capacity()) {
+      curve.add(harm, knee.excess(harm), model.capacity());
+      return lost;
     }
+    shortage = Shortage.of(harm, knee, conditions);
     return 0;
   }
 
-  /**
-   * Learns from a trial that has ended, and returns the requests that replicas were lacking for.
-   */
-  private double conclude(Conditions conditions) {
-    Shortage ended = shortage;
-    if (ended.trial().verdict() == Trial.Verdict.EXPIRED) {
-      model.untried(ended.harm());
-      return model.isFull(ended.harm()) ? ended.lost() : 0;
+  /** Refusals wait for the verdict, unless the replicas are known to be full. */
+  private Causes duringATrial(
+      Sample sample, Turnover turnover, double shedShare, Conditions conditions) {
+    Knee knee = model.knee(conditions.objective());
+    Fullness fullness = fullness(sample, conditions);
+    boolean shed =
+        conditions.refusalsAreOverload().isPresent()
+            || fullness == Fullness.FULL
+            || (fullness == Fullness.LIKELY_FULL && !shortage.hasRoom());
+    boolean waits = !shed && sample.refused() > 0;
+    Losses newestLosses = Losses.of(sample, knee.lost(turnover.excusingSlowness(sample)), waits);
+    shortage = shortage.with(shortage.losses().plus(newestLosses));
+    if (sample.endEpochSecond() != shortage.harm().endEpochSecond()) {
+      shortage = shortage.after(sample, turnover, knee, conditions);
     }
+    Causes newest = Causes.ofNewest(shed ? shedShare : 0, 0);
+    return shortage.isOpen() ? newest : newest.plus(conclude(conditions));
+  }
+
+  /** Learns from a trial that has ended. */
+  private Causes conclude(Conditions conditions) {
     double before = model.capacity();
-    boolean sure = model.tried(List.of(ended.first(), ended.harm()), ended.relief(), conditions);
-    if (model.capacity() < Trial.RELIEVED * before) {
-      drop = new Capacity.Drop(ended.first().endEpochSecond(), before, conditions.released());
+    long since = shortage.first().endEpochSecond();
+    Conditions known = seeing(free ? conditions.withoutARate() : conditions);
+    Conclusion.Drawn drawn = new Conclusion(shortage, limited, model, known).draw(verdict);
+    shortage = Shortage.NONE;
+    verdict = drawn.verdict();
+    limited = drawn.limited();
+    if (model.capacity() < LARGE_FALL * before) {
+      drop = new Capacity.Drop(since, before, conditions.released());
       curve.clear();
     }
-    if (!sure || ended.relief().failedShare() > Unloaded.OUTAGE) {
-      return 0;
-    }
-    // A shortage that the capacity now explains is no reason to doubt the next.
-    shortage = Shortage.NONE;
-    return ended.lost();
+    return drawn.causes();
   }
 
   /**
-   * Ends what is overdue, whether requests come or not, and returns the requests that full replicas
-   * have lost in it.
+   * Ends a trial that is overdue, whether requests come or not.
    *
    * @param pauseSeconds time between two plans
    */
-  public double expire(long epochSecond, long pauseSeconds, Conditions conditions) {
-    model.expire(epochSecond, conditions.objective());
-    if (shortage.isOpen()
-        && shortage.trial().isOverdue(epochSecond, conditions.patienceSeconds() + pauseSeconds)) {
-      shortage = shortage.expired(epochSecond);
-      return conclude(conditions);
+  public Causes expire(long epochSecond, long pauseSeconds, Conditions conditions) {
+    if (!shortage.isOpen()
+        || !shortage.trial().isOverdue(epochSecond, conditions.patienceSeconds() + pauseSeconds)) {
+      return Causes.NONE;
     }
-    return 0;
+    shortage = shortage.ended(Trial.Result.EXPIRED, shortage.newest());
+    return conclude(conditions);
   }
 
-  /** Ends a trial without a lesson, because its harm was none. */
-  public void cancelTrial() {
-    shortage = Shortage.NONE;
+  /**
+   * Leaves the requests so far out of what a trial will book, because nothing was promised them.
+   */
+  public void forgetLosses() {
+    shortage = shortage.with(Losses.NONE);
   }
 
   /** Returns the count that a probe wants now; 0 without one. */
   public int probe(Probe.Situation now, Conditions conditions) {
-    boolean allowed = conditions.mayProbe() && model.hasBegun() && !shortage.isOpen();
-    probe =
-        allowed
-            ? probe.next(now, served, model, conditions.objective())
-            : probe.ended(now.epochSecond());
+    boolean allowed = seeing(conditions).seesOverload() && model.hasBegun() && !shortage.isOpen();
+    probe = allowed ? probe.next(now, served, model, conditions) : probe.ended(now.epochSecond());
     return probe.replicas();
   }
 
@@ -282,28 +391,24 @@ public final class CapacityLearner {
   /** Returns the capacity to plan with; empty before it has begun. */
   public Optional<Capacity> capacity(Objective objective, long epochSecond) {
     double planned = Math.min(objective.ceiling(), model.capacity());
-    Capacity.Basis basis =
-        model.limit().isKnown() ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
-    return Optional.of(model)
-        .filter(any -> planned > 0)
-        .map(
-            known ->
-                new Capacity(
-                    planned,
-                    planned >= objective.ceiling() ? Capacity.Basis.TYPED : basis,
-                    known.evidence(),
-                    Optional.of(drop)
-                        .filter(
-                            last ->
-                                epochSecond - last.epochSecond() < Duration.ofDays(1).toSeconds()
-                                    && planned < Trial.RELIEVED * last.before()),
-                    load ->
-                        load > 0
-                            ? Math.max(
-                                curve.badShare(load, objective),
-                                1 - objective.ceiling() / (load * planned))
-                            : 0,
-                    curve::points));
+    Capacity.Basis basis = model.isAtTheKnee() ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
+    boolean dropped =
+        epochSecond - drop.epochSecond() < Duration.ofDays(1).toSeconds()
+            && planned < LARGE_FALL * drop.before();
+    return Optional.of(
+            new Capacity(
+                planned,
+                planned >= objective.ceiling() ? Capacity.Basis.TYPED : basis,
+                model.evidence(),
+                Optional.of(drop).filter(any -> dropped),
+                load ->
+                    load > 0
+                        ? Math.max(
+                            curve.badShare(load, objective),
+                            1 - objective.ceiling() / (load * planned))
+                        : 0,
+                curve::points))
+        .filter(any -> planned > 0);
   }
 
   /** Returns the replicas that a trial wants at a load; 0 without a trial. */
@@ -313,23 +418,56 @@ public final class CapacityLearner {
         : 0;
   }
 
-  /**
-   * Returns the replicas that no evidence allows to remove at a load. After a trial without a
-   * verdict they go only with the load.
-   */
+  /** See {@link CapacityModel#shareOfFormerRate}. */
+  public double shareOfFormerRate() {
+    return model.hasBegun() ? model.shareOfFormerRate() : 1;
+  }
+
+  /** Tells whether a probe would gain nothing by taking the margin after losses. */
+  public boolean keepsMargin() {
+    return model.hasSeenTheKnee();
+  }
+
+  /** Tells whether a trial is open, and the limits leave it no room. */
+  public boolean lacksRoom() {
+    return shortage.isOpen() && !shortage.hasRoom();
+  }
+
+  /** Returns the replicas that no evidence allows to remove at a load. */
   public int keptReplicas(double load, Conditions conditions, long epochSecond) {
     if (!model.hasBegun()) {
       return load > 0 ? Integer.MAX_VALUE : 0;
     }
-    double rate =
-        shortage.ended(Trial.Verdict.EXPIRED, Trial.DEADLINE_SECONDS, epochSecond)
-            ? Trial.RELIEVED * shortage.harm().rate()
-            : model.safeRate(conditions, epochSecond);
-    return probe.replicas() > 0 ? probe.replicas() : (int) Math.ceil(load / rate);
+    if (failing && verdict.holds(epochSecond)) {
+      return 0;
+    }
+    return probe.replicas() > 0
+        ? probe.replicas()
+        : (int) Math.ceil(load / new Reach(model, conditions).safeRate(epochSecond));
   }
 
-  /** Tells whether more replicas were lately tried, and did not help. */
-  public boolean wasTriedInVain(long epochSecond) {
-    return shortage.ended(Trial.Verdict.IN_VAIN, Duration.ofHours(1).toSeconds(), epochSecond);
+  /**
+   * Tells whether more replicas were lately tried against the errors or the slowness that go on.
+   */
+  public boolean wasTriedInVain(Objective objective, long epochSecond) {
+    return verdict.holds(epochSecond)
+        && verdict.relief().replicas() > verdict.harm().replicas()
+        && (verdict.relief().badShare(objective) > objective.allowed()
+            || model.knee(objective).queues(verdict.relief()));
+  }
+
+  /** Tells whether retries, or requests without work, may inflate the newest load. */
+  public boolean isLoadInflated() {
+    return failing || free;
+  }
+
+  /** Returns the requests per second that a rate limiter refused in the newest sample. */
+  public double limited() {
+    return limited;
+  }
+
+  /** Tells whether refusals are a rate limiter's, as far as anything is known of them. */
+  public boolean knowsARateLimiter() {
+    return verdict.limited() > 0;
   }
 }

@@ -13,12 +13,15 @@ record Knee(Sample unloaded, Objective objective) {
   /** Chance exceeds so many standard deviations once in a thousand times. */
   static final double SIGNIFICANT = 3;
 
+  /** A response time just beyond the knee needs a remedy once it has lasted so long. */
+  private static final int LASTING_SECONDS = 600;
+
   /**
    * Returns the response time of a sample as a multiple of the unloaded one. It is less where the
    * queue is too short to matter.
    */
   double stretch(Sample sample) {
-    double working = sample.rate() * unloaded.responseSeconds();
+    double working = sample.acceptedRate() * unloaded.responseSeconds();
     return 1 + (sample.inProgress() - working) / queueScale(working);
   }
 
@@ -69,6 +72,17 @@ record Knee(Sample unloaded, Objective objective) {
     return fails(sample, usual * (1 - usual) / (1 + usual));
   }
 
+  /** Tells whether a sample surely has less than half the odds of a bad request. */
+  boolean failsFarLess(Sample sample) {
+    double usual = unloaded.badShare(objective);
+    return isSurelyBelow(sample, usual / (2 - usual));
+  }
+
+  /** A sample without a bad request has no variance of its own, so that of the share counts. */
+  boolean isSurelyBelow(Sample sample, double share) {
+    return share - sample.badShare(objective) > SIGNIFICANT * Math.sqrt(share / sample.requests());
+  }
+
   /** Tells whether a sample is beyond the knee by more than a dependency's errors vary. */
   boolean isClearlyPassed(Sample sample) {
     return failsFarMore(sample) || waits(sample, Slowness.KNEE);
@@ -86,9 +100,20 @@ record Knee(Sample unloaded, Objective objective) {
 
   /** Tells whether a sample is so far or so long beyond the knee that something must be done. */
   boolean isDegraded(Sample sample) {
-    return fails(sample, tolerated())
-        || waits(
-            sample, sample.seconds() < Trial.DEADLINE_SECONDS ? Slowness.FACTOR : Slowness.KNEE);
+    return breaksPromise(sample) || isSlow(sample);
+  }
+
+  boolean breaksPromise(Sample sample) {
+    return fails(sample, tolerated());
+  }
+
+  boolean isSlow(Sample sample) {
+    return waits(sample, sample.seconds() < LASTING_SECONDS ? Slowness.FACTOR : Slowness.KNEE);
+  }
+
+  /** Tells whether requests wait in a queue, also where a latency allows that. */
+  boolean queues(Sample sample) {
+    return stretch(sample) > Slowness.KNEE;
   }
 
   /** Returns the requests of the excess, unless chance explains them. */

@@ -7,37 +7,112 @@ import io.productify.optimizer.learn.Checkpoint;
  * again.
  *
  * @param rate infinite if none is known
+ * @param throughput the good answers per second that the replica gave at that rate
  * @param unloadedSeconds the unloaded response time of the replicas that had it
  */
-record Limit(double rate, double unloadedSeconds, Backoff backoff) {
+record Limit(double rate, double throughput, double unloadedSeconds, Backoff backoff) {
 
-  static final Limit NONE = new Limit(Double.POSITIVE_INFINITY, 0, Backoff.NONE);
+  static final Limit NONE =
+      new Limit(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, 0, Backoff.NONE);
+
+  /** No count returns within this time to a rate that has done harm. */
+  static final int FIRST_HOLD_SECONDS = 3600;
+
+  /** For this time no higher rate is tried at all. */
+  private static final int FRESH_SECONDS = 1800;
+
+  /** Two rates within this factor are the same limit. */
+  private static final double SAME_LIMIT = 1.1;
+
+  /** No probe of a limit goes this far beyond it. */
+  private static final double OTHER_LIMIT = 1.35;
+
+  /** Replicas whose unloaded times differ by more than this factor are of another kind. */
+  static final double SAME_SPEED = 1.25;
 
   boolean isKnown() {
     return Double.isFinite(rate);
   }
 
-  /** Returns the limit after a rate beyond the knee. A much higher or lower one repeats nothing. */
-  Limit found(Sample beyond, double seconds) {
-    double step = 1 + CapacityModel.STEP;
-    Backoff earlier = beyond.rate() * step > rate ? backoff : Backoff.NONE;
-    return beyond.rate() > step * rate
-        ? this
-        : new Limit(
-            Math.min(rate, beyond.rate()),
-            seconds,
-            earlier.repeated(beyond.endEpochSecond(), Trial.DEADLINE_SECONDS));
+  /** Returns a limit that was just found. */
+  static Limit of(double rate, double throughput, double unloadedSeconds, long epochSecond) {
+    return new Limit(
+        rate, throughput, unloadedSeconds, new Backoff(epochSecond, FIRST_HOLD_SECONDS));
   }
 
-  /** Returns the limit after a healthy rate, which must exceed it by a step while it holds. */
+  /** Returns the lower of two limits. The same limit holds longer each time that it is found. */
+  Limit and(Limit found) {
+    long now = found.backoff.sinceEpochSecond();
+    if (found.throughput > SAME_LIMIT * throughput && backoff.holds(now)) {
+      return this;
+    }
+    return found.throughput * SAME_LIMIT < throughput || found.throughput > OTHER_LIMIT * throughput
+        ? found
+        : new Limit(
+            Math.min(rate, found.rate),
+            Math.min(throughput, found.throughput),
+            found.unloadedSeconds,
+            new Backoff(now, backoff.repeated(now, FIRST_HOLD_SECONDS).seconds()));
+  }
+
+  boolean isFresh(long epochSecond) {
+    return isKnown() && Math.abs(epochSecond - backoff.sinceEpochSecond()) < FRESH_SECONDS;
+  }
+
+  /**
+   * Tells whether a harm at a clearly lower rate is no milder, so that neither has come from the
+   * rate. The errors of a flapping dependency would otherwise take one limit below the other.
+   */
+  boolean isRefutedBy(Limit lower) {
+    return backoff.holds(lower.backoff.sinceEpochSecond())
+        && SAME_LIMIT * lower.rate < rate
+        && 2 * lower.failedShare() >= failedShare();
+  }
+
+  private double failedShare() {
+    return 1 - throughput / rate;
+  }
+
+  /** Tells whether a second harm has found it, after the first hold. */
+  boolean isConfirmed() {
+    return backoff.seconds() > FIRST_HOLD_SECONDS;
+  }
+
+  /**
+   * Returns the highest rate that may be tried: well below a rate that still holds, and at most a
+   * little beyond the throughput.
+   *
+   * @param load if above 0, the first count whose rate exceeds the throughput may be tried in any
+   *     case
+   */
+  double reach(double proven, double load, long epochSecond) {
+    if (isFresh(epochSecond)) {
+      return proven;
+    }
+    double held = backoff.holds(epochSecond) ? rate : Double.POSITIVE_INFINITY;
+    double below = Math.max((proven + held) / 2, held / SAME_LIMIT);
+    double firstBeyond = load / Math.max(1, Math.floor(load / (SAME_LIMIT * throughput)));
+    return Math.max(
+        proven,
+        Math.min(below, Math.max(SAME_LIMIT * throughput, CapacityModel.SAME_RATE * firstBeyond)));
+  }
+
+  /**
+   * Returns the highest rate that is not the same as this one; infinite once it no longer holds.
+   */
+  double clearlyBelow(long epochSecond) {
+    return backoff.holds(epochSecond) ? rate / SAME_LIMIT : Double.POSITIVE_INFINITY;
+  }
+
+  /** A replica that serves more well than it could at this limit is no longer the same. */
   Limit served(double healthyRate, long epochSecond) {
-    double margin = backoff.holds(epochSecond) ? 1 + CapacityModel.STEP : CapacityModel.SAME;
-    return healthyRate > margin * rate ? NONE : this;
+    double margin = isFresh(epochSecond) ? SAME_LIMIT : CapacityModel.SAME_RATE;
+    return healthyRate > margin * throughput ? NONE : this;
   }
 
   /** A limit says nothing about replicas that are much faster or slower. */
   Limit at(double seconds) {
-    return Math.min(seconds / unloadedSeconds, unloadedSeconds / seconds) > Trial.RELIEVED
+    return Math.max(seconds / unloadedSeconds, unloadedSeconds / seconds) < SAME_SPEED
         ? this
         : NONE;
   }
@@ -46,7 +121,10 @@ record Limit(double rate, double unloadedSeconds, Backoff backoff) {
     double saved = state.number("rate", isKnown() ? rate : 0);
     Limit read =
         new Limit(
-            saved, state.number("unloaded_seconds", unloadedSeconds), backoff.exchange(state));
+            saved,
+            state.number("throughput", isKnown() ? throughput : saved),
+            state.number("unloaded_seconds", unloadedSeconds),
+            backoff.exchange(state));
     return saved > 0 ? read : NONE;
   }
 }

@@ -23,6 +23,12 @@ final class LoadCurve {
   /** With a latency, a twentieth too much makes most answers of a pool late. */
   private static final double LATENCY_POWER = 150;
 
+  /** Far above the capacity the surplus fails, whatever the power is. */
+  private static final double HIGHEST_FITTED_LOAD = 1.25;
+
+  /** The weight of one sample in the power. */
+  private static final double FIT_WEIGHT = 0.1;
+
   /** The requests of each bucket, then the bad ones, then the seconds of all. */
   private float[] sums = new float[3 * BUCKETS];
 
@@ -88,9 +94,10 @@ final class LoadCurve {
 
   /** Moves the power towards a bad share at a load a little above the capacity, which is 1. */
   void fit(double load, double share, Objective objective) {
-    if (load > CapacityModel.SAME && load * Trial.RELIEVED < 1 && share > objective.allowed()) {
-      steepness *=
-          Math.pow(Math.log(loadAt(share, objective)) / Math.log(load), CapacityModel.STEP);
+    if (load > CapacityModel.SAME_RATE
+        && load < HIGHEST_FITTED_LOAD
+        && share > objective.allowed()) {
+      steepness *= Math.pow(Math.log(loadAt(share, objective)) / Math.log(load), FIT_WEIGHT);
     }
   }
 

@@ -11,11 +11,24 @@ import java.util.Optional;
  *
  * @param replicas 0 between two probes
  * @param sinceEpochSecond when this step or this pause began
- * @param peak the load that this step was chosen for
+ * @param peak the load that the last step was chosen for
  */
 public record Probe(int replicas, long sinceEpochSecond, double peak) {
 
   static final Probe NONE = new Probe(0, 0, 0);
+
+  /** A step that has proven nothing within this time ends. */
+  private static final int LONGEST_STEP_SECONDS = 1200;
+
+  private static final int SHORTEST_PAUSE_SECONDS = 600;
+
+  private static final int REGAINING_PAUSE_SECONDS = 120;
+
+  /** The newest load is the rate of about this time. */
+  private static final double RATE_SECONDS = 30;
+
+  /** A load that grows by more than this factor ends a probe. */
+  private static final double RISE = 1.1;
 
   /**
    * The replicas and their load, requests per second.
@@ -32,10 +45,15 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
       int spare,
       double load,
       double newest,
-      double peak) {}
+      double peak) {
+
+    Situation withPeakAtMost(double most) {
+      return new Situation(epochSecond, running, lowest, spare, load, newest, Math.min(peak, most));
+    }
+  }
 
   Probe ended(long epochSecond) {
-    return replicas > 0 ? new Probe(0, epochSecond, 0) : this;
+    return replicas > 0 ? new Probe(0, epochSecond, peak) : this;
   }
 
   /**
@@ -43,29 +61,32 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
    *
    * @param served the healthy window that has just ended, if there is one
    */
-  Probe next(Situation now, Optional<Sample> served, CapacityModel model, Objective objective) {
+  Probe next(Situation now, Optional<Sample> served, CapacityModel model, Conditions conditions) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
-    if (replicas > 0 && (age > 2 * Trial.DEADLINE_SECONDS || rises(peak, now.load))) {
+    if (replicas > 0 && (age > LONGEST_STEP_SECONDS || rises(peak, now.load))) {
       return ended(now.epochSecond);
     }
     double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
-    boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(model);
+    boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(now, model);
+    // The peak of a shortage has its retries, which would keep the replicas of its trial.
+    Situation sized = model.isRegaining() ? now.withPeakAtMost(load) : now;
     return due && served.isPresent() && !rises(load, now.load, now.newest)
-        ? step(now, served.get(), model, objective)
+        ? step(sized, served.get(), model, conditions)
         : this;
   }
 
   /** Ends the probe unless the fewest replicas that are safe would prove more than is known. */
-  private Probe step(Situation now, Sample served, CapacityModel model, Objective objective) {
+  private Probe step(Situation now, Sample served, CapacityModel model, Conditions conditions) {
     double load = Math.min(now.peak, served.rate() * served.replicas());
-    double reach = Math.min(objective.ceiling(), model.reachAfter(served, objective));
-    int fewest = Math.max(now.lowest, replicasFor(now, reach));
+    Reach reach = new Reach(model, conditions);
+    double highest = Math.min(conditions.objective().ceiling(), reach.after(served));
+    int fewest = Math.max(now.lowest, replicasFor(now, highest));
     double known =
-        Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.STEP) * model.proven());
-    if (fewest >= now.running || load / fewest <= CapacityModel.SAME * known) {
+        Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.MARGIN) * model.proven());
+    if (fewest >= now.running || load / fewest <= CapacityModel.SAME_RATE * known) {
       return ended(now.epochSecond);
     }
-    int step = (int) Math.ceil(model.margin(objective) * now.running);
+    int step = (int) Math.ceil(reach.probeStep() * now.running);
     int next = Math.min(replicasFor(now, model.proven()), now.running - step);
     return new Probe(Math.max(fewest, next), now.epochSecond, now.peak);
   }
@@ -74,15 +95,21 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
     return Math.max(1, (int) Math.ceil(now.peak / rate)) + now.spare;
   }
 
-  /** The pause is as long as probes had proven nothing before it, so it doubles up to a day. */
-  private long pauseSeconds(CapacityModel model) {
-    long inVain = sinceEpochSecond - model.evidence().sinceEpochSecond();
-    return Math.max(Trial.DEADLINE_SECONDS, Math.min(Duration.ofDays(1).toSeconds(), inVain));
+  /**
+   * The pause is as long as probes had proven nothing before it, so it doubles up to a day. At
+   * twice the load, other counts can be tried.
+   */
+  private long pauseSeconds(Situation now, CapacityModel model) {
+    long inVain = now.peak > 2 * peak ? 0 : sinceEpochSecond - model.evidence().sinceEpochSecond();
+    return Math.max(
+        model.isRegaining() ? REGAINING_PAUSE_SECONDS : SHORTEST_PAUSE_SECONDS,
+        Math.min(Duration.ofDays(1).toSeconds(), inVain));
   }
 
   /** Tells whether a load or a need rises too far for a probe. */
   public static boolean rises(double present, double... later) {
-    return Arrays.stream(later).anyMatch(step -> step > (1 + CapacityModel.STEP) * present);
+    double noise = Knee.SIGNIFICANT * Math.sqrt(present / RATE_SECONDS);
+    return Arrays.stream(later).anyMatch(step -> step > Math.max(RISE * present, present + noise));
   }
 
   Probe exchange(Checkpoint state) {

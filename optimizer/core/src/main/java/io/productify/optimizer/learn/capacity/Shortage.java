@@ -1,103 +1,253 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.load.Slowness;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A suspected lack of replicas, and its {@link Trial}. While more replicas help and the harm lasts,
- * another round follows. Immutable.
+ * A suspected lack of replicas, and the rounds of its {@link Trial}. While more replicas help and
+ * the harm lasts, another round follows. A round without room below the highest count only waits
+ * for the harm to end. Immutable.
  *
- * @param first the harm before the first round
- * @param harm the harm before this round
- * @param relief the newest requests with this round's replicas
- * @param lost the bad requests since it began
+ * @param first the requests that began it
+ * @param harm the requests before this round
+ * @param relief the newest requests
+ * @param relieved the harm of the last round that has helped; none before that
  */
-record Shortage(Trial trial, Sample first, Sample harm, Sample relief, double lost) {
+record Shortage(
+    Trial trial, Sample first, Sample harm, Sample relief, Sample relieved, Losses losses) {
 
-  static final Shortage NONE = of(Sample.NONE, 0, false);
+  static final Shortage NONE =
+      new Shortage(
+          new Trial(new Trial.Reading(0, 0, 0, 1), 0),
+          Sample.NONE,
+          Sample.NONE,
+          Sample.NONE,
+          Sample.NONE,
+          Losses.NONE);
 
   /**
-   * @param saturated whether replicas answer all they can, so that failed requests need more too
+   * A round gives each replica this share of the rate that filled it, so next to no request waits.
    */
-  static Shortage of(Sample harm, double lost, boolean saturated) {
-    double answered = saturated ? Math.max(Trial.RELIEF, 1 - harm.failedShare()) : 1;
-    return new Shortage(round(harm, answered), harm, harm, Sample.NONE, lost);
+  static final double TRIAL_LOAD_SHARE = 0.65;
+
+  /**
+   * The first round multiplies the count by at most this, because a dependency must take the
+   * connections.
+   */
+  private static final double MAX_GROWTH = 4;
+
+  private static final double MAX_LATER_GROWTH = 2;
+
+  /** A round with fewer added replicas than this share shows nothing beyond the noise. */
+  private static final double MIN_GROWTH = 0.05;
+
+  /** While the response time falls to this share from one sample to the next, a backlog drains. */
+  private static final double DRAINING = 0.8;
+
+  /** Good answers below this share, or as few as chance gives, count as none. */
+  private static final double NO_ANSWERS = 0.01;
+
+  /** A lasting harm is the mean of about so many samples. */
+  private static final int POOLED_SAMPLES = 3;
+
+  /** A round waits up to this time for as many requests as have shown its harm. */
+  private static final int LONGEST_COMPARISON_SECONDS = 300;
+
+  /**
+   * The requests since a shortage began, whose cause is not known yet.
+   *
+   * @param bad those beyond the usual bad ones
+   * @param avoidable those of them that a margin could have served
+   * @param refused the refusals that are not booked
+   * @param refusedSeconds the time in which these came
+   */
+  record Losses(
+      double requests, double bad, double avoidable, double refused, double refusedSeconds) {
+
+    static final Losses NONE = new Losses(0, 0, 0, 0, 0);
+
+    /**
+     * Returns those of a sample. A margin at most doubles the count, and so the good answers.
+     *
+     * @param waits whether its refusals wait for the verdict
+     */
+    static Losses of(Sample sample, double bad, boolean waits) {
+      return new Losses(
+          sample.requests(),
+          bad,
+          Math.min(bad, (1 - sample.failedShare()) * sample.requests()),
+          waits ? sample.refusedShare() * sample.requests() : 0,
+          waits ? sample.seconds() : 0);
+    }
+
+    Losses plus(Losses more) {
+      return new Losses(
+          requests + more.requests,
+          bad + more.bad,
+          avoidable + more.avoidable,
+          refused + more.refused,
+          refusedSeconds + more.refusedSeconds);
+    }
+
+    Losses exchange(Checkpoint state) {
+      return new Losses(
+          state.number("requests", requests),
+          state.number("lost", bad),
+          state.number("avoidable", avoidable),
+          state.number("refused", refused),
+          state.number("refused_seconds", refusedSeconds));
+    }
   }
 
-  private static Trial round(Sample harm, double answered) {
-    return new Trial(reading(harm, 1), (int) Math.ceil(harm.replicas() / Trial.RELIEF / answered));
+  static Shortage of(Sample harm, Knee knee, Conditions conditions) {
+    return NONE.round(harm, Sample.NONE, knee, conditions);
   }
 
-  /** The last few good answers of an outage vary too much to show a gain. */
-  private static Trial.Reading reading(Sample sample, double symptom) {
-    double good = Math.max(Unloaded.OUTAGE, 1 - sample.failedShare());
+  private Shortage round(Sample next, Sample helped, Knee knee, Conditions conditions) {
+    int to = replicasFor(next, helped.requests() > 0, knee, conditions);
+    return new Shortage(
+        new Trial(reading(next, next, 1, knee), to),
+        first.requests() > 0 ? first : next,
+        next,
+        Sample.NONE,
+        helped,
+        losses);
+  }
+
+  /**
+   * Replicas may answer all they can if requests wait, a round has helped, or they have never been
+   * seen unloaded. The failed requests then need more of them too.
+   */
+  private static int replicasFor(Sample harm, boolean helped, Knee knee, Conditions conditions) {
+    // Refusals may be a rate limiter's, and any number of them may come.
+    boolean unknown = knee.unloaded().endEpochSecond() == 0 && harm.refused() == 0;
+    boolean saturated = helped || knee.queues(harm) || unknown;
+    double answered =
+        saturated ? 1 - Math.max(0, harm.failedShare() - knee.unloaded().failedShare()) : 1;
+    double growth =
+        Math.min(helped ? MAX_LATER_GROWTH : MAX_GROWTH, 1 / (TRIAL_LOAD_SHARE * answered));
+    return Math.min(conditions.maxReplicas(), (int) Math.ceil(harm.replicas() * growth));
+  }
+
+  /**
+   * Where requests wait, the counted load is what the replicas get done. Elsewhere the load of the
+   * harm is used, so that a rising load does not look like a gain.
+   */
+  private static Trial.Reading reading(Sample sample, Sample harm, double symptom, Knee knee) {
+    double none = Math.max(NO_ANSWERS, Math.pow(Knee.SIGNIFICANT, 2) / harm.requests());
+    double good = Math.max(Math.min(1, none), 1 - sample.failedShare());
     return new Trial.Reading(
         sample.endEpochSecond(),
         sample.replicas(),
-        good * sample.rate() * sample.replicas(),
+        good * (knee.queues(harm) ? sample : harm).load(),
         symptom);
   }
 
   boolean isOpen() {
-    return trial.isOpen();
+    return harm.requests() > 0 && trial.result() == Trial.Result.OPEN;
   }
 
-  /** Tells whether it has ended with a verdict within some time. */
-  boolean ended(Trial.Verdict verdict, long seconds, long epochSecond) {
-    return trial.verdict() == verdict
-        && Math.abs(epochSecond - trial.newestEpochSecond()) < seconds;
+  boolean hasRoom() {
+    return trial.to() >= (1 + MIN_GROWTH) * trial.from();
   }
 
-  Shortage expired(long epochSecond) {
+  Sample newest() {
+    return relief.requests() > 0 ? relief : harm;
+  }
+
+  Shortage with(Losses other) {
+    return new Shortage(trial, first, harm, relief, relieved, other);
+  }
+
+  Shortage ended(Trial.Result result, Sample last) {
     return new Shortage(
-        trial.ended(Trial.Verdict.EXPIRED, trial.to(), epochSecond), first, harm, relief, lost);
+        trial.ended(result, trial.to(), last.endEpochSecond()),
+        first,
+        harm,
+        last,
+        relieved,
+        losses);
   }
 
-  Shortage after(Sample sample, Knee knee, int patienceSeconds) {
-    long now = sample.endEpochSecond();
-    double all = lost + knee.lost(sample);
-    boolean falls = sample.responseSeconds() < Trial.RELIEVED * relief.responseSeconds();
-    if (sample.replicas() < trial.to()) {
-      boolean goesOn = knee.isHealthy(sample) && relief.requests() > 0 && knee.isHealthy(relief);
-      Sample pooled = goesOn ? relief.plus(sample) : sample;
-      if (knee.isHealthy(pooled) && pooled.seconds() >= harm.seconds()) {
-        Trial over = trial.ended(Trial.Verdict.HELPED, trial.to(), now);
-        return new Shortage(over, first, harm, pooled.in(knee.unloaded().responseSeconds()), all);
-      }
-      // The first sample may have covered only the beginning of the harm.
-      boolean worse =
-          sample.replicas() <= trial.from() && new Knee(harm, knee.objective()).isDegraded(sample);
-      Trial next = trial.after(reading(pooled, remainder(pooled, knee)), 0, patienceSeconds);
-      return worse
-          ? new Shortage(
-              next.since(reading(sample, 1)),
-              first.equals(harm) ? sample : first,
-              sample,
-              pooled,
-              all)
-          : new Shortage(next, first, harm, pooled, all);
+  Shortage after(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
+    return hasRoom() && sample.replicas() >= Math.min(trial.to(), conditions.maxReplicas())
+        ? judged(sample, turnover, knee, conditions)
+        : waiting(sample, knee, conditions);
+  }
+
+  /**
+   * The harm may end before the replicas come, and its first sample may have covered only a part.
+   */
+  private Shortage waiting(Sample sample, Knee knee, Conditions conditions) {
+    boolean goesOn = knee.isHealthy(sample) && relief.requests() > 0 && knee.isHealthy(relief);
+    Sample pooled = goesOn ? relief.plus(sample) : sample;
+    if (knee.isHealthy(pooled)
+        && pooled.seconds() >= Math.min(first.seconds(), LONGEST_COMPARISON_SECONDS)) {
+      // A harm that has outlasted the warm-up, and then ends at the same count, had a passing
+      // cause.
+      boolean passed =
+          sample.replicas() <= trial.from()
+              && sample.endEpochSecond() - trial.before().epochSecond() > conditions.coldSeconds();
+      return ended(passed ? Trial.Result.PASSED : Trial.Result.HELPED, pooled);
     }
-    boolean settled = now - trial.completeEpochSecond() > Conditions.SETTLING_SECONDS && !falls;
+    if (sample.replicas() > trial.from() && new Knee(harm, knee.objective()).failsFarMore(sample)) {
+      return round(sample, relieved, knee, conditions);
+    }
+    Trial next = trial.waiting(sample.endEpochSecond());
+    if (sample.replicas() > trial.from() || !knee.isDegraded(sample)) {
+      return new Shortage(next, first, harm, pooled, relieved, losses);
+    }
+    boolean worse = new Knee(harm, knee.objective()).isClearlyPassed(sample);
+    Sample whole =
+        worse
+            ? sample
+            : new Knee(sample, knee.objective()).isClearlyPassed(harm)
+                ? harm
+                : harm.atMost(POOLED_SAMPLES * sample.requests()).plus(sample);
+    int to = replicasFor(whole, relieved.requests() > 0, knee, conditions);
+    return new Shortage(
+        next.since(reading(whole, whole, 1, knee)).raisedTo(worse ? to : 0),
+        first,
+        whole,
+        pooled,
+        relieved,
+        losses);
+  }
+
+  private Shortage judged(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
+    boolean falls = sample.responseSeconds() < DRAINING * relief.responseSeconds();
+    boolean settled =
+        sample.endEpochSecond() - trial.completeEpochSecond() > Conditions.SETTLING_SECONDS
+            && !falls;
+    if (settled
+        && knee.breaksPromise(sample)
+        && new Knee(relief, knee.objective()).failsFarMore(sample)) {
+      // Something else has happened, so the harm before this round is no measure for it.
+      boolean helped =
+          trial.after(reading(relief, harm, remainder(relief, knee), knee), 0, 0).hasHelped();
+      return round(sample, helped ? harm : relieved, knee, conditions);
+    }
     Sample pooled =
         settled ? relief.atMost(2 * harm.requests() - sample.requests()).plus(sample) : sample;
-    // Neither a backlog that still drains nor a few requests give a verdict.
-    boolean draining = falls && knee.stretch(sample) > 1 + CapacityModel.STEP;
-    int patience =
-        Math.max(
-            (draining ? 2 : 1) * patienceSeconds,
-            Math.min(Trial.DEADLINE_SECONDS / 2, harm.seconds()));
+    boolean draining = falls && knee.queues(relief);
     boolean lasts =
         !draining
             && 2 * sample.failedShare() >= relief.failedShare() - knee.objective().allowed()
-            && knee.isDegraded(sample);
+            && knee.isDegraded(turnover.excusingSlowness(sample));
+    boolean warming = !lasts && knee.isDegraded(sample);
+    int patience =
+        Math.max(
+            draining || warming ? 2 * conditions.coldSeconds() : conditions.patienceSeconds(),
+            Math.min(LONGEST_COMPARISON_SECONDS, harm.seconds()));
     Trial next =
         trial.after(
-            reading(pooled, remainder(pooled, knee)),
+            reading(pooled, harm, remainder(pooled, knee), knee),
             lasts ? Conditions.SETTLING_SECONDS : patience,
             patience);
     return next.hasHelped() && lasts
-        ? new Shortage(round(sample, 1), harm, sample, Sample.NONE, all)
-        : new Shortage(next, first, harm, pooled, all);
+        ? round(sample, harm, knee, conditions)
+        : new Shortage(next, first, harm, pooled, relieved, losses);
   }
 
   /** Returns the part of the harm that is left. Errors vary, so they count only once they halve. */
@@ -106,13 +256,17 @@ record Shortage(Trial trial, Sample first, Sample harm, Sample relief, double lo
       return 0;
     }
     // Requests that fail at once lower the response time, and relieve nobody.
-    boolean failsInstead =
-        2 * now.failedShare() > harm.failedShare()
-            && knee.fails(now, 0)
-            && knee.stretch(now) <= Slowness.FACTOR;
-    return knee.stretch(harm) > Slowness.KNEE && !failsInstead
-        ? now.responseSeconds() / harm.responseSeconds()
-        : 1;
+    boolean failsInstead = new Knee(harm, knee.objective()).failsFarMore(now);
+    return knee.queues(harm) && !failsInstead ? now.responseSeconds() / harm.responseSeconds() : 1;
+  }
+
+  /** Returns the harms that more replicas seem to have relieved, the latest first. */
+  List<Sample> relievedHarms() {
+    boolean passed = trial.result() == Trial.Result.PASSED;
+    return Stream.of(
+            trial.hasHelped() || passed ? harm : Sample.NONE, passed ? Sample.NONE : relieved)
+        .filter(each -> each.requests() > 0)
+        .toList();
   }
 
   Shortage exchange(Checkpoint state) {
@@ -121,6 +275,7 @@ record Shortage(Trial trial, Sample first, Sample harm, Sample relief, double lo
         first.exchange(state, "first"),
         harm.exchange(state, "harm"),
         relief.exchange(state, "relief"),
-        state.number("lost", lost));
+        relieved.exchange(state, "relieved"),
+        losses.exchange(state));
   }
 }

@@ -105,7 +105,7 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order) {
         .orElse(running);
   }
 
-  StartupTime exchange(Checkpoint state) {
+  public StartupTime exchange(Checkpoint state) {
     return new StartupTime(
         state
             .rows("startup_seconds", 1, seconds.stream().map(took -> new double[] {took}))

@@ -3,8 +3,9 @@ package io.productify.optimizer.learn.capacity;
 import io.productify.optimizer.learn.Checkpoint;
 
 /**
- * The experiment that answers "do more replicas help?". They help if the symptom falls, or the
- * throughput rises, by half of what their number promises. Immutable.
+ * The one experiment that answers "do more replicas help?", for errors, refusals, slow responses
+ * and a backlog. They help if the symptom falls, or the throughput rises, by half of what their
+ * number promises. Immutable.
  *
  * @param before the reading that started it
  * @param to the count that is tried
@@ -12,21 +13,17 @@ import io.productify.optimizer.learn.Checkpoint;
  * @param newestEpochSecond time of the newest reading
  */
 public record Trial(
-    Reading before, int to, long completeEpochSecond, long newestEpochSecond, Verdict verdict) {
+    Reading before, int to, long completeEpochSecond, long newestEpochSecond, Result result) {
 
-  /** At this share of the rate that filled it, a replica has next to no queue. */
-  public static final double RELIEF = 0.65;
-
-  /** At this share it has room again. */
-  public static final double RELIEVED = 0.8;
-
-  /** The time for which anything is awaited. It is enough for a new node. */
+  /** How long a trial waits for its replicas. It is enough for a new node. */
   public static final int DEADLINE_SECONDS = 600;
 
   /** The state of a trial. It has expired if its replicas did not come in time. */
-  public enum Verdict {
+  public enum Result {
     OPEN,
     HELPED,
+    /** The symptom has ended without the replicas. */
+    PASSED,
     IN_VAIN,
     EXPIRED
   }
@@ -40,7 +37,7 @@ public record Trial(
   public record Reading(long epochSecond, int replicas, double throughput, double symptom) {}
 
   public Trial(Reading before, int to) {
-    this(before, to, before.epochSecond, before.epochSecond, Verdict.OPEN);
+    this(before, to, before.epochSecond, before.epochSecond, Result.OPEN);
   }
 
   public int from() {
@@ -48,15 +45,15 @@ public record Trial(
   }
 
   public boolean isOpen() {
-    return verdict == Verdict.OPEN && to > from();
+    return result == Result.OPEN && to > from();
   }
 
   public boolean hasHelped() {
-    return verdict == Verdict.HELPED;
+    return result == Result.HELPED;
   }
 
   public boolean isIneffective() {
-    return verdict == Verdict.IN_VAIN || verdict == Verdict.EXPIRED;
+    return result == Result.IN_VAIN || result == Result.EXPIRED;
   }
 
   /**
@@ -71,11 +68,11 @@ public record Trial(
     long served = now.epochSecond - since;
     boolean late =
         complete ? served >= patienceSeconds : isOverdue(now.epochSecond, patienceSeconds);
-    Verdict next = verdict;
+    Result next = result;
     if (isOpen() && (late || (complete && served >= settlingSeconds)) && helps(now)) {
-      next = Verdict.HELPED;
+      next = Result.HELPED;
     } else if (isOpen() && late) {
-      next = complete ? Verdict.IN_VAIN : Verdict.EXPIRED;
+      next = complete ? Result.IN_VAIN : Result.EXPIRED;
     }
     double throughput =
         Math.max(before.throughput, isOpen() && now.replicas <= from() ? now.throughput : 0);
@@ -112,12 +109,23 @@ public record Trial(
   /** Returns this trial with the throughput of a later reading before its replicas have come. */
   Trial since(Reading later) {
     Reading first = new Reading(before.epochSecond, from(), later.throughput, later.symptom);
-    return new Trial(first, to, completeEpochSecond, newestEpochSecond, verdict);
+    return new Trial(first, to, completeEpochSecond, newestEpochSecond, result);
+  }
+
+  /** Returns this trial at a time when its replicas do not serve yet. */
+  Trial waiting(long epochSecond) {
+    return new Trial(before, to, epochSecond, epochSecond, result);
+  }
+
+  /** Returns this trial with at least a count. */
+  Trial raisedTo(int replicas) {
+    return new Trial(
+        before, Math.max(to, replicas), completeEpochSecond, newestEpochSecond, result);
   }
 
   /** Returns this trial with a verdict from outside, and the replicas that stay. */
-  public Trial ended(Verdict result, int replicas, long epochSecond) {
-    return new Trial(before, replicas, completeEpochSecond, epochSecond, result);
+  public Trial ended(Result given, int replicas, long epochSecond) {
+    return new Trial(before, replicas, completeEpochSecond, epochSecond, given);
   }
 
   Trial exchange(Checkpoint state) {
@@ -130,6 +138,6 @@ public record Trial(
         (int) state.whole("to", to),
         state.whole("complete", completeEpochSecond),
         state.whole("newest", newestEpochSecond),
-        state.choice("verdict", verdict));
+        state.choice("verdict", result));
   }
 }

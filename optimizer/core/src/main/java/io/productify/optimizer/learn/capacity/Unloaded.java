@@ -7,31 +7,35 @@ import java.time.Duration;
  * The response time and the errors of a replica at which no request waits. Immutable.
  *
  * @param usual the requests that show them; none while they are a guess
- * @param outage those of an outage in which requests fail without their work. They stand in for the
- *     usual ones until it ends, and prove nothing
- * @param verdict the time until the outage gets another trial
  */
-record Unloaded(Sample usual, Sample outage, Backoff verdict) {
+record Unloaded(Sample usual) {
 
-  static final Unloaded NONE = new Unloaded(Sample.NONE, Sample.NONE, Backoff.NONE);
+  static final Unloaded NONE = new Unloaded(Sample.NONE);
 
   /** So many more bad requests than usual are an outage: no mere bug, and no slightly high rate. */
   static final double OUTAGE = 0.05;
+
+  /** The weight of a new window in the usual time and errors. */
+  private static final double WEIGHT = 0.1;
+
+  /** A response time that is lower by this share, and by its noise, replaces the usual one. */
+  private static final double FAR_FASTER = 0.1;
+
+  /** Errors up to this share may become the usual ones without a trial, while few are known. */
+  private static final double FEW_ERRORS = 0.01;
+
+  private static final double LOWER_RATE = 0.9;
 
   double seconds() {
     return usual.responseSeconds();
   }
 
-  boolean isInOutage() {
-    return outage.requests() > 0;
+  boolean knowsErrors(Objective objective) {
+    return usual.requests() >= objective.proofRequests();
   }
 
   Knee knee(Objective objective) {
-    return new Knee(isInOutage() ? outage : usual, objective);
-  }
-
-  Unloaded with(Sample measured) {
-    return new Unloaded(measured, Sample.NONE, Backoff.NONE);
+    return new Knee(usual, objective);
   }
 
   /**
@@ -41,45 +45,48 @@ record Unloaded(Sample usual, Sample outage, Backoff verdict) {
    * @param light whether its rate is too low for a queue
    */
   Unloaded after(Sample window, boolean light, Objective objective) {
-    if (isInOutage() && window.failedShare() > usual.failedShare() + OUTAGE) {
-      return this;
-    }
-    double step = CapacityModel.STEP;
-    double noise = step + Knee.SIGNIFICANT / Math.sqrt(window.requests());
+    double noise = FAR_FASTER + Knee.SIGNIFICANT / Math.sqrt(window.requests());
     double change = window.responseSeconds() - seconds();
     double seconds =
         window.responseSeconds() * (1 + noise) < seconds()
             ? window.responseSeconds()
-            : seconds() + step * (light ? change : Math.min(0, change));
+            : seconds() + WEIGHT * (light ? change : Math.min(0, change));
     // Until the usual errors are known, a steady bug would look like a knee at any rate.
-    boolean unknown = step * usual.requests() < objective.proofRequests();
-    Sample errors = light || unknown ? usual.atMost(window.requests() / step).plus(window) : usual;
-    return with((new Knee(window, objective).fails(usual, 0) ? window : errors).in(seconds));
+    boolean unknown =
+        WEIGHT * usual.requests() < objective.proofRequests() && window.failedShare() < FEW_ERRORS;
+    // Errors at a rate below that of the usual ones have not come from the rate either.
+    boolean lower = window.rate() < LOWER_RATE * usual.rate();
+    Sample errors =
+        light || unknown || lower ? usual.atMost(window.requests() / WEIGHT).plus(window) : usual;
+    boolean better =
+        knee(objective)
+            .isSurelyBelow(
+                window,
+                usual.badShare(objective)
+                    - Knee.SIGNIFICANT * Math.sqrt(usual.variance(objective)));
+    return new Unloaded((better ? window : errors).withResponseSeconds(seconds));
   }
 
   /**
    * Learns from a trial: the time and the errors that its replicas have not relieved come at any
-   * load.
+   * load, unless these requests fail without their work.
    *
    * @param light whether these replicas had room
    */
   Unloaded afterTrial(Sample harm, Sample relief, boolean light, Objective objective) {
     if (isWithoutWork(relief)) {
-      return new Unloaded(
-          usual,
-          relief,
-          verdict.repeated(relief.endEpochSecond(), Duration.ofHours(1).toSeconds()));
+      return this;
     }
-    Knee knee = new Knee(usual, objective);
     boolean same =
         !new Knee(relief, objective).fails(harm, 0) && !new Knee(harm, objective).fails(relief, 0);
     Sample errors = same ? harm.plus(relief) : relief;
-    return with(
-        (knee.fails(errors, 0) ? errors : usual).in(light ? relief.responseSeconds() : seconds()));
+    return new Unloaded(
+        (knee(objective).fails(errors, 0) ? errors : usual)
+            .withResponseSeconds(light ? relief.responseSeconds() : seconds()));
   }
 
   /** Tells whether most requests fail, or many more than usual and with another response time. */
-  private boolean isWithoutWork(Sample sample) {
+  boolean isWithoutWork(Sample sample) {
     double more = sample.failedShare() - usual.failedShare();
     return sample.failedShare() > 1 - sample.failedShare()
         || (usual.requests() > 0
@@ -88,23 +95,20 @@ record Unloaded(Sample usual, Sample outage, Backoff verdict) {
   }
 
   /**
-   * Forgets errors that break the promise, so that they get another trial: an outage after its
-   * backoff, the usual ones a day after they were last measured.
+   * Forgets the usual errors if a sample has far fewer, because the rest may have another cause.
+   * Those that break the promise are also forgotten a day after they were last measured.
    */
-  Unloaded at(long epochSecond, Objective objective) {
+  Unloaded at(Sample sample, Objective objective) {
     boolean old =
         usual.badShare(objective) > objective.allowed()
-            && Math.abs(epochSecond - usual.endEpochSecond()) > Duration.ofDays(1).toSeconds();
-    return new Unloaded(
-        old ? usual.excusing(1) : usual,
-        verdict.holds(epochSecond) ? outage : Sample.NONE,
-        verdict);
+            && Math.abs(sample.endEpochSecond() - usual.endEpochSecond())
+                > Duration.ofDays(1).toSeconds();
+    return old || knee(objective).failsFarLess(sample)
+        ? new Unloaded(usual.withoutBadRequests().atMost(0))
+        : this;
   }
 
   Unloaded exchange(Checkpoint state) {
-    return new Unloaded(
-        usual.exchange(state, "unloaded"),
-        outage.exchange(state, "outage"),
-        verdict.exchange(state.part("outage")));
+    return new Unloaded(usual.exchange(state, "unloaded"));
   }
 }

@@ -23,6 +23,27 @@ public final class WorkerCapacity {
    */
   private static final int REACH = 3;
 
+  /** Each window without a backlog raises a lower bound by this factor. */
+  private static final double RISE = 1.1;
+
+  /** The rate of a worker varies by this share without a cause. */
+  private static final double NOISE = 0.1;
+
+  /** Workers have room at this share of their capacity. */
+  private static final double SAFE_UTILIZATION = 0.8;
+
+  /** An order is a trial if the count before it was at most this share of the new one. */
+  private static final double CLEARLY_FEWER = 0.8;
+
+  /** A window with few items teaches after this time at the latest. */
+  private static final int LONGEST_WINDOW_SECONDS = 600;
+
+  /** The capacity of a backlog holds for this time at first. */
+  private static final int FIRST_HOLD_SECONDS = 600;
+
+  /** After this time, workers that did not help are tried again. */
+  private static final int IN_VAIN_SECONDS = 600;
+
   private static final Trial NO_TRIAL = new Trial(new Trial.Reading(0, 0, 0, 1), 0);
 
   private double capacity;
@@ -132,15 +153,14 @@ public final class WorkerCapacity {
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
-    return Objects.hash(
-        Math.round(Math.log(capacity) / CapacityModel.STEP), measured, trial.isIneffective());
+    return Objects.hash(Math.round(Math.log(capacity) / NOISE), measured, trial.isIneffective());
   }
 
   /** Begins, unless it has, with a rate that workers reach, and with room for the headroom. */
   public void begin(double rate) {
     if (!(capacity > 0) && rate > 0) {
       proven = rate;
-      capacity = rate / Trial.RELIEVED;
+      capacity = rate / SAFE_UTILIZATION;
       usual = capacity;
     }
   }
@@ -159,7 +179,7 @@ public final class WorkerCapacity {
             ? shortest
             : Math.max(
                 2 * Conditions.SETTLING_SECONDS,
-                Math.min(Trial.DEADLINE_SECONDS, now.maxWaitSeconds())))) {
+                Math.min(LONGEST_WINDOW_SECONDS, now.maxWaitSeconds())))) {
       if (window.done() > 0) {
         itemSeconds =
             Math.min(
@@ -192,7 +212,7 @@ public final class WorkerCapacity {
       capacity = Math.max(capacity, window.rate());
     }
     if (now.mayProbe() && !measured.holds(now.epochSecond())) {
-      capacity = Math.max(capacity, Math.min(REACH * proven, (1 + CapacityModel.STEP) * capacity));
+      capacity = Math.max(capacity, Math.min(REACH * proven, RISE * capacity));
     }
     usual = capacity;
   }
@@ -214,7 +234,7 @@ public final class WorkerCapacity {
       return;
     }
     boolean grown =
-        trial.verdict() == Trial.Verdict.OPEN
+        trial.result() == Trial.Result.OPEN
             && trial.from() > 0
             && reading.replicas() > trial.from();
     if (!trial.isOpen() && !(grown && isSlow())) {
@@ -229,7 +249,7 @@ public final class WorkerCapacity {
     trial =
         (reading.replicas() <= trial.from() ? trial.since(reading) : trial)
             .after(reading, 0, patienceSeconds(now));
-    if (trial.verdict() == Trial.Verdict.IN_VAIN) {
+    if (trial.result() == Trial.Result.IN_VAIN) {
       trial = trial.since(reading);
       capacity = Math.max(capacity, usual);
       // These items may take so long without waiting for any worker.
@@ -243,11 +263,11 @@ public final class WorkerCapacity {
   }
 
   private void measure(long epochSecond) {
-    double noise = CapacityModel.STEP + 1 / Math.sqrt(window.done());
+    double noise = NOISE + 1 / Math.sqrt(window.done());
     boolean confirms =
         Math.abs(window.rate() / proven - 1) <= noise && !measured.equals(Backoff.NONE);
     proven = confirms ? proven + (window.rate() - proven) / 4 : window.rate();
-    measured = (confirms ? measured : Backoff.NONE).repeated(epochSecond, Trial.DEADLINE_SECONDS);
+    measured = (confirms ? measured : Backoff.NONE).repeated(epochSecond, FIRST_HOLD_SECONDS);
     capacity = proven;
     usual = confirms && !isSlow() ? capacity : Math.max(usual, capacity);
   }
@@ -260,11 +280,11 @@ public final class WorkerCapacity {
     long at = now.epochSecond();
     if (trial.isOpen()
         && (trial.isOverdue(at, patienceSeconds(now))
-            || Trial.RELIEVED * now.ordered() < trial.from())) {
+            || CLEARLY_FEWER * now.ordered() < trial.from())) {
       trial = NO_TRIAL;
-    } else if (trial.verdict() == Trial.Verdict.OPEN
+    } else if (trial.result() == Trial.Result.OPEN
         && trial.from() > 0
-        && Trial.RELIEVED * now.ordered() >= trial.from()
+        && CLEARLY_FEWER * now.ordered() >= trial.from()
         && (!trial.isOpen() || now.ordered() < trial.to())) {
       trial =
           new Trial(
@@ -289,13 +309,12 @@ public final class WorkerCapacity {
 
   /** Tells whether more workers were lately tried, and did not help. */
   public boolean isInVain(long epochSecond) {
-    return trial.verdict() == Trial.Verdict.IN_VAIN
-        && Math.abs(epochSecond - trial.newestEpochSecond()) < Trial.DEADLINE_SECONDS;
+    return trial.result() == Trial.Result.IN_VAIN
+        && Math.abs(epochSecond - trial.newestEpochSecond()) < IN_VAIN_SECONDS;
   }
 
   private boolean isSlow() {
-    return !(usual > 0)
-        || (behind.seconds() > 0 ? behind.rate() : capacity) < (1 - CapacityModel.STEP) * usual;
+    return !(usual > 0) || (behind.seconds() > 0 ? behind.rate() : capacity) < (1 - NOISE) * usual;
   }
 
   /**
@@ -306,7 +325,7 @@ public final class WorkerCapacity {
     if (isInVain(epochSecond)) {
       // With a few more than are busy, a recovery shows.
       double busy =
-          behind.seconds() > 0 ? behind.throughput() / (Trial.RELIEVED * usual) : trial.from();
+          behind.seconds() > 0 ? behind.throughput() / (SAFE_UTILIZATION * usual) : trial.from();
       return usual > 0
           ? (int)
               Math.max(

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The load of the last 30 days, and the part of it that was not served, in slots of six hours.
  * Where outcomes are counted, that part is the failed requests. Not thread-safe.
  */
-public final class ErrorBudget {
+final class ErrorBudget {
 
   private static final int SLOT_SECONDS = 6 * 3600;
   private static final int SLOTS_PER_DAY = 4;
@@ -37,7 +37,7 @@ public final class ErrorBudget {
     return copy;
   }
 
-  void takeOver(ErrorBudget other) {
+  private void takeOver(ErrorBudget other) {
     System.arraycopy(other.load, 0, load, 0, load.length);
     System.arraycopy(other.unserved, 0, unserved, 0, load.length);
     System.arraycopy(other.avoidable, 0, avoidable, 0, load.length);
@@ -76,6 +76,23 @@ public final class ErrorBudget {
     avoidable[index(newest)] += (float) atFault;
   }
 
+  /**
+   * Adds counted requests.
+   *
+   * @param speed days of the budget in one day of the clock
+   * @param peak highest load of the last two weeks, with the newest one
+   */
+  void book(Booking booking, int speed, double peak) {
+    Booking.Requests requests = booking.requests();
+    long begin = booking.epochSecond() * speed;
+    add(begin, requests.all(), requests.failed(), booking.avoidable());
+    addCounted(requests.slow(), requests.lost());
+    if (requests.lost() > 0 && (float) booking.load() >= peak) {
+      missedNewPeak();
+    }
+    booking.backfill().ifPresent(earlier -> backfill(begin - earlier.ageSeconds(), earlier));
+  }
+
   /** Adds to the last step its slow requests, and those that were bad for lack of replicas. */
   void addCounted(double slow, double lost) {
     counted = counted.length == 0 ? new float[COUNTED_NUMBERS] : counted;
@@ -87,7 +104,7 @@ public final class ErrorBudget {
    * Adds requests from before the last counted step. The two counts of this instance leave them
    * out.
    */
-  void backfill(long epochSecond, Measurement.Requests requests) {
+  private void backfill(long epochSecond, Booking.Requests requests) {
     long slot = Math.min(newest, Math.floorDiv(epochSecond, SLOT_SECONDS));
     if (slot > newest - load.length) {
       load[index(slot)] += (float) requests.all();
@@ -141,6 +158,18 @@ public final class ErrorBudget {
     }
     double whole = sum(load, 0, windowDays) * windowDays * SLOTS_PER_DAY / Math.max(1, known);
     return sum(counted, load.length, windowDays) <= whole * (1 - serviceLevel / 100);
+  }
+
+  /** Returns the requests of each slot of a window, the oldest first, and the avoidable misses. */
+  LossMargin losses(int windowDays) {
+    int slots = newest == Long.MIN_VALUE ? 0 : windowDays * SLOTS_PER_DAY;
+    double[] requests = new double[slots];
+    double[] missed = new double[slots];
+    for (int slot = 0; slot < slots; slot++) {
+      requests[slot] = load[index(newest + 1 - slots + slot)];
+      missed[slot] = avoidable[index(newest + 1 - slots + slot)];
+    }
+    return new LossMargin(requests, missed, sum(counted, load.length, windowDays), SLOTS_PER_DAY);
   }
 
   /** Returns a promise with the figures that only counted outcomes have. */

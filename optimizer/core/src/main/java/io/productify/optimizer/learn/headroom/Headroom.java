@@ -4,7 +4,6 @@ import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -16,7 +15,7 @@ import java.util.stream.IntStream;
  * @param budgetRemark why so little of the error budget is left, for people; may be empty
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
  *     to today; {@code NaN} for a day without load
- * @param booked the budget with the outcomes of this request, which count only once it is committed
+ * @param leastRoom the load with the margin that lost requests ask for; 0 if they ask for none
  */
 public record Headroom(
     double[] requestsPerSecond,
@@ -24,7 +23,7 @@ public record Headroom(
     List<String> grounds,
     String budgetRemark,
     double[] unservedByDay,
-    Optional<ErrorBudget> booked) {
+    double leastRoom) {
 
   /** Returns this headroom with at most some requests per second in each step. */
   public Headroom atMost(double most, String why) {
@@ -36,13 +35,13 @@ public record Headroom(
             .toList(),
         budgetRemark,
         unservedByDay,
-        booked);
+        leastRoom);
   }
 
   /** Returns this headroom with other loads, which all have the same grounds. */
   public Headroom with(double[] loads, String why) {
     return new Headroom(
-        loads, slo, Collections.nCopies(loads.length, why), budgetRemark, unservedByDay, booked);
+        loads, slo, Collections.nCopies(loads.length, why), budgetRemark, unservedByDay, leastRoom);
   }
 
   /** Returns this load as a forecast without any doubt. */

@@ -12,6 +12,9 @@ public final class HeadroomEstimator {
 
   private Optional<HeadroomLearner> known = Optional.empty();
 
+  /** The days of a demo that pass in one day of the clock. */
+  private int speed = 1;
+
   /** Takes over the headroom and the budget of a checkpoint, if it has them. */
   public synchronized void restore(Checkpoint state) {
     if (state.has("newest")) {
@@ -30,7 +33,9 @@ public final class HeadroomEstimator {
     HeadroomTask task = asked.inWholeDays();
     HeadroomLearner learner = learnerFor(task);
     known = Optional.of(learner);
-    return learner.serve(task, teamBudgetLeft.orElse(1), learner.observe(task));
+    speed = asked.past().calendar().speed();
+    learner.observe(task);
+    return learner.serve(task, teamBudgetLeft.orElse(1), speed);
   }
 
   /** Returns the headroom by what is known, and leaves no trace. */
@@ -41,7 +46,7 @@ public final class HeadroomEstimator {
       learner = learner.copy();
       learner.observe(task);
     }
-    return learner.preview(task, teamBudgetLeft.orElse(1), Optional.empty());
+    return learner.preview(task, teamBudgetLeft.orElse(1), asked.past().calendar().speed());
   }
 
   /** Tells whether the requests that were lost for lack of replicas have left some budget. */
@@ -51,13 +56,20 @@ public final class HeadroomEstimator {
         .orElse(true);
   }
 
+  /** Tells whether lost requests ask for a margin. */
+  public synchronized boolean hasLossMargin(double serviceLevel, int windowDays) {
+    return known
+        .filter(learner -> learner.budget().losses(windowDays).at(serviceLevel, 0) > 0)
+        .isPresent();
+  }
+
   private HeadroomLearner learnerFor(HeadroomTask task) {
     return known.filter(learner -> !learner.isAheadOf(task)).orElseGet(HeadroomLearner::new);
   }
 
-  /** Takes over the budget of a {@link Headroom}. */
-  public synchronized void commit(ErrorBudget booked) {
-    known.ifPresent(learner -> learner.budget().takeOver(booked));
+  /** Adds counted requests to the error budget. */
+  public synchronized void book(Booking booking) {
+    known.ifPresent(learner -> learner.book(booking, speed));
   }
 
   /** Tells whether there is anything to save. */

@@ -114,11 +114,8 @@ final class HeadroomLearner {
     return copy;
   }
 
-  /**
-   * Learns from the steps since the last request, and returns the budget with their outcomes if
-   * they are counted.
-   */
-  Optional<ErrorBudget> observe(HeadroomTask task) {
+  /** Learns from the steps since the last request. */
+  void observe(HeadroomTask task) {
     TimeGrid grid = task.window().grid();
     if (grid.stepSeconds() != stepSeconds) {
       served.start(task);
@@ -129,12 +126,21 @@ final class HeadroomLearner {
     if (!task.quality().has(DataQuality.Defect.UNCONFIRMED)) {
       served.book(task, peaks.highest());
     }
-    Optional<ErrorBudget> booked = served.withOutcomes(task, peaks.highest());
-    if (task.quality().isComplete()) {
+
+    if (task.quality().has(DataQuality.Defect.INCIDENT)) {
+      newestEpochSecond = Math.max(newestEpochSecond, grid.endEpochSecond());
+      lastReferences = Optional.empty();
+    } else if (task.quality().isComplete()) {
       lastReferences =
           learn(task, lastReferences.map(ReferenceLoads::unpacked)).map(ReferenceLoads::packed);
     }
-    return booked;
+  }
+
+  /**
+   * @param speed days of the budget in one day of the clock
+   */
+  void book(Booking booking, int speed) {
+    budget.book(booking, speed, peaks.highest());
   }
 
   /** Tells whether a history goes back a day further than the load that was learned. */
@@ -279,11 +285,11 @@ final class HeadroomLearner {
    *
    * @param teamLeft share of the error budget that is left by the team's own records
    */
-  Headroom serve(HeadroomTask task, double teamLeft, Optional<ErrorBudget> booked) {
+  Headroom serve(HeadroomTask task, double teamLeft, int speed) {
     chosen = rule(task, teamLeft);
     chosenHour = hourOf(task);
     chosenLevel = task.serviceLevel();
-    Headroom headroom = preview(task, teamLeft, booked);
+    Headroom headroom = preview(task, teamLeft, speed);
     served.planned(
         Arrays.stream(headroom.requestsPerSecond())
             .limit(Math.max(MAX_PLAYED, task.answerSteps()))
@@ -293,8 +299,10 @@ final class HeadroomLearner {
   }
 
   /** Returns the same headroom as {@link #serve}, and remembers nothing. */
-  Headroom preview(HeadroomTask task, double teamLeft, Optional<ErrorBudget> booked) {
-    ErrorBudget shown = booked.orElse(budget);
+  Headroom preview(HeadroomTask task, double teamLeft, int speed) {
+    Optional<Booking> booking = task.measured().flatMap(Measurement::booking);
+    ErrorBudget shown = booking.isPresent() ? budget.copy() : budget;
+    booking.ifPresent(newest -> shown.book(newest, speed, peaks.highest()));
     long known = task.window().grid().endEpochSecond() - knownSinceEpochSecond;
     SloStatus kept =
         shown.slo(
@@ -307,14 +315,19 @@ final class HeadroomLearner {
     if (slo.learning()) {
       needs.whileLearning();
     }
+    if (task.measured().isPresent()) {
+      needs.afterLosses(
+          shown
+              .losses(task.windowDays())
+              .at(task.serviceLevel(), ReferenceLoads.usual(task.window()) * DAY_SECONDS / speed));
+    }
     needs.whileSteady();
     needs.forEvents();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(
         slo.withBudgetAtMost(teamLeft),
         remark(shown, slo, teamLeft),
-        shown.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()),
-        booked);
+        shown.unservedByDay(task.windowDays(), task.window().grid().endEpochSecond()));
   }
 
   ErrorBudget budget() {

@@ -6,7 +6,6 @@ import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import org.apache.commons.math3.stat.StatUtils;
 
 /**
@@ -24,10 +23,13 @@ final class RequiredCapacity {
   private static final int MIN_STEADY_POINTS = 15;
   private static final double MAX_TOLERANCE = 0.1;
 
+  private static final double ROUNDING = 1e-9;
+
   private final HeadroomTask task;
   private final double[] needed;
   private final String[] grounds;
   private final double[] spikes;
+  private double leastRoom;
 
   RequiredCapacity(HeadroomTask task, ReferenceLoads references, HeadroomRule rule) {
     this.task = task;
@@ -42,15 +44,40 @@ final class RequiredCapacity {
 
   /** Adds a generous headroom, because too little load is known to trust a rule. */
   void whileLearning() {
-    boolean learned = task.measured().filter(Measurement::atKnee).isPresent();
-    double guess =
-        StabilizationWindow.ofLoad(learned ? byMinutes(task.window()) : task.window())
-            / (learned ? Measurement.LEARNING_UTILIZATION : LEARNING_UTILIZATION);
+    if (task.measured().filter(Measurement::atKnee).isEmpty()) {
+      raiseAll(
+          StabilizationWindow.ofLoad(task.window()) / LEARNING_UTILIZATION,
+          "the newest load and two thirds more");
+      return;
+    }
+    double factor = Math.max(1, usedShare() / Measurement.LEARNING_UTILIZATION);
+    raiseAll(
+        factor * StabilizationWindow.ofLoad(byMinutes(task.window())),
+        usedShare() < 1 ? withMargin(factor) : "the newest load and a ninth more");
+  }
+
+  private static String withMargin(double factor) {
+    return factor > 1
+        ? "the newest load and %d %% more".formatted((int) Math.ceil(100 * (factor - 1) - ROUNDING))
+        : "the newest load";
+  }
+
+  private void raiseAll(double requestsPerSecond, String why) {
     for (int step = 0; step < needed.length; step++) {
-      raise(
-          step,
-          guess,
-          learned ? "the newest load and a ninth more" : "the newest load and two thirds more");
+      raise(step, requestsPerSecond, why);
+    }
+  }
+
+  private double usedShare() {
+    return task.measured().map(Measurement::usedShare).orElse(1.0);
+  }
+
+  /** Adds the margin that lost requests ask for, as a share of the load. */
+  void afterLosses(double margin) {
+    if (margin > 0) {
+      double factor = usedShare() * (1 + margin);
+      leastRoom = factor * StabilizationWindow.ofLoad(byMinutes(task.window()));
+      raiseAll(leastRoom, withMargin(factor) + (factor > 1 ? ", because requests were lost" : ""));
     }
   }
 
@@ -140,8 +167,7 @@ final class RequiredCapacity {
     }
   }
 
-  Headroom headroom(
-      SloStatus slo, String budgetRemark, double[] unservedByDay, Optional<ErrorBudget> booked) {
-    return new Headroom(needed, slo, List.of(grounds), budgetRemark, unservedByDay, booked);
+  Headroom headroom(SloStatus slo, String budgetRemark, double[] unservedByDay) {
+    return new Headroom(needed, slo, List.of(grounds), budgetRemark, unservedByDay, leastRoom);
   }
 }

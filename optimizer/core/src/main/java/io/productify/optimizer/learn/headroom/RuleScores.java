@@ -33,6 +33,14 @@ final class RuleScores {
   private double load;
 
   /**
+   * Where losses are counted, the {@link LossMargin} answers a single episode. So the misses of a
+   * rule's worst hour are kept out of its record.
+   */
+  private final float[] worstHour = new float[RULES.length];
+
+  private final float[] thisHour = new float[RULES.length];
+
+  /**
    * Requests per second of the replicas that each rule wanted last: a ring with one row for each
    * step of the longest startup delay. Policies with other capacities or delays can share it.
    */
@@ -53,6 +61,8 @@ final class RuleScores {
     for (int rule = 0; rule < RULES.length; rule++) {
       spare[rule] *= (float) weight;
       missed[rule] *= (float) weight;
+      worstHour[rule] = Math.max(worstHour[rule], thisHour[rule]) * (float) weight;
+      thisHour[rule] = 0;
     }
   }
 
@@ -110,9 +120,18 @@ final class RuleScores {
       if (Double.isFinite(came)) {
         double served = running(rule, delay);
         spare[rule] += (float) (served - reachable);
-        missed[rule] += (float) task.missed(reachable, served);
+        miss(rule, (float) task.missed(reachable, served), task.measured().isPresent());
       }
     }
+  }
+
+  private void miss(int rule, float load, boolean counted) {
+    float before = thisHour[rule];
+    thisHour[rule] += load;
+    missed[rule] +=
+        counted
+            ? Math.min(thisHour[rule], worstHour[rule]) - Math.min(before, worstHour[rule])
+            : load;
   }
 
   private static float capacity(HeadroomTask task, double needed) {

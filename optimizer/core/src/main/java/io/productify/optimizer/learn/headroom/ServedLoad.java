@@ -1,12 +1,11 @@
 package io.productify.optimizer.learn.headroom;
 
 import io.productify.optimizer.load.TimeGrid;
-import java.util.Optional;
 
 /**
  * Compares the load of each step with the capacity that ran, and books the result in the error
- * budget; where outcomes are counted, it books these. Only requests tell the count, so the counts
- * between two of them are estimated. Not thread-safe.
+ * budget, unless outcomes are counted. Only requests tell the count, so the counts between two of
+ * them are estimated. Not thread-safe.
  */
 final class ServedLoad {
 
@@ -70,32 +69,6 @@ final class ServedLoad {
     if (running == 0 && task.window().latest() == 0) {
       asleepEpochSecond = bookedEpochSecond;
     }
-  }
-
-  /** Returns a copy of the budget with the counted outcomes; empty if there are none. */
-  Optional<ErrorBudget> withOutcomes(HeadroomTask task, double peak) {
-    return task.measured()
-        .flatMap(Measurement::requests)
-        .map(
-            requests -> {
-              TimeGrid grid = task.window().grid();
-              long begin = grid.endEpochSecond() - grid.stepSeconds();
-              double rate = task.window().latest();
-              // No headroom helps while the highest count runs.
-              boolean atMax =
-                  task.running() * task.perReplica() >= task.mostServed()
-                      && rate > task.mostServed();
-              ErrorBudget booked = budget.copy();
-              booked.add(begin, requests.all(), requests.failed(), atMax ? 0 : requests.lost());
-              booked.addCounted(requests.slow(), requests.lost());
-              if (requests.lost() > 0 && rate > peak) {
-                booked.missedNewPeak();
-              }
-              task.measured()
-                  .flatMap(Measurement::backfill)
-                  .ifPresent(earlier -> booked.backfill(begin - earlier.ageSeconds(), earlier));
-              return booked;
-            });
   }
 
   /** Tells whether the first replica of an idle application starts, so that requests are held. */

@@ -1,7 +1,6 @@
 package io.productify.optimizer.learn.outcomes;
 
-import io.productify.optimizer.learn.Checkpoint;
-import java.util.List;
+import io.productify.optimizer.learn.capacity.Sample;
 
 /**
  * The requests between two plans. Rates are per second.
@@ -27,8 +26,6 @@ public record Interval(
     double slowShare,
     double refused) {
 
-  private static final int NUMBERS = 10;
-
   /** Returns the load with the refused requests. */
   public double offered() {
     return load + refused;
@@ -44,6 +41,29 @@ public record Interval(
     return bad + refused > 0 ? Math.min(1, (bad + refused) / (requests + refused)) : 0;
   }
 
+  /**
+   * Returns the requests as the learning of a capacity sees them. While the load is in doubt,
+   * reporters that were not counted are taken to refuse the same share.
+   *
+   * @param usualSeconds stands in for an unknown response time
+   */
+  public Sample asSample(double usualSeconds) {
+    double refusedShare = refused / (requests + refused);
+    boolean whole = requests == 0 || (refused > 0 && most > 0);
+    double all = whole ? requests + refused : load / (1 - refusedShare);
+    return new Sample(
+        endEpochSecond,
+        seconds,
+        counted(),
+        fewest,
+        all,
+        2 * all / (fewest + Math.max(fewest, most)),
+        badShare(),
+        refusedShare,
+        slowShare,
+        responseSeconds > 0 ? responseSeconds : usualSeconds);
+  }
+
   public Interval withRefused(double rate) {
     return new Interval(
         endEpochSecond,
@@ -56,46 +76,5 @@ public record Interval(
         bad,
         slowShare,
         rate);
-  }
-
-  /**
-   * Returns the requests in progress at each of some replicas, by Little's law; without a response
-   * time, the rate of each.
-   */
-  double inProgress(int replicas) {
-    return load * (responseSeconds > 0 ? responseSeconds : 1) / Math.max(1, replicas);
-  }
-
-  static List<Interval> exchange(Checkpoint state, String name, List<Interval> all) {
-    return state.rows(name, NUMBERS, all.stream().map(Interval::row)).map(Interval::of).toList();
-  }
-
-  private double[] row() {
-    return new double[] {
-      (double) endEpochSecond,
-      seconds,
-      load,
-      fewest,
-      most,
-      responseSeconds,
-      requests,
-      bad,
-      slowShare,
-      refused
-    };
-  }
-
-  private static Interval of(double[] row) {
-    return new Interval(
-        (long) row[0],
-        (int) row[1],
-        row[2],
-        (int) row[3],
-        (int) row[4],
-        row[5],
-        row[6],
-        row[7],
-        row[8],
-        row[9]);
   }
 }

@@ -17,14 +17,12 @@ public record ShedLoad(List<Interval> intervals) {
   /** An hour of plans. Headroom rules look no further back in the window. */
   private static final int MAX_INTERVALS = 240;
 
-  public ShedLoad after(Refusals.Judged judged, TimeGrid window) {
+  /** Adds an interval with the refusals of full replicas. */
+  public ShedLoad after(Interval newest, TimeGrid window) {
     List<Interval> all =
-        Stream.concat(intervals.stream(), judged.intervals().stream())
+        Stream.concat(intervals.stream(), Stream.of(newest))
             .filter(
-                each ->
-                    each.refused() > 0
-                        && each.endEpochSecond() >= window.startEpochSecond()
-                        && each.endEpochSecond() < judged.mistakenSince().orElse(Long.MAX_VALUE))
+                each -> each.refused() > 0 && each.endEpochSecond() >= window.startEpochSecond())
             .toList();
     return new ShedLoad(
         List.copyOf(all.subList(Math.max(0, all.size() - MAX_INTERVALS), all.size())));

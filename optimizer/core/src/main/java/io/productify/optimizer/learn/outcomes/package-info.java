@@ -1,7 +1,4 @@
-/**
- * Tells which refused and abandoned requests are bad: those of an overload, and not those of a rate
- * limiter or of browsers that leave.
- */
+/** The intervals between plans: which of them are read, their replicas, and their bad requests. */
 @NullMarked
 package io.productify.optimizer.learn.outcomes;
 

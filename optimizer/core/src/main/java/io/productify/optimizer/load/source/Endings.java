@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *     refused it
  * @param abandoned counters of requests whose client gave up
  * @param withoutWork conditions of which an answer meets one if it may have taken no work
+ * @param elsewhere conditions of which a request meets one if another workload has served it
  * @param callers conventions whose requests failed before they reached the counter of requests
  * @param remarks what else the series miss, for an operator
  */
@@ -23,6 +24,7 @@ public record Endings(
     List<LabelMatcher> refused,
     List<Selector> abandoned,
     List<LabelMatcher> withoutWork,
+    List<LabelMatcher> elsewhere,
     Arrivals arrivals,
     List<LoadSource.Convention> callers,
     List<String> remarks) {
@@ -30,6 +32,7 @@ public record Endings(
   /** The endings of series that tell none. */
   public static final Endings UNKNOWN =
       new Endings(
+          List.of(),
           List.of(),
           List.of(),
           List.of(),
@@ -57,6 +60,7 @@ public record Endings(
         refused,
         change.apply(abandoned),
         withoutWork,
+        elsewhere,
         arrivals,
         callers,
         remarks);
@@ -68,7 +72,7 @@ public record Endings(
         Stream.concat(errors.stream(), abandoned.stream())
             .flatMap(each -> each.beyond(requests).stream())
             .flatMap(List::stream);
-    return Stream.of(selected, refused.stream(), withoutWork.stream())
+    return Stream.of(selected, refused.stream(), withoutWork.stream(), elsewhere.stream())
         .flatMap(Function.identity())
         .map(LabelMatcher::label)
         .distinct()

@@ -86,6 +86,14 @@ record EnginePolicy(PolicyResolver policies) {
               "%s: refusals_are_overload has no effect, because this load has no statuses: name a source"
                   .formatted(context.target().name()));
     }
+    if (context.request().options().overrides().containsKey(Parameter.VANISHED_LOAD_HOLD)
+        && context.request().counts().limits().min() == 0) {
+      policies
+          .warnings()
+          .accept(
+              "%s: vanished_load_hold has no effect with a minimum of 0"
+                  .formatted(context.target().name()));
+    }
     if (context.request().options().overrides().containsKey(Parameter.LATENCY_PERCENT)
         && context.parameters().latency().isEmpty()) {
       policies

@@ -86,6 +86,10 @@ public enum Parameter {
    * Whether refusals such as 429 come from full replicas, or never do; by default a trial tells.
    */
   REFUSALS_ARE_OVERLOAD(flag(), null),
+  /**
+   * Time for which the usual count stays after the load has vanished, seconds; 0 follows the load.
+   */
+  VANISHED_LOAD_HOLD(whole(0, 86_400).in(SECONDS), 3600),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */

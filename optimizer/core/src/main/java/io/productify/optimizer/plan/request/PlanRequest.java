@@ -36,6 +36,7 @@ public record PlanRequest(
    * @param countReset whether a deploy has lowered the count since the last answer
    * @param orderIntervalSeconds time from an order until the next one can take effect, at least 0
    * @param orderRefused whether the orchestrator starts no replica for the last scale-up
+   * @param rollingOut whether the replicas are being replaced
    * @param nodes the nodes of the cluster
    * @param observed whether something else scales the application, so that no plan is followed
    * @param observation the caller's account of that time
@@ -46,6 +47,7 @@ public record PlanRequest(
       boolean countReset,
       int orderIntervalSeconds,
       boolean orderRefused,
+      boolean rollingOut,
       Optional<List<ClusterNode>> nodes,
       boolean observed,
       Optional<Observation> observation) {
@@ -63,6 +65,7 @@ public record PlanRequest(
           countReset,
           orderIntervalSeconds,
           orderRefused,
+          false,
           Optional.empty(),
           false,
           Optional.empty());
@@ -127,6 +130,7 @@ public record PlanRequest(
             reported.countReset,
             reported.orderIntervalSeconds,
             reported.orderRefused,
+            reported.rollingOut,
             reported.nodes,
             true,
             reported.observation);

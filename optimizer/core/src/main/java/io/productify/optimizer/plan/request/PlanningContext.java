@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.request;
 
+import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
@@ -36,6 +37,11 @@ public record PlanningContext(
 
   public Instant now() {
     return stamp.now();
+  }
+
+  /** Returns the time of the request, and that for which its caller follows the answer. */
+  public Intervals.Now time() {
+    return new Intervals.Now(now().getEpochSecond(), horizon.answerSteps() * horizon.stepSeconds());
   }
 
   /** Returns this context with a learned startup time, unless the policy gives one. */

@@ -321,6 +321,10 @@ public final class PlanningParameters {
     return value(Parameter.REFUSALS_ARE_OVERLOAD).map(Boolean.class::cast);
   }
 
+  public int vanishedLoadHoldSeconds() {
+    return whole(Parameter.VANISHED_LOAD_HOLD);
+  }
+
   public SpareReplicas spareReplicas() {
     return value(Parameter.SPARE_REPLICAS).map(SpareReplicas::of).orElse(SpareReplicas.NONE);
   }

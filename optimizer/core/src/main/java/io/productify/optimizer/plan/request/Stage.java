@@ -10,8 +10,8 @@ public enum Stage {
   METRICS,
   /** Finding the lowest and highest count. */
   LIMITS,
-  /** Comparing the response time with its baseline. */
-  OVERLOAD,
+  /** Learning from the newest interval. Its label is {@code overload}. */
+  LEARN,
   /** Forecasting the request rate. */
   FORECAST,
   /** Computing the demand, and the capacity of a replica. */
@@ -25,6 +25,6 @@ public enum Stage {
 
   /** Returns the name in lower case. */
   public String label() {
-    return name().toLowerCase(Locale.ROOT);
+    return this == LEARN ? "overload" : name().toLowerCase(Locale.ROOT);
   }
 }

@@ -14,6 +14,7 @@ public final class StageTimer {
   private final EnumMap<Stage, Double> millis = new EnumMap<>(Stage.class);
   private Stage current = Stage.QUEUE;
   private long since;
+  private boolean answered;
 
   /**
    * @param nanoTime a monotonic clock, nanoseconds
@@ -37,6 +38,15 @@ public final class StageTimer {
     millis.merge(current, (now - since) / NANOS_PER_MILLI, Double::sum);
     current = stage;
     since = now;
+  }
+
+  /**
+   * Returns true to its first caller alone: either the plan answers a request, or its time limit.
+   */
+  public synchronized boolean claimAnswer() {
+    boolean first = !answered;
+    answered = true;
+    return first;
   }
 
   /** Returns the current stage. */

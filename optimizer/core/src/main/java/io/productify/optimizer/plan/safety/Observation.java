@@ -7,7 +7,7 @@ import io.productify.optimizer.learn.outcomes.Interval;
  *
  * @param spanSeconds the time that they cover
  * @param waitingSeconds the response time without those that no queue explains, such as of closing
- *     streams
+ *     streams; 0 while replicas may be cold
  * @param serving the most replicas that served them; 0 if that or the load is not known
  * @param ordered the replicas that run or start now
  * @param serviceLevel percent

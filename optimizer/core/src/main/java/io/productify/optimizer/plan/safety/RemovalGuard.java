@@ -7,8 +7,7 @@ import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import java.util.Arrays;
 
 /**
- * The rules on scale-downs: none while the load is in doubt, none while answers are slow, and none
- * before the load has fallen.
+ * The rules on scale-downs: none below a {@link Floor}, and none before the load has fallen.
  *
  * <p>Removals take effect immediately, additions after {@code first} steps. A plan's count for a
  * step is therefore requested {@code first} steps earlier, and a lower count would remove replicas
@@ -27,43 +26,17 @@ final class RemovalGuard {
     this.problem = problem;
   }
 
-  /**
-   * Raises every count to the current one, replicas that are starting included, as far as limits
-   * and budget allow.
-   *
-   * @param doubt why there may be more load than is known
-   */
-  SafePlan inDoubt(SafePlan safe, String doubt) {
-    return atLeast(problem.fleet().withPending(), safe, Correction.Kind.DOUBT, doubt);
-  }
-
-  /**
-   * Raises every count to the one that slow answers need or needed, as far as limits and budget
-   * allow.
-   */
-  SafePlan whileAnswersAreSlow(SafePlan safe, int count) {
-    return atLeast(
-        count,
-        safe,
-        Correction.Kind.SLOW_ANSWERS,
-        "fewer were overloaded, or are not known to be enough");
-  }
-
-  /** Raises every count to the last one that served well, as far as limits and budget allow. */
-  SafePlan rolledBack(SafePlan safe, int count) {
-    return atLeast(
-        count, safe, Correction.Kind.ROLLBACK, "requests failed, and this count last served well");
-  }
-
-  private SafePlan atLeast(int count, SafePlan safe, Correction.Kind rule, String why) {
+  /** Raises every count to a floor, as far as limits and budget allow. */
+  SafePlan atLeast(Floor floor, SafePlan safe) {
     long affordable = problem.terms().budgetReplicaSteps().orElse(Long.MAX_VALUE) / problem.steps();
-    int floor = problem.fleet().limits().clamp((int) Math.min(affordable, count));
-    if (changesNothing(safe) || Arrays.stream(safe.desired()).allMatch(each -> each >= floor)) {
+    int count = problem.fleet().limits().clamp((int) Math.min(affordable, floor.replicas()));
+    if (changesNothing(safe) || Arrays.stream(safe.desired()).allMatch(each -> each >= count)) {
       return safe;
     }
-    int[] desired = Arrays.stream(safe.desired()).map(each -> Math.max(each, floor)).toArray();
+    int[] desired = Arrays.stream(safe.desired()).map(each -> Math.max(each, count)).toArray();
     return safe.corrected(
-        desired, new Correction(rule, "no fewer than %d: %s".formatted(floor, why)));
+        desired,
+        new Correction(floor.kind(), "no fewer than %d: %s".formatted(count, floor.reason())));
   }
 
   /**

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  * the load, and by a tenth after each half hour at whose end it serves well. Without such a step it
  * ends after a day.
  *
- * @param again whether requests failed while an earlier one held the count up. The capacity is then
- *     still wrong, so its first step down waits for twelve hours
+ * @param again whether requests failed while an earlier one held the count up. A capacity that is
+ *     not learned is then still wrong, so its first step down waits for twelve hours
  */
 record RestoredCount(Count count, boolean again) {
 

@@ -48,7 +48,8 @@ public final class Rollback {
     long now = seen.epochSecond();
     FailureDetector next = failures.after(seen);
     boolean well = next.servedWell(seen);
-    boolean heldUp = seen.ordered() > 0 && seen.ordered() <= restored.at(seen.load(), now);
+    boolean heldUp =
+        !seen.learns() && seen.ordered() > 0 && seen.ordered() <= restored.at(seen.load(), now);
     Rollback observed =
         new Rollback(
             next,
@@ -94,6 +95,11 @@ public final class Rollback {
     return failures.manyFail() && Math.abs(epochSecond - failures.epochSecond()) <= RECENT_SECONDS
         ? good.at(load, failures.idleRate(), epochSecond).map(Count::replicas).orElse(0)
         : 0;
+  }
+
+  /** Returns this state without a restored count, because the capacity has been corrected. */
+  public Rollback released() {
+    return new Rollback(failures, good, onset, RestoredCount.NONE);
   }
 
   /** Returns this state with the restored count of another, if that is the later one. */

@@ -106,6 +106,8 @@ public record SafePlan(
       SLOW_ANSWERS,
       /** The plan had fewer replicas than last served well, and requests fail or failed. */
       ROLLBACK,
+      /** The plan had fewer replicas than usual for a load that has vanished. */
+      VANISHED_LOAD,
       /** A changed count was too low for the time until the next order can take effect. */
       NEXT_ORDER
     }
@@ -125,25 +127,31 @@ public record SafePlan(
    * @param first index of the first served step
    * @param count number of served steps, at least 1
    * @param demandPresent whether there is load, for the fallback policy
-   * @param doubt why no replica may be removed, such as a partly read load; empty if there is no
-   *     doubt
-   * @param atLeast fewest replicas because answers are or were slow; 0 if the load alone decides
-   * @param knownGood fewest replicas by the {@link Rollback}; 0 if it asks for none
+   * @param floors the counts below which no step may go
    * @param orderSteps steps from an order until the next one can take effect; up to 1 if every step
    *     can change the count
    */
   public record ServedSteps(
-      int first,
-      int count,
-      boolean demandPresent,
-      Optional<String> doubt,
-      int atLeast,
-      int knownGood,
-      int orderSteps) {
+      int first, int count, boolean demandPresent, List<Floor> floors, int orderSteps) {
 
-    /** Creates steps without doubt and slow answers. */
+    /** Creates steps without a floor. */
     public ServedSteps(int first, int count, boolean demandPresent) {
-      this(first, count, demandPresent, Optional.empty(), 0, 0, 0);
+      this(first, count, demandPresent, List.of(), 0);
+    }
+
+    /** Returns the highest floor above 0; of equal ones the first. */
+    public Optional<Floor> highestFloor() {
+      return floors.stream()
+          .filter(floor -> floor.replicas() > 0)
+          .reduce((one, other) -> other.replicas() > one.replicas() ? other : one);
+    }
+
+    /** Returns why no replica may be removed, such as a partly read load; empty without a doubt. */
+    public Optional<String> doubt() {
+      return floors.stream()
+          .filter(floor -> floor.kind() == Correction.Kind.DOUBT)
+          .map(Floor::reason)
+          .findFirst();
     }
   }
 }

@@ -22,9 +22,7 @@ import java.util.Optional;
  *   <li>An unusable plan is replaced: by a plan of the rescue engine, else by the fallback policy.
  *   <li>The ramp limits each change, starting from the current count.
  *   <li>The limits of the policy hold for each count, even if that breaks the ramp.
- *   <li>While the load is in doubt, no count is below the current one.
- *   <li>While answers are slow, no count is below the one that may relieve the replicas.
- *   <li>After lasting failures, no count is below the last one that served well: {@link Rollback}.
+ *   <li>No count is below the highest {@link Floor}.
  *   <li>Replicas are removed only after the load has fallen.
  *   <li>A changed count lasts until the next order can take effect.
  * </ol>
@@ -58,14 +56,9 @@ public final class SafetyShell {
   public SafePlan admit(Proposal proposal, PlanProblem problem, ServedSteps served) {
     SafePlan safe = usableAndBounded(proposal, problem, served);
     RemovalGuard removals = new RemovalGuard(problem);
-    if (served.doubt().isPresent()) {
-      safe = removals.inDoubt(safe, served.doubt().get());
-    }
-    if (served.atLeast() > 0) {
-      safe = removals.whileAnswersAreSlow(safe, served.atLeast());
-    }
-    if (served.knownGood() > 0) {
-      safe = removals.rolledBack(safe, served.knownGood());
+    Optional<Floor> highest = served.highestFloor();
+    if (highest.isPresent()) {
+      safe = removals.atLeast(highest.get(), safe);
     }
     return proposal.isFromLoad()
         ? new OrderGuard(problem, served).untilTheNextOrder(removals.untilTheLoadHasFallen(safe))

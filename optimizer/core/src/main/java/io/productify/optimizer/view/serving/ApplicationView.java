@@ -54,15 +54,8 @@ public record ApplicationView(
 
     static Counting of(Decision decision) {
       return new Counting(
-          decision
-              .load()
-              .flatMap(load -> load.overload().measured())
-              .map(measured -> measured.next().unanswered().refusals().limited())
-              .orElse(0.0),
-          decision
-              .load()
-              .flatMap(load -> load.collected().overloadSignals().blindSpots())
-              .orElse(List.of()),
+          decision.load().map(load -> load.lesson().remarks().rateLimited()).orElse(0.0),
+          decision.load().map(load -> load.lesson().remarks().blindSpots()).orElse(List.of()),
           decision.queue());
     }
   }

@@ -69,11 +69,7 @@ public enum Condition {
 
   /** A probe exceeds the known capacity on purpose, and ends at the first sign of harm. */
   private static boolean probes(Decision decision) {
-    return decision
-        .load()
-        .flatMap(load -> load.overload().measured())
-        .filter(findings -> findings.probe() > 0)
-        .isPresent();
+    return decision.load().filter(load -> load.lesson().need().probes()).isPresent();
   }
 
   /** Returns the name in lower case. */

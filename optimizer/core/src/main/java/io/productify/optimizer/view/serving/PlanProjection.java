@@ -6,6 +6,7 @@ import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.Proportional;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.safety.Floor;
 import java.util.Arrays;
 import java.util.OptionalDouble;
 
@@ -90,7 +91,11 @@ public record PlanProjection(
     int untilServing = decision.served().first() - problem.stepsPassed() + 1;
     int need = Arrays.stream(needed).limit(untilServing).max().orElse(0);
     boolean inDoubt = decision.served().doubt().isPresent();
-    return Math.max(need, inDoubt ? decision.plan().desired()[0] : decision.served().atLeast());
+    return Math.max(
+        need,
+        inDoubt
+            ? decision.plan().desired()[0]
+            : decision.served().highestFloor().map(Floor::replicas).orElse(0));
   }
 
   /**
@@ -101,10 +106,7 @@ public record PlanProjection(
     int[] plan = decision.plan().wholePlan();
     int passed = decision.problem().map(PlanProblem::stepsPassed).orElse(0);
     int startup = decision.served().first() - passed;
-    int floor =
-        decision.served().doubt().isPresent() || decision.served().atLeast() > 0
-            ? answer[answer.length - 1]
-            : 0;
+    int floor = decision.served().highestFloor().isPresent() ? answer[answer.length - 1] : 0;
     int[] replicas = new int[Math.max(plan.length - passed, startup + answer.length)];
     for (int step = 0; step < replicas.length; step++) {
       if (step < startup) {

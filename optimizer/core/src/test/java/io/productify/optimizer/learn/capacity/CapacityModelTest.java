@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.LatencyObjective;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,12 +19,26 @@ class CapacityModelTest {
 
   private static final Objective PROMISE =
       new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY);
-  private static final Conditions USUAL =
-      new Conditions(PROMISE, 0.25, 0.25, 120, true, true, false);
+  private static final Conditions USUAL = conditions(PROMISE, true);
   private static final int MINUTE = 60;
 
   private CapacityModel model = new CapacityModel();
   private long now = 1_700_000_000;
+
+  private static Conditions conditions(Objective objective, boolean withoutLossMargin) {
+    return new Conditions(
+        objective,
+        0.25,
+        0.25,
+        120,
+        100,
+        Optional.empty(),
+        true,
+        true,
+        true,
+        withoutLossMargin,
+        false);
+  }
 
   @BeforeEach
   void begin() {
@@ -33,24 +46,29 @@ class CapacityModelTest {
     serves(5, 0.25);
   }
 
-  /** Returns the next two minutes of a load of 200 requests/s. */
+  /** Returns the next two minutes of 20 replicas. */
   private Sample next(double rate, double seconds, double failed) {
     now += 2 * MINUTE;
-    return new Sample(now, 2 * MINUTE, 24_000, (int) (200 / rate), rate, failed, 0, seconds);
+    return new Sample(now, 2 * MINUTE, 24_000, 20, 20 * rate, rate, failed, 0, 0, seconds);
   }
 
   private void serves(double rate, double seconds) {
     model.observe(next(rate, seconds, 0), USUAL);
   }
 
-  /** Plays a trial whose replicas end all errors and waiting. */
+  /** Plays a trial whose replicas, twice as many, end all errors and waiting. */
   private boolean relieves(Sample harm, double unloadedSeconds) {
-    return model.tried(List.of(harm, harm), next(0.65 * harm.rate(), unloadedSeconds, 0), USUAL);
+    now += 2 * MINUTE;
+    Sample relief =
+        new Sample(
+            now, 2 * MINUTE, 24_000, 40, harm.load(), harm.rate() / 2, 0, 0, 0, unloadedSeconds);
+    model.measure(harm, relief, true, USUAL);
+    return model.wasShort(new CapacityModel.Relieved(harm, relief, 0), true, PROMISE);
   }
 
-  private void pass(int minutes) {
-    now += (long) minutes * MINUTE;
-    model.expire(now, PROMISE);
+  private double reachAfter(int minutes) {
+    return new Reach(model, USUAL)
+        .after(new Sample(now + (long) minutes * MINUTE, MINUTE, 1, 20, 200, 10, 0, 0, 0, 0.25));
   }
 
   private void assertModel(double proven, double capacity) {
@@ -63,18 +81,23 @@ class CapacityModelTest {
   @CsvSource({"0.25, 16.5", "0.3, 16.05", "0.375, 15"})
   void aHealthyWindowProvesItsRate(double seconds, double capacity) {
     serves(15, seconds);
-
     assertModel(15, capacity);
   }
 
   @Test
-  void aRateBeyondTheKneeIsTriedAgainAfterTenMinutesThenEightyAndAtLastDaily() {
-    for (int minutes : new int[] {10, 80, 640, 1440, 1440}) {
+  void noSingleWindowMultipliesTheCapacity() {
+    serves(140, 0.25);
+    assertModel(17.5, 19.25);
+  }
+
+  @Test
+  void aRateBeyondTheKneeIsTriedAgainAfterAnHourThenEightAndAtLastDaily() {
+    for (int minutes : new int[] {60, 480, 1440, 1440}) {
       serves(15, 0.4);
-      pass(minutes - 1);
-      assertThat(model.reach(PROMISE, now)).as("within %d minutes", minutes).isEqualTo(14.5);
-      pass(1);
-      assertThat(model.reach(PROMISE, now)).as("after %d minutes", minutes).isGreaterThan(15);
+      assertThat(reachAfter(29)).isEqualTo(14);
+      assertThat(reachAfter(minutes - 1)).as("within %d minutes", minutes).isEqualTo(14.5);
+      assertThat(reachAfter(minutes)).as("after %d minutes", minutes).isGreaterThan(15);
+      now += (long) minutes * MINUTE;
     }
   }
 
@@ -85,131 +108,125 @@ class CapacityModelTest {
   @ParameterizedTest
   @CsvSource({"32, 0.301", "36, 0.417", "38, 0.663"})
   void withALatencyNoProbeSaturatesAPool(double rate, double seconds) {
-    Objective latency =
-        new Objective(
-            99.9, Optional.of(new LatencyObjective(4, 99.9)), 7, Double.POSITIVE_INFINITY);
-    Conditions conditions = new Conditions(latency, 0.25, 0.25, 120, true, true, false);
+    Conditions conditions =
+        conditions(
+            new Objective(
+                99.9, Optional.of(new LatencyObjective(4, 99.9)), 7, Double.POSITIVE_INFINITY),
+            true);
+    model.begin(35, 35, 0.25, now);
     model.observe(next(38, 0.663, 0), conditions);
     Sample window = Sample.NONE;
     for (int later = 0; later < 30; later++) {
       window = next(rate, seconds, 0);
       model.observe(window, conditions);
     }
-
-    assertThat(model.reachAfter(window, latency)).isBetween(38.0, 39.5);
+    assertThat(new Reach(model, conditions).after(window)).isBetween(38.0, 39.5);
   }
 
   @Test
-  void slowerResponsesHoldReplicasAndBuyNone() {
+  void aMarginAfterLossesDoesNotHideTheKnee() {
+    serves(14, 1.45 * 0.25);
     for (int window = 0; window < 60; window++) {
+      model.observe(next(11, 0.25, 0), conditions(PROMISE, false));
+    }
+    assertThat(reachAfter(0)).isLessThan(14.5);
+  }
+
+  @Test
+  void theSameErrorsAtALowerRateRefuteALimit() {
+    relieves(next(12, 0.25, 0.02), 0.25);
+
+    assertThat(relieves(next(9, 0.25, 0.02), 0.25)).isFalse();
+    assertThat(model.limit().isKnown()).isFalse();
+  }
+
+  @Test
+  void slowerResponsesLowerItUntilTheyAreOver() {
+    for (int window = 0; window < 80; window++) {
       serves(2, 0.5);
     }
-
-    assertModel(7, 14);
+    assertModel(7, 7.7);
+    serves(2, 0.25);
+    assertModel(14, 14);
   }
 
   @Test
   void aShortageThatTheyExplainLowersTheCapacityUntilTheyAreOver() {
     assertThat(relieves(next(10, 2, 0.2), 0.5)).isTrue();
     assertModel(7, 7);
-
     serves(6, 0.25);
-
     assertModel(14, 14);
-  }
-
-  @Test
-  void theyLowerItAlsoIfTheRestOfTheShortageIsInDoubt() {
-    assertThat(relieves(next(6, 2, 0.2), 0.5)).isFalse();
-
-    assertModel(3.9, 7);
   }
 
   @Test
   void fasterResponsesAloneProveNothing() {
     serves(12, 0.1);
-
     assertModel(14, 14);
   }
 
   @Test
-  void errorsThatMoreReplicasDoNotEndBecomeTheUsualOnes() {
-    Sample harm = next(12, 0.25, 0.02);
-
-    assertThat(model.tried(List.of(harm, harm), next(8, 0.25, 0.02), USUAL)).isFalse();
-
+  void errorsThatMoreReplicasDoNotEndAreUsualUntilFarFewerCome() {
+    model.measure(next(12, 0.25, 0.02), next(8, 0.25, 0.02), false, USUAL);
     assertModel(14, 14);
-    assertThat(model.unloaded().knee(PROMISE).isHealthy(next(12, 0.25, 0.02))).isTrue();
+    assertThat(model.knee(PROMISE).isHealthy(next(12, 0.25, 0.02))).isTrue();
+
+    Sample fewer = next(12, 0.25, 0.005);
+    model.see(fewer, PROMISE);
+    assertThat(model.knee(PROMISE).isDegraded(fewer)).isTrue();
+  }
+
+  /** The full replicas answered 9 requests/s. */
+  @Test
+  void aShortageAtAProvenRateLowersItAtOnceAndThatRateIsNotTriedForAnHour() {
+    assertThat(relieves(next(12, 0.25, 0.25), 0.25)).isTrue();
+
+    assertModel(7.2, 7.2);
+    assertThat(reachAfter(29)).isCloseTo(7.2, within(0.01));
+    assertThat(reachAfter(59)).isBetween(9.0, 11.0);
   }
 
   @Test
-  void aShortageAtAProvenRateOnlyHoldsTheReplicasOfItsTrial() {
-    assertThat(relieves(next(4, 0.25, 0.5), 0.25)).isFalse();
-
-    assertModel(2.6, 14);
-    assertThat(model.safeRate(USUAL, now)).isCloseTo(2.6, within(0.01));
-    pass(5);
-    assertThat(model.safeRate(USUAL, now)).isGreaterThan(3);
-  }
-
-  @Test
-  void itIsForgottenWhenThatRateIsServedWell() {
-    relieves(next(4, 0.25, 0.5), 0.25);
-
-    serves(4, 0.25);
-
+  void errorsAreNoShortageIfEachReplicaThenAnswersMoreThanItDid() {
+    assertThat(relieves(next(12, 0.25, 0.6), 0.25)).isFalse();
     assertModel(14, 14);
   }
 
   @Test
-  void itIsForgottenAfterAnHour() {
-    relieves(next(4, 0.25, 0.5), 0.25);
+  void aCollapseAtALightLoadIsACoincidenceOnceAnHour() {
+    Sample collapse = next(4, 3, 0.95);
 
-    pass(61);
-
-    assertModel(14, 14);
+    assertThat(model.wasStalled(next(12, 3, 0.95), next(2, 0.25, 0))).isFalse();
+    assertThat(model.wasStalled(collapse, next(2, 0.25, 0))).isTrue();
+    assertThat(model.wasStalled(collapse, next(2, 0.25, 0))).isFalse();
+    now += 60 * MINUTE;
+    assertThat(model.wasStalled(collapse, next(2, 0.25, 0))).isTrue();
   }
 
   @Test
-  void itIsForgottenIfTheSameHarmComesAlthoughTheReplicasStay() {
-    relieves(next(4, 0.25, 0.5), 0.25);
-
-    relieves(next(2.6, 0.25, 0.5), 0.25);
-
-    assertModel(14, 14);
+  void theAnswersOfFullReplicasShowWhatAnIdleServiceNeverHas() {
+    assertThat(relieves(next(80, 2, 0.4), 0.25)).isTrue();
+    assertModel(38.4, 38.4);
   }
 
   @Test
-  void itLowersTheCapacityIfTheHarmReturnsAsTheReplicasGo() {
-    relieves(next(10, 0.25, 0.2), 0.25);
-
-    assertThat(relieves(next(8, 0.25, 0.05), 0.25)).isTrue();
-
-    pass(61);
-    assertModel(6.5, 6.5);
-  }
-
-  @Test
-  void twoCoincidencesAreUndoneTooAlsoByAnotherInstance() {
-    relieves(next(4, 0.25, 0.5), 0.25);
-    relieves(next(3.5, 0.25, 0.5), 0.25);
+  void aLimitIsForgottenWhenMoreIsServedWellAlsoByAnotherInstance() {
+    relieves(next(12, 0.25, 0.25), 0.25);
     Checkpoint saved = new Checkpoint();
     model.exchange(saved);
     model = new CapacityModel();
     model.exchange(Checkpoint.read(saved.text()));
+    assertThat(model.limit().isKnown()).isTrue();
+    assertThat(model.isRegaining()).isTrue();
 
-    serves(4, 0.25);
+    serves(10, 0.25);
 
-    assertModel(14, 14);
     assertThat(model.limit().isKnown()).isFalse();
   }
 
   @Test
   void withoutALoadNothingIsProven() {
     CapacityModel idle = new CapacityModel();
-
     idle.begin(0, 5, 0.1, now);
-
     assertThat(idle.proven()).isZero();
     assertThat(idle.hasBegun()).isFalse();
   }

@@ -35,11 +35,9 @@ class TrialTest {
     "1201, 5, 500, 100, HELPED"
   })
   void aReadingGivesAVerdict(
-      long second, int replicas, double throughput, double symptom, Trial.Verdict verdict) {
+      long second, int replicas, double throughput, double symptom, Trial.Result verdict) {
     assertThat(
-            trial
-                .after(new Trial.Reading(second, replicas, throughput, symptom), 60, 300)
-                .verdict())
+            trial.after(new Trial.Reading(second, replicas, throughput, symptom), 60, 300).result())
         .isEqualTo(verdict);
   }
 
@@ -71,7 +69,7 @@ class TrialTest {
     Checkpoint saved = new Checkpoint();
     after(trial, 300, 8).exchange(saved);
 
-    assertThat(trial.exchange(Checkpoint.read(saved.text())).verdict())
-        .isEqualTo(Trial.Verdict.IN_VAIN);
+    assertThat(trial.exchange(Checkpoint.read(saved.text())).result())
+        .isEqualTo(Trial.Result.IN_VAIN);
   }
 }

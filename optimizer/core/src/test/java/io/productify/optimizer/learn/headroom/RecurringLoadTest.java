@@ -16,7 +16,6 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
@@ -110,7 +109,7 @@ class RecurringLoadTest {
               0,
               DataQuality.COMPLETE);
       learner.observe(task);
-      needed = learner.serve(task, 1, Optional.empty()).requestsPerSecond()[2];
+      needed = learner.serve(task, 1, 1).requestsPerSecond()[2];
     }
     assertThat(needed > 949).as("room for %s requests/s", needed).isEqualTo(held);
   }

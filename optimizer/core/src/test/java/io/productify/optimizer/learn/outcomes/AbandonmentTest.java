@@ -16,7 +16,8 @@ class AbandonmentTest {
     double bad = 0;
     for (int step = 0; step < steps; step++) {
       known =
-          known.after(new Outcomes.Rates(20 * (1 - share), 0, 0, 20 * share, 0, 0), 15, slowdown);
+          known.after(
+              new Outcomes.Rates(20 * (1 - share), 0, 0, 20 * share, 0, 0, 0), 15, slowdown);
       bad += known.bad();
     }
     return bad;

@@ -27,9 +27,8 @@ class DoubtGuardTest {
   private static final Ramp WIDE = new Ramp(20, 20);
 
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, String doubt) {
-    Optional<String> why = Optional.of(doubt).filter(text -> !text.isEmpty());
-    return admit(
-        fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0, 0, 0));
+    List<Floor> why = doubt.isEmpty() ? List.of() : List.of(Floor.inDoubt(fleet, doubt));
+    return admit(fleet, budget, plan, new ServedSteps(1, plan.counts().length - 1, true, why, 0));
   }
 
   private static SafePlan admit(Fleet fleet, OptionalLong budget, Plan plan, ServedSteps served) {
@@ -104,8 +103,24 @@ class DoubtGuardTest {
   }
 
   @Test
+  void ofSeveralFloorsTheHighestIsTakenAndNamed() {
+    Fleet fleet = new Fleet(10, 0, UP_TO_20, WIDE);
+    List<Floor> floors =
+        List.of(Floor.inDoubt(fleet, "half is missing"), Floor.ofARollback(15), Floor.ofATrial(12));
+
+    SafePlan raised =
+        admit(
+            fleet, OptionalLong.empty(), counts(10, 4, 4), new ServedSteps(1, 2, true, floors, 0));
+
+    assertThat(raised.desired()).containsExactly(15, 15);
+    assertThat(raised.corrections())
+        .extracting(Correction::kind)
+        .containsExactly(Correction.Kind.ROLLBACK);
+  }
+
+  @Test
   void slowAnswersRaiseACountWithinLimitsAndBudget() {
-    ServedSteps slow = new ServedSteps(1, 2, true, Optional.empty(), 14, 0, 0);
+    ServedSteps slow = new ServedSteps(1, 2, true, List.of(Floor.ofSlowResponses(14)), 0);
     Plan plan = counts(10, 10, 16);
     SafePlan raised = admit(new Fleet(10, 0, UP_TO_20, WIDE), OptionalLong.empty(), plan, slow);
     assertThat(raised.desired()).containsExactly(14, 16);

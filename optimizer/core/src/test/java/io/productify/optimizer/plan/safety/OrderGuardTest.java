@@ -38,8 +38,7 @@ class OrderGuardTest {
             new PlanTerms(prices, 1, budget, Duration.ofSeconds(1)));
     int[] served = Arrays.copyOfRange(counts, 1, 1 + servedSteps);
     Plan plan = new Plan(counts, Optional.empty(), Plan.Solution.NONE, List.of());
-    return new OrderGuard(
-            problem, new ServedSteps(1, servedSteps, true, Optional.empty(), 0, 0, orderSteps))
+    return new OrderGuard(problem, new ServedSteps(1, servedSteps, true, List.of(), orderSteps))
         .untilTheNextOrder(
             new SafePlan(served, served.clone(), Optional.of(plan), false, List.of(), List.of()));
   }

@@ -35,7 +35,7 @@ public record Event(Fault fault, double amount, long second, long lengthSeconds)
     return new Event(fault, amount, second, seconds(length));
   }
 
-  long endSecond() {
+  public long endSecond() {
     return second + lengthSeconds;
   }
 }

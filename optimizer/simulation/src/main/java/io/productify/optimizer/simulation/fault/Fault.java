@@ -6,6 +6,12 @@ public enum Fault {
   SURGE,
   /** Replicas are replaced by others with the amount times the throughput, and again at the end. */
   RELEASE,
+  /** Replicas have only this share of their workers, and a request takes as long as before. */
+  SMALLER_POOL,
+  /** New replicas replace the old ones, a quarter of them after each so many seconds. */
+  ROLLOUT,
+  /** This share of the requests takes twenty times the work. */
+  COSTLY_REQUESTS,
   /** A dependency or a bug fails this share of the requests. */
   FAILING_DEPENDENCY,
   /** A dependency holds each worker for so many seconds more. */

@@ -12,33 +12,55 @@ final class Replica {
 
   private record InProgress(Request request, double timedFrom, double doneAt)
       implements Comparable<InProgress> {
+    boolean isOrphan() {
+      return request.sentAt() == ORPHAN.sentAt();
+    }
+
     @Override
     public int compareTo(InProgress other) {
       return Double.compare(doneAt, other.doneAt);
     }
   }
 
+  /** Stands for a request that is worked on, although it has ended for client and proxy. */
+  private static final Request ORPHAN = new Request(Double.NEGATIVE_INFINITY, 0);
+
   private final ServiceProfile profile;
   private final Work work;
   private final Clients clients;
-  private final double readyAt;
+  private final Start start;
   private final ArrayDeque<Request> queue = new ArrayDeque<>();
   private final PriorityQueue<InProgress> inProgress = new PriorityQueue<>();
 
-  Replica(ServiceProfile profile, Work work, Clients clients, double readyAt) {
+  /** The requests at the head of the queue whose clients have left. */
+  private int orphans;
+
+  /**
+   * The properties in which replicas differ.
+   *
+   * @param speed of its work, as a multiple of the usual one
+   * @param weight its requests, as a multiple of the mean
+   */
+  record Start(double readyAt, double speed, double weight) {}
+
+  Replica(ServiceProfile profile, Work work, Clients clients, Start start) {
     this.profile = profile;
     this.work = work;
     this.clients = clients;
-    this.readyAt = readyAt;
+    this.start = start;
+  }
+
+  Start start() {
+    return start;
   }
 
   void accept(Request request) {
     advanceTo(request.sentAt());
     if (work.failsAtOnce()) {
       clients.ended(request, End.FAILED, request.sentAt());
-    } else if (inProgress.size() < profile.workers) {
+    } else if (inProgress.size() < work.workers() && queue.isEmpty() && orphans == 0) {
       begin(request, request.sentAt());
-    } else if (queue.size() < profile.queue) {
+    } else if (queue.size() + orphans < profile.queue) {
       queue.add(request);
     } else {
       clients.ended(request, profile.sheds ? End.SHED : End.REFUSED, request.sentAt());
@@ -50,7 +72,7 @@ final class Replica {
         new InProgress(
             request,
             profile.hidesWaiting ? now : request.sentAt(),
-            work.doneAt(now, now - readyAt)));
+            work.doneAt(now, now - start.readyAt(), start.speed())));
   }
 
   private double deadline(Request request) {
@@ -61,32 +83,41 @@ final class Replica {
   void advanceTo(double now) {
     while (!inProgress.isEmpty() && inProgress.element().doneAt() <= now) {
       InProgress done = inProgress.remove();
-      if (done.doneAt() > deadline(done.request())) {
-        clients.ended(done.request(), End.TIMED_OUT, deadline(done.request()));
-      } else {
-        clients.ended(
-            done.request(),
-            work.end(),
-            done.doneAt(),
-            done.doneAt() - done.timedFrom() + profile.waitSeconds);
+      if (!done.isOrphan()) {
+        answer(done);
       }
       expire(done.doneAt());
-      if (!queue.isEmpty()) {
-        begin(queue.remove(), done.doneAt());
+      while (queue.size() + orphans > 0 && inProgress.size() < work.workers()) {
+        begin(orphans > 0 ? ORPHAN : queue.remove(), done.doneAt());
+        orphans = Math.max(0, orphans - 1);
       }
     }
     expire(now);
+  }
+
+  private void answer(InProgress done) {
+    if (done.doneAt() > deadline(done.request())) {
+      clients.ended(done.request(), End.TIMED_OUT, deadline(done.request()));
+    } else {
+      clients.ended(
+          done.request(),
+          work.end(),
+          done.doneAt(),
+          done.doneAt() - done.timedFrom() + profile.waitSeconds);
+    }
   }
 
   private void expire(double now) {
     while (!queue.isEmpty() && deadline(queue.element()) <= now) {
       Request abandoned = queue.remove();
       clients.ended(abandoned, End.TIMED_OUT, deadline(abandoned));
+      orphans += profile.worksForLeftClients ? 1 : 0;
     }
   }
 
   /** Drops all requests. */
   void kill(double now) {
+    inProgress.removeIf(InProgress::isOrphan);
     inProgress.forEach(begun -> clients.ended(begun.request(), End.REFUSED, now));
     queue.forEach(request -> clients.ended(request, End.REFUSED, now));
     inProgress.clear();

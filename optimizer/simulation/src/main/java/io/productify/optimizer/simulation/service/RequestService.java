@@ -6,12 +6,12 @@ import io.productify.optimizer.simulation.service.Clients.Request;
 import io.productify.optimizer.view.baseline.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.PriorityQueue;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * Plays every request: Poisson arrivals, which a proxy hands to the replicas in turn. Queues
+ * Plays every request: Poisson arrivals, which a {@link Balancer} hands to the replicas. Queues
  * outlast a step.
  */
 public final class RequestService implements SimulatedService {
@@ -31,10 +31,14 @@ public final class RequestService implements SimulatedService {
   private final List<Replica> serving = new ArrayList<>();
   private final List<Replica> draining = new ArrayList<>();
 
-  /** For each dead replica, until when the proxy still sends to it. */
-  private final PriorityQueue<Double> dead = new PriorityQueue<>();
+  private final Balancer balancer;
+  private final SplittableRandom differences;
 
-  private int turn;
+  /** The replicas that a rollout has yet to replace. */
+  private final List<Replica> old = new ArrayList<>();
+
+  private double batchSeconds;
+  private double nextBatchAt;
   private int steps;
   private double busyReplicas = Double.NaN;
 
@@ -49,6 +53,8 @@ public final class RequestService implements SimulatedService {
     this.arrivals = new SplittableRandom(seed);
     this.unwanted = new SplittableRandom(~seed);
     this.work = new Work(profile, arrivals.split());
+    this.differences = new SplittableRandom(seed).split().split();
+    this.balancer = new Balancer(profile, differences.split());
   }
 
   @Override
@@ -56,13 +62,14 @@ public final class RequestService implements SimulatedService {
     double begin = (double) epochSecond;
     double end = begin + seconds;
     work.beginStep(events, epochSecond, seconds);
-    stop(
+    stopNewest(
         (int) events.begun(Fault.REPLICA_CRASH, epochSecond, seconds), begin, HEALTH_CHECK_SECONDS);
-    stop(serving.size() - ready, begin, profile.dropSeconds);
+    stopNewest(serving.size() - ready, begin, profile.dropSeconds);
     while (serving.size() < ready) {
-      serving.add(
-          new Replica(profile, work, clients, steps == 0 ? Double.NEGATIVE_INFINITY : begin));
+      serving.add(start(steps == 0 ? Double.NEGATIVE_INFINITY : begin));
     }
+    rollOut(epochSecond, seconds);
+    balancer.beginStep(serving, seconds);
     send(
         begin,
         end,
@@ -77,9 +84,40 @@ public final class RequestService implements SimulatedService {
     serving.forEach(replica -> replica.advanceTo(end));
     draining.forEach(replica -> replica.advanceTo(end));
     draining.removeIf(Replica::isIdle);
-    busyReplicas = Math.min(ready, work.spentSeconds() / seconds / profile.workers);
+    busyReplicas = Math.min(ready, work.spentSeconds() / seconds / work.workers());
     steps++;
     return clients.endStep(seconds);
+  }
+
+  private Replica start(double readyAt) {
+    return new Replica(
+        profile,
+        work,
+        clients,
+        new Replica.Start(
+            readyAt,
+            1 + profile.speedSpread * differences.nextDouble(-1, 1),
+            1 + profile.weightSpread * differences.nextDouble(-1, 1)));
+  }
+
+  /** An old replica stops when its successor is ready, so the count stays. */
+  private void rollOut(long epochSecond, int seconds) {
+    double begun = events.begun(Fault.ROLLOUT, epochSecond, seconds);
+    if (begun > 0) {
+      old.clear();
+      old.addAll(serving);
+      batchSeconds = begun;
+      nextBatchAt = epochSecond + batchSeconds;
+    }
+    old.retainAll(serving);
+    if (epochSecond >= nextBatchAt) {
+      for (int i = 0; i < (serving.size() + 3) / 4 && !old.isEmpty(); i++) {
+        Replica replaced = old.remove(0);
+        serving.set(serving.indexOf(replaced), start((double) epochSecond));
+        stop(replaced, (double) epochSecond, profile.dropSeconds);
+      }
+      nextBatchAt = epochSecond + batchSeconds;
+    }
   }
 
   /** Draws the number of requests that a fault adds to a step. */
@@ -92,16 +130,19 @@ public final class RequestService implements SimulatedService {
     return Math.max(0, count);
   }
 
-  /** Stops the newest replicas. Unless they drop requests, they finish those that they have. */
-  private void stop(int replicas, double now, double dropSeconds) {
+  private void stopNewest(int replicas, double now, double dropSeconds) {
     for (int i = 0; i < replicas && !serving.isEmpty(); i++) {
-      Replica newest = serving.remove(serving.size() - 1);
-      if (dropSeconds > 0) {
-        newest.kill(now);
-        dead.add(now + dropSeconds);
-      } else {
-        draining.add(newest);
-      }
+      stop(serving.remove(serving.size() - 1), now, dropSeconds);
+    }
+  }
+
+  /** Unless a replica drops requests, it finishes those that it has. */
+  private void stop(Replica replica, double now, double dropSeconds) {
+    if (dropSeconds > 0) {
+      replica.kill(now);
+      balancer.sendsToADeadReplica(now + dropSeconds);
+    } else {
+      draining.add(replica);
     }
   }
 
@@ -121,12 +162,9 @@ public final class RequestService implements SimulatedService {
   }
 
   private void route(Request request) {
-    while (!dead.isEmpty() && dead.element() <= request.sentAt()) {
-      dead.remove();
-    }
-    turn = turn + 1 < serving.size() + dead.size() ? turn + 1 : 0;
-    if (turn < serving.size()) {
-      serving.get(turn).accept(request);
+    Optional<Replica> chosen = balancer.choose(serving, request.sentAt());
+    if (chosen.isPresent()) {
+      chosen.get().accept(request);
     } else {
       clients.ended(request, Clients.End.REFUSED, request.sentAt());
     }

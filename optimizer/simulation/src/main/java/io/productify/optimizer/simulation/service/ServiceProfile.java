@@ -24,6 +24,10 @@ public final class ServiceProfile {
   double waitSeconds;
   boolean hidesWaiting;
   boolean failsFast;
+  boolean worksForLeftClients;
+  double speedSpread;
+  double weightSpread;
+  double sessionSeconds;
 
   /** Sets the workers of a replica, and the mean time for which a request holds one. */
   public ServiceProfile workers(int count, double seconds) {
@@ -106,6 +110,30 @@ public final class ServiceProfile {
     return this;
   }
 
+  /** Lets a replica work also on the waiting requests whose client has given up. */
+  public ServiceProfile worksForLeftClients(boolean works) {
+    worksForLeftClients = works;
+    return this;
+  }
+
+  /** Lets replicas differ in speed by up to a share, as on nodes of different age. */
+  public ServiceProfile speedVaries(double share) {
+    speedSpread = share;
+    return this;
+  }
+
+  /** Lets the proxy give a replica up to a share more or fewer requests than the mean. */
+  public ServiceProfile uneven(double share) {
+    weightSpread = share;
+    return this;
+  }
+
+  /** Lets clients stay with their replica for a mean time; 0 balances each request. */
+  public ServiceProfile sticky(double seconds) {
+    sessionSeconds = seconds;
+    return this;
+  }
+
   /** Returns the requests per second of a saturated replica. */
   public double throughput() {
     return workers / workSeconds;
@@ -114,14 +142,18 @@ public final class ServiceProfile {
   @Override
   public String toString() {
     return "%d workers of %s s, queue %s, %s errors, warm-up %s s, drops for %s s, timeout %s s, %d retries"
-        .formatted(
-            workers,
-            workSeconds,
-            queue == UNBOUNDED ? "unbounded" : queue + (sheds ? " then 429" : ""),
-            errorShare,
-            warmUpSeconds,
-            dropSeconds,
-            timeoutSeconds,
-            retries);
+            .formatted(
+                workers,
+                workSeconds,
+                queue == UNBOUNDED ? "unbounded" : queue + (sheds ? " then 429" : ""),
+                errorShare,
+                warmUpSeconds,
+                dropSeconds,
+                timeoutSeconds,
+                retries)
+        + (worksForLeftClients ? ", works for clients that have left" : "")
+        + (speedSpread > 0 ? ", speeds vary by " + speedSpread : "")
+        + (weightSpread > 0 ? ", weights vary by " + weightSpread : "")
+        + (sessionSeconds > 0 ? ", sessions of " + sessionSeconds + " s" : "");
   }
 }

@@ -10,11 +10,14 @@ import org.apache.commons.math3.util.FastMath;
 final class Work {
 
   private static final double COLD_FACTOR = 3;
+  private static final double COSTLY_FACTOR = 20;
 
   private final ServiceProfile profile;
   private final SplittableRandom random;
   private final Quantiles factors;
   private double speed = 1;
+  private double poolShare = 1;
+  private double costlyShare;
   private double stallSeconds;
   private double sharedSeconds;
   private double sharedFreeAt;
@@ -33,20 +36,30 @@ final class Work {
 
   void beginStep(Events events, long now, int seconds) {
     speed = events.amount(Fault.RELEASE, now).orElse(1);
+    poolShare = events.amount(Fault.SMALLER_POOL, now).orElse(1);
+    costlyShare = events.amount(Fault.COSTLY_REQUESTS, now).orElse(0);
     stallSeconds = events.amount(Fault.SLOW_DEPENDENCY, now).orElse(0);
     sharedSeconds = 1 / events.amount(Fault.SHARED_LIMIT, now).orElse(Double.POSITIVE_INFINITY);
     failing = profile.errorShare + events.mean(Fault.FAILING_DEPENDENCY, now, seconds);
     spent = 0;
   }
 
+  int workers() {
+    return Math.max(1, (int) Math.round(poolShare * profile.workers));
+  }
+
   /** Returns the time at which a worker is done with a request. */
-  double doneAt(double begin, double replicaAgeSeconds) {
+  double doneAt(double begin, double replicaAgeSeconds, double replicaSpeed) {
     double cold =
         replicaAgeSeconds < profile.warmUpSeconds
             ? 1 - replicaAgeSeconds / profile.warmUpSeconds
             : 0;
     double seconds =
-        profile.workSeconds * factors.draw(random) * (1 + (COLD_FACTOR - 1) * cold) / speed;
+        profile.workSeconds
+            * factors.draw(random)
+            * (1 + (COLD_FACTOR - 1) * cold)
+            / (speed * replicaSpeed);
+    seconds *= costlyShare > 0 && random.nextDouble() < costlyShare ? COSTLY_FACTOR : 1;
     spent += seconds;
     sharedFreeAt = sharedSeconds > 0 ? Math.max(sharedFreeAt + sharedSeconds, begin) : begin;
     return sharedFreeAt + stallSeconds + seconds;

@@ -13,7 +13,7 @@ import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.RestoredState;
-import io.productify.optimizer.plan.overload.CountedState;
+import io.productify.optimizer.plan.learning.Learned;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.state.StateRecord;
@@ -158,7 +158,7 @@ abstract class ReleasedStoreContract {
     assertThat(slo.measured().orElseThrow().lost()).isCloseTo(2.818, within(0.01));
     assertThat(first.capacity().orElseThrow().requestsPerSecond()).isCloseTo(72.76, within(0.01));
     assertThat(first.parameters().startupDelaySteps() * first.stepSeconds()).isEqualTo(60);
-    assertThat(savedAgain(document).lines()).containsAll(document.lines().toList());
+    assertThat(savedAgain(document).lines()).containsAll(unmigrated(document));
   }
 
   /** The figures are the release's last answer for {@code mailer}. */
@@ -172,7 +172,15 @@ abstract class ReleasedStoreContract {
     assertThat(slo.served()).isCloseTo(88.082, within(0.01));
     assertThat(slo.measured().orElseThrow().lost()).isCloseTo(11.918, within(0.01));
     assertThat(first.reason()).contains("of 22.1 items/s (learned");
-    assertThat(savedAgain(document).lines()).containsAll(document.lines().toList());
+    assertThat(savedAgain(document).lines()).containsAll(unmigrated(document));
+  }
+
+  /** {@code CapacityLearnerTest} shows what becomes of the other lines. */
+  private static List<String> unmigrated(String document) {
+    return document
+        .lines()
+        .filter(line -> !line.matches("(replica\\.(outage|doubt)|outcomes\\.refused)[ .].*"))
+        .toList();
   }
 
   private String documentOf(String app, String release) throws SQLException {
@@ -205,7 +213,7 @@ abstract class ReleasedStoreContract {
     headroom.restore(read.part("headroom"));
     Checkpoint written = new Checkpoint();
     headroom.save(written.part("headroom"));
-    CountedState.NONE.exchange(read).exchange(written);
+    Learned.NONE.load(read).save(written);
     return written.text();
   }
 

@@ -60,7 +60,7 @@ public record TriggerReadings(Trial trial, boolean emergency, List<Double> since
     }
     if (open && signals.running() < trial.to()) {
       // The time for a node and for the start does not count.
-      return with(new Trial(trial.before(), trial.to(), now, now, trial.verdict()), List.of());
+      return with(new Trial(trial.before(), trial.to(), now, now, trial.result()), List.of());
     }
     OptionalDouble value = signals.of(trigger.signal(policy));
     boolean fires = trigger.fires(signals, policy);

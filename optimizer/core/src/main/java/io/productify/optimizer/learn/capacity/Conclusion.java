@@ -1,0 +1,190 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.learn.capacity.Shortage.Losses;
+
+/**
+ * Draws the consequences of a trial that has ended: it teaches the model, gives the next verdict,
+ * and tells the cause of the requests that were bad meanwhile.
+ */
+final class Conclusion {
+
+  /**
+   * A smaller share of the load is lost in its noise, so nobody sees whether it is answered later.
+   */
+  static final double NOTABLE_SHARE = 0.05;
+
+  /** A verdict that had no room for a trial holds for this time at first. */
+  private static final int UNTRIED_HOLD_SECONDS = 600;
+
+  private final Shortage ended;
+  private final CapacityModel model;
+  private final Conditions conditions;
+
+  /** The knee before the trial. */
+  private final Knee knee;
+
+  /** The refusals per second of a rate limiter that was known, and of one that is found now. */
+  private final double known;
+
+  private final double found;
+
+  private final Sample harm;
+  private final Sample relief;
+
+  Conclusion(Shortage ended, double limited, CapacityModel model, Conditions conditions) {
+    this.ended = ended;
+    this.model = model;
+    this.conditions = conditions;
+    this.knee = model.knee(conditions.objective());
+    this.known = limited;
+    this.found =
+        conditions.refusalsAreOverload().isPresent()
+            ? 0
+            : Math.max(lastingRefusals(), vanishedRefusals());
+    this.harm = ended.harm().withoutRefusals(found);
+    this.relief = ended.newest().withoutRefusals(found);
+  }
+
+  /**
+   * The result.
+   *
+   * @param limited the refusals per second of a rate limiter
+   */
+  record Drawn(Verdict verdict, double limited, Causes causes) {}
+
+  Drawn draw(Verdict before) {
+    boolean expired = ended.trial().result() == Trial.Result.EXPIRED;
+    boolean lacked =
+        hasHelpedOnce()
+            || (!hasRoom(expired ? relief : harm)
+                && ended.trial().result() != Trial.Result.IN_VAIN);
+    if (harm.requests() == 0 || relief.requests() == 0) {
+      return new Drawn(
+          before.followedBy(Sample.NONE, ended.newest(), known + found, Verdict.FIRST_HOLD_SECONDS),
+          known + found,
+          Causes.NONE);
+    }
+    if (expired) {
+      return new Drawn(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));
+    }
+    measure();
+    boolean stalled = ended.trial().hasHelped() && model.wasStalled(harm, relief);
+    boolean corrected = !stalled && teachTheModel();
+    boolean remains = found > 0 || knee.isDegraded(relief) || ended.trial().isIneffective();
+    Sample last = found > 0 && ended.newest().refused() == 0 ? ended.harm() : ended.newest();
+    return new Drawn(
+        remains ? before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS) : before,
+        known + found,
+        causes((lacked && !stalled) || corrected, Math.max(0, knee.excess(last)), corrected));
+  }
+
+  private boolean hasHelpedOnce() {
+    return ended.relieved().requests() > 0;
+  }
+
+  private boolean hasRoom(Sample sample) {
+    return Fullness.of(sample, known, model, conditions.objective()) == Fullness.ROOM;
+  }
+
+  private double limiter() {
+    return found > 0 ? known + found : 0;
+  }
+
+  /** Refusals that go on while replicas have room are a rate limiter's. */
+  private double lastingRefusals() {
+    Sample last = ended.newest();
+    boolean room =
+        hasRoom(last)
+            ? ended.hasRoom() || !hasHelpedOnce()
+            : ended.hasRoom()
+                && last.hasMoreRoomThan(ended.harm())
+                && !(knee.queues(last) && Fullness.refusalsReplaceAnswers(last, known, model));
+    return room && goOn() ? last.refused() : 0;
+  }
+
+  private boolean goOn() {
+    return ended.newest().refusedShare() > conditions.objective().allowed()
+        && ended.trial().isIneffective();
+  }
+
+  /** So are many that have ended without being answered, at replicas that had room. */
+  private double vanishedRefusals() {
+    Sample before = ended.harm();
+    double gained = ended.newest().load() - (before.load() - before.refused());
+    boolean vanished =
+        !goOn() && before.refusedShare() > NOTABLE_SHARE && gained < before.refused() / 4;
+    return vanished && hasRoom(before) ? before.refused() : 0;
+  }
+
+  /** Without room for a trial, a harm at replicas that are not full is left alone for a while. */
+  private Verdict afterTheDeadline(Verdict before, boolean full) {
+    if (hasHelpedOnce() && conditions.setsCapacity()) {
+      model.staysShort(relief);
+    } else if (!ended.hasRoom() && found == 0 && isMild(full)) {
+      model.measure(relief, relief, false, conditions);
+    } else if (found > 0 || (!full && !ended.hasRoom())) {
+      Sample explained = ended.hasRoom() ? relief.withoutBadRequests() : relief;
+      return before.followedBy(explained, explained, limiter(), UNTRIED_HOLD_SECONDS);
+    }
+    return before;
+  }
+
+  /**
+   * A queue that grows would have cost requests by now. And if a few errors come from the rate,
+   * they will grow in the next probe.
+   */
+  private boolean isMild(boolean full) {
+    return !knee.breaksPromise(relief) || (!full && knee.excess(relief) < Unloaded.OUTAGE);
+  }
+
+  private void measure() {
+    if (conditions.measuresRate()) {
+      boolean helped = ended.trial().hasHelped();
+      model.measure(
+          helped && hasHelpedOnce() ? ended.relieved() : harm, relief, helped, conditions);
+    }
+  }
+
+  /** Returns whether a lack of replicas explains one of the harms. */
+  private boolean teachTheModel() {
+    Knee unloaded =
+        new Knee(relief.withResponseSeconds(model.unloaded().seconds()), conditions.objective());
+    double firstAnswered = (1 - ended.first().failedShare()) * ended.first().load();
+    for (Sample each : ended.relievedHarms()) {
+      Sample relieved = each.withoutRefusals(found);
+      if (relieved.requests() > 0
+          && unloaded.isClearlyPassed(relieved)
+          && !isTheSameAtAnyRate(relieved)
+          && model.wasShort(
+              new CapacityModel.Relieved(relieved, relief, firstAnswered),
+              conditions.measuresRate(),
+              conditions.objective())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Tells whether a harm is like the first one, although each replica then answered far more. */
+  private boolean isTheSameAtAnyRate(Sample later) {
+    Sample first = ended.first().withoutRefusals(found);
+    return later.highestRate()
+            < Shortage.TRIAL_LOAD_SHARE * (1 - first.failedShare()) * first.rate()
+        && !new Knee(first, conditions.objective()).isClearlyPassed(later)
+        && !new Knee(later, conditions.objective()).isClearlyPassed(first);
+  }
+
+  /**
+   * @param remaining share of the requests that is still bad, and so was not lost
+   */
+  private Causes causes(boolean lacked, double remaining, boolean corrected) {
+    Losses losses = ended.losses();
+    double lost = lacked ? Math.max(0, losses.bad() - remaining * losses.requests()) : 0;
+    return new Causes(
+        0,
+        found > 0 && !lacked ? 0 : Math.max(0, losses.refused() - found * losses.refusedSeconds()),
+        lost,
+        Math.min(lost, losses.avoidable()),
+        corrected);
+  }
+}

@@ -1,0 +1,108 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.learn.Checkpoint;
+
+/**
+ * The harm that the replicas of a trial have not ended: errors, slow responses, or the refusals of
+ * a rate limiter. It explains a later sample only in the state in which it was found. Immutable.
+ *
+ * @param harm the requests before the trial, without those of the rate limiter
+ * @param relief those with its replicas
+ * @param limited requests per second that a rate limiter refuses; 0 if none is known
+ * @param backoff the time until the same harm gets another trial
+ */
+record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
+
+  static final Verdict NONE = new Verdict(Sample.NONE, Sample.NONE, 0, Backoff.NONE);
+
+  static final int FIRST_HOLD_SECONDS = 3600;
+
+  /** The rate of a replica is clearly another from this multiple on. */
+  private static final double OTHER_RATE = 1.25;
+
+  /** A harm is clearly another from this multiple on, and below its inverse. */
+  private static final double OTHER_HARM = 2;
+
+  boolean holds(long epochSecond) {
+    return backoff.holds(epochSecond);
+  }
+
+  /**
+   * Returns the verdict after a trial. It holds longer if that trial has repeated the last one.
+   *
+   * @param firstSeconds the time for which a new verdict holds
+   */
+  Verdict followedBy(Sample before, Sample after, double refused, int firstSeconds) {
+    long now = after.endEpochSecond();
+    boolean repeats =
+        !holds(now)
+            && Math.abs(now - backoff.sinceEpochSecond() - backoff.seconds()) < FIRST_HOLD_SECONDS;
+    return new Verdict(
+        before,
+        after,
+        refused > 0 || !holds(now) ? refused : limited,
+        (repeats ? backoff : Backoff.NONE).repeated(now, firstSeconds));
+  }
+
+  /** Drops the errors of this verdict once a sample has far fewer. */
+  Verdict after(Sample sample, Objective objective) {
+    return new Knee(harm, objective).failsFarLess(sample)
+        ? new Verdict(harm.withoutBadRequests(), relief.withoutBadRequests(), limited, backoff)
+        : this;
+  }
+
+  /**
+   * Returns the refusals per second of a sample that are the rate limiter's.
+   *
+   * @param limiting whether it has refused requests just before
+   */
+  double limited(Sample sample, Fullness fullness, boolean limiting) {
+    double noise = Knee.SIGNIFICANT * Math.sqrt(limited / sample.seconds());
+    if (!holds(sample.endEpochSecond())
+        || sample.refused() + noise < limited / OTHER_HARM
+        || (fullness != Fullness.ROOM && !limiting)) {
+      return 0;
+    }
+    double most =
+        switch (fullness) {
+          case ROOM -> OTHER_HARM * limited + noise;
+          case LIKELY_FULL -> limited + noise;
+          case FULL -> limited + noise / 2;
+        };
+    return sample.refused() <= most ? sample.refused() : limited;
+  }
+
+  /**
+   * Tells whether a sample is no worse than what was tried at such a rate. Errors that the replicas
+   * of the trial did not have are never explained.
+   */
+  boolean explains(Sample sample, Knee knee) {
+    return holds(sample.endEpochSecond())
+        && sample.rate() < OTHER_RATE * harm.highestRate()
+        && (isLike(harm, sample, knee) || sample.replicas() > harm.replicas())
+        && isLike(
+            relief.withResponseSeconds(Math.max(harm.responseSeconds(), relief.responseSeconds())),
+            sample,
+            knee);
+  }
+
+  private static boolean isLike(Sample tried, Sample sample, Knee knee) {
+    boolean errors =
+        !knee.breaksPromise(sample)
+            || (tried.badShare(knee.objective()) > 0
+                && !new Knee(tried, knee.objective()).failsFarMore(sample));
+    boolean slowness =
+        !knee.isSlow(sample)
+            || (knee.queues(tried)
+                && sample.responseSeconds() < OTHER_HARM * tried.responseSeconds());
+    return errors && slowness;
+  }
+
+  Verdict exchange(Checkpoint state) {
+    return new Verdict(
+        harm.exchange(state, "harm"),
+        relief.exchange(state, "relief"),
+        state.number("limited", limited),
+        backoff.exchange(state));
+  }
+}

@@ -1,0 +1,72 @@
+package io.productify.optimizer.learn.outcomes;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The last counts of serving replicas, to tell the rate of one replica in an interval. Immutable.
+ *
+ * @param counts the newest last
+ * @param rolloutEpochSecond when the caller last told of a rollout, which no count shows; else 0
+ */
+public record ServingReplicas(List<Count> counts, long rolloutEpochSecond) {
+
+  /** Before the first request. */
+  public static final ServingReplicas UNKNOWN = new ServingReplicas(List.of(), 0);
+
+  /** A count, and the first request that told it. */
+  public record Count(int replicas, long sinceEpochSecond) {}
+
+  /** Adds the count of a request, and drops those that had ended a span before it. */
+  public ServingReplicas with(int replicas, long epochSecond, int spanSeconds) {
+    List<Count> all = new ArrayList<>(counts);
+    all.removeIf(count -> count.sinceEpochSecond() > epochSecond);
+    if (all.isEmpty() || all.get(all.size() - 1).replicas() != replicas) {
+      all.add(new Count(replicas, epochSecond));
+    }
+    return new ServingReplicas(all, rolloutEpochSecond).since(epochSecond - spanSeconds);
+  }
+
+  /** Tells whether a rollout may have replaced replicas within some time. */
+  public boolean wereRolledOut(long epochSecond, int seconds) {
+    return rolloutEpochSecond > 0 && Math.abs(epochSecond - rolloutEpochSecond) <= seconds;
+  }
+
+  /**
+   * Returns the share of the running replicas that has begun to serve within some time.
+   *
+   * @param running also those that take requests, and are not yet known to serve
+   */
+  public double startedShare(int running, long epochSecond, int seconds) {
+    return running == 0 || counts.isEmpty()
+        ? 0
+        : Math.max(0, 1 - (double) since(epochSecond - seconds).fewest() / running);
+  }
+
+  /** Returns the share of the replicas that has stopped within some time. */
+  public double stoppedShare(long epochSecond, int seconds) {
+    int most = since(epochSecond - seconds).most();
+    return most == 0 ? 0 : 1 - (double) since(epochSecond).most() / most;
+  }
+
+  /** Drops the counts that had ended at a time. */
+  public ServingReplicas since(long epochSecond) {
+    int begun =
+        (int) counts.stream().filter(count -> count.sinceEpochSecond() <= epochSecond).count();
+    return new ServingReplicas(
+        List.copyOf(counts.subList(Math.max(0, begun - 1), counts.size())), rolloutEpochSecond);
+  }
+
+  public int fewest() {
+    return counts.stream().mapToInt(Count::replicas).min().orElse(0);
+  }
+
+  public int most() {
+    return counts.stream().mapToInt(Count::replicas).max().orElse(0);
+  }
+
+  /** Tells whether all counts since a time are known. */
+  public boolean areKnownSince(long epochSecond) {
+    return !counts.isEmpty() && counts.get(0).sinceEpochSecond() <= epochSecond;
+  }
+}

@@ -1,0 +1,58 @@
+package io.productify.optimizer.learn.outcomes;
+
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.Series;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * The means of a window's newest points. Unlike counted outcomes, they know of missing reporters.
+ */
+public record WindowMeans(MetricsWindow window) {
+
+  /**
+   * More requests than this multiple of the highest load are no burst, but a false sample or a
+   * whole counter under new labels.
+   */
+  private static final double IMPOSSIBLE = 20;
+
+  private static final int PEAK_SECONDS = 120;
+  private static final int RECENT_SECONDS = 1800;
+
+  /** Returns the mean of the newest points; while they are late, the last known value; else 0. */
+  public double of(Series series, int seconds) {
+    double[] values = MetricsWindow.filled(window.column(series).orElse(new double[1]));
+    int points = Math.max(1, Math.min(values.length, seconds / window.grid().stepSeconds()));
+    return Math.max(
+        0, Arrays.stream(values, values.length - points, values.length).average().orElse(0));
+  }
+
+  /** Returns the highest load of two minutes in the last half hour; 0 if none is known. */
+  public double peak() {
+    double[] rates = MetricsWindow.filled(window.column(Series.REQUEST_RATE).orElseThrow());
+    int step = window.grid().stepSeconds();
+    int points = Math.max(1, PEAK_SECONDS / step);
+    return IntStream.rangeClosed(
+            Math.max(points, rates.length - RECENT_SECONDS / step), rates.length)
+        .mapToDouble(end -> StatUtils.mean(rates, end - points, points))
+        .max()
+        .orElse(0);
+  }
+
+  public double newestLoad() {
+    return window.median(Series.REQUEST_RATE, 1).orElse(0.0);
+  }
+
+  /** Tells whether counted requests can be true beside this load. */
+  public boolean allow(Outcomes.Rates rates) {
+    double highest =
+        window.column(Series.REQUEST_RATE).stream()
+            .flatMapToDouble(Arrays::stream)
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
+    return rates.accepted() <= IMPOSSIBLE * (1 + highest);
+  }
+}

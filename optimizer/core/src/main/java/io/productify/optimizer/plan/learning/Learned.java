@@ -1,0 +1,159 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.CapacityLearner;
+import io.productify.optimizer.learn.capacity.StartupTime;
+import io.productify.optimizer.learn.capacity.WorkerCapacity;
+import io.productify.optimizer.learn.outcomes.Abandonment;
+import io.productify.optimizer.learn.outcomes.Intervals;
+import io.productify.optimizer.learn.outcomes.ShedLoad;
+import io.productify.optimizer.plan.safety.Rollback;
+import io.productify.optimizer.plan.safety.VanishedLoad;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * All that the stage {@code learn} knows of an application. No part is changed once it is in here.
+ *
+ * @param recalled whether the history was asked for a capacity
+ * @param shed not saved
+ * @param slowResponses not saved
+ */
+public record Learned(
+    Intervals intervals,
+    StartupTime startup,
+    CapacityLearner capacity,
+    boolean recalled,
+    WorkerCapacity workers,
+    Abandonment abandonment,
+    ShedLoad shed,
+    Rollback rollback,
+    SlowResponses.Memory slowResponses,
+    VanishedLoad vanished) {
+
+  /** Before the first request. */
+  public static final Learned NONE =
+      new Learned(
+          Intervals.NONE,
+          StartupTime.UNKNOWN,
+          new CapacityLearner(),
+          false,
+          new WorkerCapacity(),
+          Abandonment.UNKNOWN,
+          ShedLoad.NONE,
+          Rollback.NONE,
+          SlowResponses.Memory.NONE,
+          VanishedLoad.NONE);
+
+  /** A document without this line has version 1. */
+  private static final String VERSION = "replica.version";
+
+  private static final int CURRENT_VERSION = 2;
+
+  Learned with(VanishedLoad next) {
+    return new Learned(
+        intervals,
+        startup,
+        capacity,
+        recalled,
+        workers,
+        abandonment,
+        shed,
+        rollback,
+        slowResponses,
+        next);
+  }
+
+  Learned with(SlowResponses.Memory next) {
+    return new Learned(
+        intervals,
+        startup,
+        capacity,
+        recalled,
+        workers,
+        abandonment,
+        shed,
+        rollback,
+        next,
+        vanished);
+  }
+
+  Learned with(Intervals read, StartupTime started, WorkerCapacity next) {
+    return new Learned(
+        read,
+        started,
+        capacity,
+        recalled,
+        next,
+        abandonment,
+        shed,
+        rollback,
+        slowResponses,
+        vanished);
+  }
+
+  public Learned with(StartupTime started, CapacityLearner next) {
+    return new Learned(
+        intervals,
+        started,
+        next,
+        recalled,
+        workers,
+        abandonment,
+        shed,
+        rollback,
+        slowResponses,
+        vanished);
+  }
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return Objects.hash(
+        intervals.firstEpochSecond(),
+        startup.seconds(),
+        capacity.revision(),
+        workers.revision(),
+        rollback.revision(),
+        vanished.vanished());
+  }
+
+  /** Adds the state to a document. An application without outcomes has next to none. */
+  public void save(Checkpoint document) {
+    vanished.save(document.part("safety"));
+    if (intervals.firstEpochSecond() > 0
+        || !startup.seconds().isEmpty()
+        || capacity.revision() != NONE.capacity.revision()) {
+      document.whole(VERSION, CURRENT_VERSION);
+      intervals.save(document);
+      capacity.copy().exchange(document.part("replica"));
+      startup.exchange(document.part("replica"));
+      document.flag("replica.recalled", recalled);
+      workers.exchange(document.part("worker"));
+      abandonment.exchange(document.part("outcomes.abandoned"));
+      rollback.exchange(document.part("safety"));
+    }
+  }
+
+  /**
+   * Returns the state of a document, with what only this instance knows: its open order, a later
+   * rollback, and the counts that it has seen.
+   */
+  public Learned load(Checkpoint document) {
+    CapacityLearner stored = new CapacityLearner();
+    stored.exchange(document.part("replica"));
+    if (!document.has(VERSION)) {
+      stored.migrate(document);
+    }
+    return new Learned(
+        intervals.load(document),
+        new StartupTime(List.of(), startup.order()).exchange(document.part("replica")),
+        stored,
+        document.flag("replica.recalled", false),
+        NONE.workers.exchange(document.part("worker")),
+        Abandonment.UNKNOWN.exchange(document.part("outcomes.abandoned")),
+        ShedLoad.NONE,
+        Rollback.NONE.exchange(document.part("safety")).keeping(rollback),
+        slowResponses,
+        vanished.load(document.part("safety")));
+  }
+}

@@ -1,0 +1,77 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.headroom.Booking;
+import io.productify.optimizer.learn.headroom.Measurement;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.SafePlan;
+import io.productify.optimizer.plan.safety.VanishedLoad;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The result of the stage that learns.
+ *
+ * @param next the state for the next request
+ * @param floors the counts below which no plan may go
+ * @param quality saturated if more requests may be waiting than are answered
+ * @param measurement what is measured of the promise; empty if no outcomes are counted
+ */
+public record Lesson(
+    Learned next,
+    Need need,
+    List<Floor> floors,
+    DataQuality quality,
+    Optional<Measurement> measurement,
+    Remarks remarks) {
+
+  /**
+   * What an operator should know.
+   *
+   * @param note says why replicas are tried, or why not
+   * @param sentences what the counts cannot tell, or leave out
+   * @param blindSpots which requests the source counts otherwise than their clients saw them
+   * @param rateLimited requests per second that a rate limiter refuses
+   */
+  public record Remarks(
+      Optional<Plan.Note> note,
+      List<String> sentences,
+      List<String> blindSpots,
+      double rateLimited) {}
+
+  /** Returns the requests for the error budget, which go straight to the commit. */
+  public Optional<Booking> booking() {
+    return measurement.flatMap(Measurement::booking);
+  }
+
+  /** Returns the fewest replicas because requests suffer, or did; 0 if the load alone decides. */
+  public int fewestReplicas() {
+    return Floor.highest(floors, SafePlan.Correction.Kind.SLOW_ANSWERS);
+  }
+
+  /**
+   * Returns this lesson with the floor of a load that has vanished. With a minimum of 0 there is
+   * none.
+   */
+  Lesson holdingAVanishedLoad(
+      PlanningContext context, Fleet fleet, MeasuredLoad load, double typedCapacity) {
+    int hold = context.parameters().vanishedLoadHoldSeconds();
+    VanishedLoad vanished =
+        hold > 0 && fleet.limits().min() > 0
+            ? next.vanished().after(load, fleet.withPending(), hold)
+            : VanishedLoad.NONE;
+    Optional<Floor> floor = vanished.floor(load, need.perReplica().orElse(typedCapacity), hold);
+    return new Lesson(
+        next.with(vanished),
+        need,
+        Stream.concat(floors.stream(), floor.stream()).toList(),
+        floor.isPresent() ? quality.and(DataQuality.INCIDENT) : quality,
+        measurement,
+        remarks);
+  }
+}

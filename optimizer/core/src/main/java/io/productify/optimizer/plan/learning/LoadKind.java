@@ -1,0 +1,78 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.objectives.Objectives;
+import io.productify.optimizer.load.MetricsSource;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * The kind of an application's load: requests, or the items of a queue. {@link #of} is the only
+ * place that tells them apart. A kind says what to read, and turns that into a {@link Lesson},
+ * whose {@link Need} sizes and explains the count.
+ */
+public sealed interface LoadKind permits UncountedRequests, CountedRequests, QueueItems {
+
+  static LoadKind of(PlanningContext context, MetricsSource source, Learned learned) {
+    PlanningParameters parameters = context.parameters();
+    if (parameters.maxWaitSeconds().isPresent() && source.isQueue(context.target())) {
+      return new QueueItems(context, learned);
+    }
+    return parameters.serviceLevel() > 0 && source.countsErrors(context.target())
+        ? new CountedRequests(context, learned)
+        : new UncountedRequests(context, learned);
+  }
+
+  /** Returns the question for the outcomes that are read with the load; empty if there are none. */
+  default Optional<Outcomes.Query> outcomes() {
+    return Optional.empty();
+  }
+
+  /** Tells whether it finds the capacity of a replica, so that size and history need not. */
+  boolean findsCapacity();
+
+  /** Returns the startup time that it has learned; empty if it learns none, or has not yet. */
+  default OptionalInt startupSeconds() {
+    return OptionalInt.empty();
+  }
+
+  /**
+   * Reads what it needs beside the load. Fails with {@code MetricsUnavailableException} if that is
+   * missing.
+   */
+  CompletionStage<Evidence> read(MetricsReading reading, ResponseTimes times, Sources sources);
+
+  /**
+   * The further sources of a request.
+   *
+   * @param cpuPercent reads the mean processor use of the replicas
+   * @param budgetLeft whether the lack of replicas has left some of the error budget
+   * @param lossMargin whether lost requests ask for a margin
+   */
+  record Sources(
+      MetricsSource metrics,
+      Objectives.Source histories,
+      Supplier<CompletionStage<OptionalDouble>> cpuPercent,
+      boolean budgetLeft,
+      boolean lossMargin) {}
+
+  /** All that was read of the newest interval. */
+  @FunctionalInterface
+  interface Evidence {
+
+    /**
+     * Learns from it.
+     *
+     * @param context with the learned startup time
+     */
+    Lesson learn(PlanningContext context, Fleet fleet, MeasuredLoad load);
+  }
+}

@@ -1,0 +1,59 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.queue.Backlog;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.plan.request.PlanningContext;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+
+/** The items of a queue. {@link QueueLearning} learns from their backlog. */
+record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
+
+  @Override
+  public boolean findsCapacity() {
+    return true;
+  }
+
+  @Override
+  public OptionalInt startupSeconds() {
+    return learned.startup().learnedSeconds();
+  }
+
+  /** Reads back to the arrival of the first item that is not booked yet. */
+  @Override
+  public CompletionStage<Evidence> read(
+      MetricsReading arrivals, ResponseTimes times, Sources sources) {
+    long since = Math.abs(asked.now().getEpochSecond() - learned.intervals().untilEpochSecond());
+    int seconds =
+        asked.parameters().maxWaitSeconds().orElseThrow()
+            + (int) Math.min(QueueLearning.LONGEST_SECONDS, QueueLearning.RECENT_SECONDS + since);
+    return sources
+        .metrics()
+        .readQueue(asked.target(), seconds, asked.now())
+        .thenApply(
+            read ->
+                new QueueLearning.Read(
+                    read,
+                    backlog(read),
+                    times,
+                    sources.budgetLeft(),
+                    arrivals.window().quality(),
+                    arrivals.blindSpots()))
+        .thenApply(
+            read ->
+                (context, fleet, load) ->
+                    new QueueLearning(context, learned, read).lesson(fleet, load));
+  }
+
+  private static Backlog backlog(QueueReading read) {
+    return Backlog.of(read)
+        .orElseThrow(
+            () ->
+                new MetricsUnavailableException(
+                    "the backlog of the queue has no sample: check the scrapes of its broker",
+                    List.of("the backlog")));
+  }
+}

@@ -1,0 +1,392 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.capacity.CapacityLearner;
+import io.productify.optimizer.learn.capacity.Causes;
+import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.capacity.Objective;
+import io.productify.optimizer.learn.capacity.Probe;
+import io.productify.optimizer.learn.capacity.Sample;
+import io.productify.optimizer.learn.capacity.Turnover;
+import io.productify.optimizer.learn.headroom.Booking;
+import io.productify.optimizer.learn.headroom.Measurement;
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.outcomes.Interval;
+import io.productify.optimizer.learn.outcomes.ServingReplicas;
+import io.productify.optimizer.learn.outcomes.ShedLoad;
+import io.productify.optimizer.learn.outcomes.WindowMeans;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.Observation;
+import io.productify.optimizer.plan.safety.Rollback;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/**
+ * Learns from the counted requests of one plan: the {@link CapacityLearner} judges the newest
+ * interval, its requests are booked, and trials and the {@link Rollback} give the floors.
+ */
+final class RequestLearning {
+
+  /**
+   * If a canary serves a larger share of the requests, their rate is not that of these replicas.
+   */
+  private static final double FOREIGN_SHARE = 0.02;
+
+  /** A release has replaced at least this share of the replicas. */
+  private static final double RELEASED_SHARE = 0.5;
+
+  /** No count falls if the errors have not been read for this time. */
+  private static final int STALE_SECONDS = 120;
+
+  /**
+   * All that was read.
+   *
+   * @param window the load without the refused requests
+   * @param outcomes empty if they could not be read
+   * @param cpuPercent empty if it was not needed, or not read
+   * @param earlier the capacity by the history, if it was asked for and has come
+   * @param recalls whether it was asked for
+   */
+  record Read(
+      MetricsWindow window,
+      Optional<Outcomes> outcomes,
+      ResponseTimes times,
+      OptionalDouble cpuPercent,
+      Optional<LatencyCapacity> earlier,
+      boolean recalls,
+      boolean withoutLossMargin,
+      List<String> blindSpots) {}
+
+  private final PlanningContext context;
+  private final PlanningParameters parameters;
+  private final Fleet fleet;
+  private final Learned learned;
+  private final Read read;
+  private final WindowMeans means;
+  private final CapacityLearner learner;
+  private final NewestInterval newest;
+  private final Conditions conditions;
+  private final int running;
+  private final long end;
+
+  RequestLearning(PlanningContext context, Fleet fleet, Learned learned, Read read) {
+    this.context = context;
+    this.parameters = context.parameters();
+    this.fleet = fleet;
+    this.learned = learned;
+    this.read = read;
+    this.means = new WindowMeans(read.window);
+    this.learner = learned.capacity().copy();
+    this.running = context.request().counts().current();
+    this.end = read.window.grid().endEpochSecond();
+    this.newest =
+        NewestInterval.of(
+            context,
+            learned,
+            new NewestInterval.Source(
+                read.window,
+                read.outcomes,
+                read.times.baselineSeconds(),
+                conditions(false).coldSeconds()));
+    this.conditions =
+        conditions(newest.requests().filter(known -> known.most() > 0).isPresent() && !isShared());
+  }
+
+  private Conditions conditions(boolean measuresRate) {
+    return new Conditions(
+        new Objective(
+            parameters.serviceLevel(),
+            parameters.latency(),
+            parameters.serviceLevelWindowDays(),
+            read.times.capacity()),
+        read.times.baselineSeconds(),
+        read.times.seconds(),
+        Conditions.SETTLING_SECONDS
+            + parameters.startupDelaySteps() * context.horizon().stepSeconds(),
+        fleet.limits().ceiling(),
+        parameters.refusalsAreOverload(),
+        parameters.learnsCapacity(),
+        measuresRate,
+        missingBound().isEmpty(),
+        read.withoutLossMargin,
+        context.request().reported().rollingOut()
+            || read.outcomes
+                .filter(known -> known.replicas().replacedShare().orElse(0) >= RELEASED_SHARE)
+                .isPresent());
+  }
+
+  private boolean isShared() {
+    return read.outcomes
+        .map(Outcomes::rates)
+        .filter(rates -> rates.elsewhere() > FOREIGN_SHARE * rates.accepted())
+        .isPresent();
+  }
+
+  private Optional<String> missingBound() {
+    return read.outcomes
+        .flatMap(Outcomes::slow)
+        .flatMap(slow -> parameters.latency().flatMap(slow::missingBound));
+  }
+
+  Lesson lesson() {
+    Causes causes = learn();
+    Optional<Interval> judged =
+        newest
+            .requests()
+            .map(counted -> counted.withRefused(causes.shedShare() * counted.refused()));
+    ShedLoad shed =
+        learner.knowsARateLimiter() && !learned.capacity().knowsARateLimiter()
+            ? ShedLoad.NONE
+            : judged
+                .map(each -> learned.shed().after(each, read.window.grid()))
+                .orElse(learned.shed());
+    double load = read.times.requestsPerSecond() + shed.at(end);
+    Optional<Capacity> capacity = capacity(load);
+    Rollback rollback = rollback(judged, causes);
+    int knownGood = rollback.floor(load, end);
+    SlowResponses.Finding slow = slowResponses();
+    int probe = probe(load, knownGood);
+    int tried =
+        learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
+    return new Lesson(
+        new Learned(
+            newest.intervals(),
+            newest.startup(),
+            learner,
+            learned.recalled() || read.earlier.isPresent(),
+            learned.workers(),
+            newest.abandonment(),
+            shed,
+            rollback,
+            slow.next(),
+            learned.vanished()),
+        new RequestNeed(parameters, capacity, probe, means.peak(), learner.keepsMargin()),
+        List.of(
+            Floor.ofATrial(inOneOrder(tried)),
+            Floor.ofTheProvenRate(
+                parameters.learnsCapacity()
+                    ? Math.min(learner.keptReplicas(load, conditions, end), fleet.withPending())
+                    : 0),
+            Floor.ofSlowResponses(slow.minReplicas()),
+            Floor.ofARollback(inOneOrder(knownGood))),
+        (tried > 0 && read.times.areSlow() ? DataQuality.SATURATED : slow.quality())
+            .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
+            .and(staleness()),
+        Optional.of(
+            new Measurement(
+                new Bookkeeping(context, read.window, newest, fleet.limits().ceiling())
+                    .of(
+                        judged,
+                        causes,
+                        capacity.map(Capacity::requestsPerSecond).orElse(read.times.capacity()),
+                        backfill()),
+                capacity.map(Capacity::badShare),
+                parameters.learnsCapacity() && Double.isInfinite(read.times.capacity()),
+                parameters.learnsCapacity() ? learner.shareOfFormerRate() : 1,
+                parameters.latency())),
+        new Lesson.Remarks(
+            note(tried).or(slow::note), sentences(), read.blindSpots, learner.limited()));
+  }
+
+  private Causes learn() {
+    Optional<Sample> sample =
+        newest
+            .requests()
+            .filter(each -> each.offered() > 0 && each.counted() > 0 && each.fewest() > 0)
+            .map(each -> each.asSample(read.times.baselineSeconds()));
+    newest
+        .requests()
+        .filter(any -> sample.isPresent())
+        .ifPresent(
+            each -> learner.begin(each.load() / Math.max(running, each.fewest()), conditions, end));
+    if (newest.requests().isPresent() && sample.isEmpty()) {
+      learner.observeNoRequest();
+    }
+    read.earlier.ifPresent(earlier -> learner.recall(earlier, conditions, end));
+    Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
+    causes =
+        causes.plus(
+            sample
+                .map(
+                    each ->
+                        learner.observe(
+                            each, turnover(each.seconds(), each.replicas()), conditions))
+                .orElse(Causes.NONE));
+    if (!newest.isPromised()) {
+      learner.forgetLosses();
+    }
+    return causes;
+  }
+
+  private Turnover turnover(int seconds, int fewest) {
+    ServingReplicas serving = newest.intervals().serving();
+    // A count is seen at the end of a long step, and has served none of its requests if it rose.
+    int replicas = seconds < Conditions.SETTLING_SECONDS ? running : fewest;
+    return new Turnover(
+        serving.startedShare(replicas, end, conditions.coldSeconds()),
+        serving.stoppedShare(end, Math.max(seconds, Conditions.SETTLING_SECONDS)),
+        context.request().reported().rollingOut()
+            || serving.wereRolledOut(end, conditions.coldSeconds()));
+  }
+
+  /** Until a sample has begun the learner, each plan makes its own guess. */
+  private Optional<Capacity> capacity(double load) {
+    CapacityLearner begun = learner.copy();
+    begun.begin(
+        load / Math.max(1, running - parameters.spareReplicas().within(running)), conditions, end);
+    return begun.capacity(conditions.objective(), end).filter(any -> parameters.learnsCapacity());
+  }
+
+  /** The response time decides only where the capacity is not learned. */
+  private SlowResponses.Finding slowResponses() {
+    return parameters.learnsCapacity()
+        ? new SlowResponses.Finding(
+            Optional.empty(), 0, DataQuality.COMPLETE, learned.slowResponses())
+        : new SlowResponses(context, read.times, learned.slowResponses())
+            .judge(fleet, read.cpuPercent);
+  }
+
+  /** A count comes in one order, unless the user has limited that. */
+  private int inOneOrder(int replicas) {
+    return parameters.isScaleUpTyped()
+        ? Math.min(replicas, fleet.highestNext())
+        : Math.min(replicas, fleet.limits().ceiling());
+  }
+
+  /**
+   * No probe goes below the running replicas while their number or their load is in doubt, or if
+   * nobody would follow it.
+   */
+  private int probe(double load, int knownGood) {
+    if (!parameters.learnsCapacity()) {
+      return 0;
+    }
+    PlanRequest.Reported reported = context.request().reported();
+    boolean steady =
+        fleet.pending() == 0
+            && !reported.orderRefused()
+            && !reported.observed()
+            && !reported.rollingOut()
+            && read.window.quality().isComplete()
+            && read.outcomes.isPresent();
+    int lowest = steady ? Math.max(fleet.limits().min(), knownGood) : running;
+    int replicas =
+        learner.probe(
+            new Probe.Situation(
+                end,
+                running,
+                lowest,
+                parameters.spareReplicas().within(running),
+                load,
+                means.newestLoad(),
+                means.peak()),
+            conditions);
+    return steady ? replicas : 0;
+  }
+
+  /** Once a trial has corrected the capacity, the plan takes over from a restored count. */
+  private Rollback rollback(Optional<Interval> judged, Causes causes) {
+    Rollback before =
+        causes.corrected() && parameters.learnsCapacity()
+            ? learned.rollback().released()
+            : learned.rollback();
+    int span = newest.outcomes().map(Outcomes::spanSeconds).orElse(0);
+    return judged
+        .map(
+            each ->
+                before.after(
+                    new Observation(
+                        each,
+                        span,
+                        turnover(each.seconds(), each.fewest()).mayBeCold()
+                            ? 0
+                            : read.times.seconds(),
+                        each.most() > 0
+                                && learner.trialReplicas(0) == 0
+                                && !learner.isLoadInflated()
+                            ? newest
+                                .intervals()
+                                .serving()
+                                .since(end - Math.max(span, each.seconds()))
+                                .most()
+                            : 0,
+                        running + context.request().counts().pending(),
+                        parameters.serviceLevel(),
+                        parameters.learnsCapacity())))
+        .orElse(before);
+  }
+
+  /** Earlier refusals cannot be tried, so they are bad unless a rate limiter still refuses. */
+  private Optional<Booking.Requests> backfill() {
+    boolean shed = parameters.refusalsAreOverload().orElse(learner.limited() == 0);
+    return learned
+        .intervals()
+        .backfill(context.time())
+        .flatMap(
+            span ->
+                newest
+                    .outcomes()
+                    .flatMap(Outcomes::backfill)
+                    .map(earlier -> newest.alone(earlier, span.seconds()))
+                    .map(
+                        seen ->
+                            Bookkeeping.requests(
+                                shed ? seen : seen.withRefused(0), span.ageSeconds())));
+  }
+
+  private Optional<Plan.Note> note(int tried) {
+    Symptoms symptoms = new Symptoms(conditions.objective(), read.times);
+    Optional<Interval> seen =
+        newest
+            .requests()
+            .or(() -> read.outcomes.map(again -> newest.alone(again, again.spanSeconds())))
+            .map(each -> each.withRefused(Math.max(0, each.refused() - learner.limited())));
+    if (tried > 0) {
+      return Optional.of(
+          Plan.Note.responseTime(
+              learner.lacksRoom()
+                  ? "%s: the limits leave no room to try more replicas".formatted(symptoms.of(seen))
+                  : "%s: trying whether %d replicas help"
+                      .formatted(symptoms.of(seen), Math.min(tried, fleet.limits().ceiling()))));
+    }
+    return seen.filter(symptoms::isDegraded)
+        .filter(any -> learner.wasTriedInVain(conditions.objective(), end))
+        .map(
+            any ->
+                Plan.Note.noRelief(
+                    symptoms.of(seen)
+                        + ", and more replicas did not help: the promise is out of our hands"));
+  }
+
+  private List<String> sentences() {
+    return Stream.of(
+            Optional.of(learner.limited()).filter(rate -> rate > 0).map(Symptoms::limiter),
+            Optional.of(
+                    "a canary serves a part of the requests, which stay load and teach no capacity")
+                .filter(any -> isShared()),
+            missingBound(),
+            Optional.of(
+                    "the history has not told a capacity: it needs an hour of load with the counts of replicas")
+                .filter(any -> read.recalls && read.earlier.isEmpty()))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private DataQuality staleness() {
+    boolean stale =
+        read.times.requestsPerSecond() > 0
+            && Math.abs(end - newest.intervals().untilEpochSecond())
+                > Math.max(STALE_SECONDS, read.window.grid().stepSeconds());
+    return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
+  }
+}

@@ -1,0 +1,75 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.capacity.Probe;
+import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.reason.RequestReason;
+import io.productify.optimizer.plan.reason.Sized;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import java.util.Optional;
+
+/**
+ * Requests need their headroom, unless a probe tries fewer replicas.
+ *
+ * @param capacity empty if it is not learned, or not yet
+ * @param probe the count that a probe wants; 0 without one
+ * @param peak the highest load of two minutes in the last half hour
+ * @param keepsMargin whether the knee is known, so that no probe may take the margin of lost
+ *     requests
+ */
+record RequestNeed(
+    PlanningParameters parameters,
+    Optional<Capacity> capacity,
+    int probe,
+    double peak,
+    boolean keepsMargin)
+    implements Need {
+
+  /** A headroom up to this multiple of the recent peak is no sign of a rise. */
+  private static final double USUAL_HEADROOM = 1.25;
+
+  static RequestNeed unlearned(PlanningParameters parameters) {
+    return new RequestNeed(parameters, Optional.empty(), 0, 0, true);
+  }
+
+  @Override
+  public Optional<Double> perReplica() {
+    return capacity.map(Capacity::requestsPerSecond);
+  }
+
+  @Override
+  public boolean probes() {
+    return probe > 0;
+  }
+
+  /** Lowers the headroom to the count of a probe, unless it makes room for a rise. */
+  @Override
+  public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
+    double[] needs = headroom.requestsPerSecond();
+    // Before a forecast rise, the need of the first steps may already be that of the rise.
+    double present =
+        Probe.rises(Math.max(peak, forecast.mean()[0]), forecast.mean())
+            ? headroom.leastRoom()
+            : needs[Math.min(needs.length - 1, parameters.startupDelaySteps())];
+    if (!probes() || Probe.rises(Math.max(USUAL_HEADROOM * peak, present), needs)) {
+      return headroom;
+    }
+    double each = perReplica().orElseThrow();
+    int spare = parameters.spareReplicas().within(probe);
+    int count =
+        Math.max(
+            Math.max(1, probe - spare),
+            keepsMargin ? (int) Math.ceil(headroom.leastRoom() / each) : 0);
+    return headroom.atMost(
+        count * each,
+        "lowered to probe whether %d replicas are enough"
+            .formatted(Math.max(probe, count + spare)));
+  }
+
+  @Override
+  public String explain(Sized plan) {
+    return RequestReason.of(plan, capacity);
+  }
+}

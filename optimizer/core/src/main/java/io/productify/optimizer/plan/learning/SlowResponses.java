@@ -1,0 +1,226 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.latency.CurrentResponseTime;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.SignalReading;
+import io.productify.optimizer.load.Slowness;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.request.Horizon;
+import io.productify.optimizer.plan.request.PlanningContext;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Compares the response time with its baseline. Demand always follows the baseline. The difference
+ * tells whether requests wait that no counter shows yet:
+ *
+ * <pre>
+ *   answers        replicas                   cause               replicas wanted
+ *   much faster    any                        requests fail       as many as the load needs
+ *   much slower    few requests in progress   some slow requests  as many as the load needs
+ *   much slower    idle by their processor    not the processor   no fewer than they use
+ *   much slower    busy, or not known         overload            more, and again while that helps
+ * </pre>
+ *
+ * <p>Replicas that helped stay for a day, as far as the load needs them. Where the outcomes of
+ * requests are counted, they decide instead, unless the capacity is not learned.
+ */
+public final class SlowResponses {
+
+  /** Replicas that use less of their processor are idle, percent. */
+  private static final double IDLE_PERCENT = 50;
+
+  /** Replicas that serve this share of their capacity are busy. */
+  private static final double BUSY_SHARE = 0.9;
+
+  /**
+   * Time in which more replicas must help, after their startup. A processor use is valid for as
+   * long.
+   */
+  private static final int PATIENCE_SECONDS = 300;
+
+  /**
+   * Replicas have room at this share of the use that has overloaded them, or that is called busy.
+   */
+  private static final double SAFE_UTILIZATION = 0.8;
+
+  /**
+   * The state between two requests.
+   *
+   * @param trial the last scale-up because answers were slow
+   * @param cpu the last mean processor use that was read, percent
+   */
+  public record Memory(Optional<Trial> trial, Optional<SignalReading.Sample> cpu) {
+
+    static final Memory NONE = new Memory(Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * The conclusion from the response time.
+   *
+   * @param note remark for the operator; empty if answers are as usual
+   * @param minReplicas 0 if the load alone decides
+   * @param quality saturated if more requests may be waiting than are answered
+   */
+  record Finding(Optional<Plan.Note> note, int minReplicas, DataQuality quality, Memory next) {}
+
+  private final PlanningContext context;
+  private final ResponseTimes times;
+  private final Memory state;
+  private final int replicas;
+  private final long now;
+
+  /** The last scale-up because answers were slow, unless it is too old. */
+  private final Optional<Trial> last;
+
+  SlowResponses(PlanningContext context, ResponseTimes times, Memory state) {
+    this.context = context;
+    this.times = times;
+    this.state = state;
+    this.replicas = context.request().counts().current();
+    this.now = context.now().getEpochSecond();
+    this.last =
+        state
+            .trial()
+            .filter(
+                trial ->
+                    trial.hasHelped()
+                        ? now - trial.before().epochSecond() < Duration.ofDays(1).toSeconds()
+                        : !trial.isForgotten(now, patienceSeconds(context.horizon())));
+  }
+
+  /** Reads the processor use of the replicas only if requests may be waiting. */
+  CompletionStage<OptionalDouble> readCpu(Supplier<CompletionStage<OptionalDouble>> percent) {
+    return mayQueue() ? percent.get() : CompletableFuture.completedStage(OptionalDouble.empty());
+  }
+
+  Finding judge(Fleet fleet, OptionalDouble cpuPercent) {
+    return mayQueue() ? whileQueueing(fleet, cpuPercent) : withoutQueue(fleet);
+  }
+
+  /**
+   * Tells whether requests may be waiting, so that the processor use of the replicas matters. By
+   * Little's law, rate times response time is the number of requests in progress. Replicas that
+   * were added because answers are slow do not count, since they share the same requests.
+   */
+  private boolean mayQueue() {
+    int before = last.map(Trial::from).orElse(replicas);
+    double inProgress = times.requestsPerSecond() * times.seconds();
+    return replicas > 0
+        && times.areSlow()
+        && inProgress >= Slowness.MIN_IN_PROGRESS * Math.min(replicas, before);
+  }
+
+  /** Replicas that have helped against slow answers stay. */
+  private Finding withoutQueue(Fleet fleet) {
+    Optional<Trial> next =
+        last.map(
+            trial ->
+                !times.areSlow() && trial.isOpen() && replicas > trial.from()
+                    ? trial.ended(Trial.Result.HELPED, trial.to(), now)
+                    : trial);
+    int kept =
+        next.filter(trial -> trial.isOpen() || trial.hasHelped()).map(this::wanted).orElse(0);
+    boolean usual =
+        !times.areSlow() && !(times.seconds() < times.baselineSeconds() / Slowness.FACTOR);
+    return new Finding(
+        usual ? Optional.empty() : plannedWithBaseline(": planned with "),
+        Math.min(kept, fleet.highestNext()),
+        DataQuality.COMPLETE,
+        new Memory(next.or(state::trial), state.cpu()));
+  }
+
+  private Finding whileQueueing(Fleet fleet, OptionalDouble cpuPercent) {
+    Optional<SignalReading.Sample> cpu =
+        cpuPercent.isPresent()
+            ? Optional.of(new SignalReading.Sample(cpuPercent.getAsDouble(), now))
+            : state.cpu().filter(sample -> now - sample.epochSecond() <= PATIENCE_SECONDS);
+    double rate = times.requestsPerSecond();
+    boolean full = rate >= BUSY_SHARE * times.capacity() * replicas;
+    boolean busy = cpu.filter(sample -> sample.value() >= IDLE_PERCENT).isPresent();
+    boolean open = last.filter(Trial::isOpen).isPresent();
+    if (cpu.isPresent() && !busy && !full && !open) {
+      return slowDependency(fleet, cpu.get());
+    }
+    Trial.Reading reading = new Trial.Reading(now, replicas, rate, 1);
+    Trial judged =
+        last.flatMap(trial -> continued(trial, reading))
+            .orElseGet(() -> new Trial(reading, fleet.highestNext()));
+    Trial next =
+        open && judged.isIneffective() && !busy
+            ? judged.ended(judged.result(), judged.from(), now)
+            : judged;
+    return new Finding(
+        Optional.of(
+            next.isIneffective()
+                ? Plan.Note.noRelief(times.comparison() + ", and more replicas did not help")
+                : Plan.Note.responseTime(times.comparison() + ": more requests may be waiting")),
+        Math.min(wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
+        DataQuality.SATURATED,
+        new Memory(Optional.of(next), cpu));
+  }
+
+  /** Returns a trial while answers are still slow; empty if another is due. */
+  private Optional<Trial> continued(Trial trial, Trial.Reading reading) {
+    Trial next =
+        trial.after(
+            reading,
+            CurrentResponseTime.NEWEST_POINTS * context.horizon().stepSeconds(),
+            patienceSeconds(context.horizon()));
+    boolean another =
+        switch (trial.result()) {
+          case OPEN -> !trial.isOpen() || next.hasHelped();
+          case HELPED, PASSED ->
+              reading.throughput() / replicas
+                  > BUSY_SHARE * trial.before().throughput() / trial.from();
+          case IN_VAIN -> trial.isOutgrownBy(reading);
+          case EXPIRED ->
+              trial.isOutgrownBy(reading) || replicas >= Math.max(trial.to(), trial.from() + 1);
+        };
+    return another ? Optional.empty() : Optional.of(next);
+  }
+
+  /**
+   * Replicas that have helped stay as far as the load needs them, by what an overloaded one served.
+   */
+  private int wanted(Trial trial) {
+    double each = SAFE_UTILIZATION * trial.before().throughput() / trial.from();
+    return trial.hasHelped()
+        ? (int) Math.min(trial.to(), Math.ceil(times.requestsPerSecond() / each))
+        : trial.to();
+  }
+
+  /** Keeps the replicas that the processor use needs, but none that were added in vain. */
+  private Finding slowDependency(Fleet fleet, SignalReading.Sample cpu) {
+    int used = (int) Math.ceil(replicas * cpu.value() / (SAFE_UTILIZATION * IDLE_PERCENT));
+    int needed =
+        last.map(
+                trial ->
+                    trial.isIneffective()
+                        ? Math.min(used, trial.to())
+                        : Math.max(used, trial.hasHelped() ? wanted(trial) : 0))
+            .orElse(used);
+    return new Finding(
+        plannedWithBaseline(", but replicas use little of their processor: planned with "),
+        Math.min(needed, fleet.withPending()),
+        DataQuality.COMPLETE,
+        new Memory(
+            last.map(trial -> trial.ended(trial.result(), trial.to(), now)), Optional.of(cpu)));
+  }
+
+  private static int patienceSeconds(Horizon horizon) {
+    return PATIENCE_SECONDS + (horizon.firstStep() + horizon.answerSteps()) * horizon.stepSeconds();
+  }
+
+  private Optional<Plan.Note> plannedWithBaseline(String cause) {
+    return Optional.of(
+        Plan.Note.responseTime(
+            times.comparison() + cause + ResponseTimes.millis(times.baselineSeconds())));
+  }
+}

@@ -1,0 +1,79 @@
+package io.productify.optimizer.plan.reason;
+
+import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.headroom.SloStatus;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Locale;
+
+/** Formats the numbers of a reason, and the account of its promise. */
+public final class Figures {
+
+  private static final int SERVED_DECIMALS = 3;
+  private static final double LONGEST_PLAIN = 1e9;
+  private static final double SMALLEST_PLAIN = 0.001;
+
+  private Figures() {}
+
+  /** Says how much of the promise was kept so far, with the words for its two shares. */
+  static String kept(Headroom headroom, String good, String lost) {
+    SloStatus slo = headroom.slo();
+    String learning =
+        slo.learning() ? "; still learning: less than two days of load are known" : "";
+    if (slo.loadRequests() == 0) {
+      return learning;
+    }
+
+    String left =
+        slo.budgetLeft() > 0
+            ? Math.round(100 * slo.budgetLeft()) + " % of the error budget left"
+            : "the error budget is spent";
+    String remark = headroom.budgetRemark().isEmpty() ? "" : " (" + headroom.budgetRemark() + ")";
+    String figures =
+        slo.measured()
+            .map(
+                measured ->
+                    "%s in %d days, %s %% %s%s"
+                        .formatted(
+                            good,
+                            slo.windowDays(),
+                            percent(measured.lost(), RoundingMode.HALF_UP),
+                            lost,
+                            measured.latency().isEmpty()
+                                ? ""
+                                : ", %s %% within latency_ms"
+                                    .formatted(
+                                        percent(measured.withinLatency(), RoundingMode.FLOOR))))
+            .orElse("served in %d days (estimated)".formatted(slo.windowDays()));
+    // Rounded down, so that a missed promise never looks kept.
+    return "; %s %% %s, %s".formatted(percent(slo.served(), RoundingMode.FLOOR), figures, left)
+        + remark
+        + learning;
+  }
+
+  private static String percent(double value, RoundingMode rounding) {
+    return BigDecimal.valueOf(value)
+        .setScale(SERVED_DECIMALS, rounding)
+        .stripTrailingZeros()
+        .toPlainString();
+  }
+
+  /** Formats a capacity, which is never 0 and must not look like it. */
+  static String significant(double value) {
+    return value < SMALLEST_PLAIN ? byPowerOfTen(value) : plain(value);
+  }
+
+  /** Formats a number with about three significant digits. */
+  public static String plain(double value) {
+    double magnitude = Math.abs(value);
+    if (magnitude >= LONGEST_PLAIN) {
+      return byPowerOfTen(value);
+    }
+    int decimals = magnitude >= 99.95 ? 0 : magnitude >= 9.995 ? 1 : magnitude >= 0.9995 ? 2 : 3;
+    return String.format(Locale.ROOT, "%." + decimals + "f", value);
+  }
+
+  private static String byPowerOfTen(double value) {
+    return String.format(Locale.ROOT, "%.2e", value);
+  }
+}

@@ -1,0 +1,125 @@
+package io.productify.optimizer.plan.safety;
+
+import io.productify.optimizer.forecast.DailyPattern;
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.plan.safety.SafePlan.Correction;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The rule for a load that falls within minutes far below that of all recent days at this hour. It
+ * was rather drained or cut off than left, and will come back at once. So the usual count stays for
+ * a time, and then falls in steps. Immutable.
+ *
+ * @param replicas the count before the fall
+ * @param load requests per second before it
+ * @param epochSecond the time of that load
+ * @param vanished whether it has vanished since
+ */
+public record VanishedLoad(int replicas, double load, long epochSecond, boolean vanished) {
+
+  public static final VanishedLoad NONE = new VanishedLoad(0, 0, 0, false);
+
+  /** A load vanishes below this share of the one before, and of the lowest of the recent days. */
+  private static final double FAR_BELOW = 1 / 3.0;
+
+  /** It is back at this share of the lowest of the recent days. */
+  private static final double BACK = 0.5;
+
+  /** A fall that takes longer is no incident. */
+  private static final int FALL_SECONDS = 600;
+
+  /** Loads down to this share of each other are the same. */
+  private static final double SAME_LOAD = 0.8;
+
+  /** After the hold, the count falls in so many steps. */
+  private static final int STEPS = 6;
+
+  private static final int STEP_SECONDS = 600;
+
+  /**
+   * Earlier days count this far around the same time, because a daily fall may be early or late.
+   */
+  private static final int SECONDS_AROUND = 1800;
+
+  /** The usual count is that for the load of the next minutes, since replicas must start. */
+  private static final int SECONDS_AHEAD = 600;
+
+  /** Returns the state after the newest load, which some replicas serve. */
+  public VanishedLoad after(MeasuredLoad measured, int running, int holdSeconds) {
+    long now = measured.grid().endEpochSecond();
+    long age = Math.abs(now - epochSecond);
+    double latest = measured.latest();
+    if (!measured.quality().measuresLoad()) {
+      return this;
+    }
+    boolean stays =
+        vanished
+            ? age < holdSeconds + STEPS * STEP_SECONDS && isBelowRecentDays(measured, BACK)
+            : age < FALL_SECONDS && latest < SAME_LOAD * load;
+    if (!stays) {
+      return new VanishedLoad(running, latest, now, false);
+    }
+    return new VanishedLoad(
+        replicas,
+        load,
+        epochSecond,
+        vanished || (latest < FAR_BELOW * load && isBelowRecentDays(measured, FAR_BELOW)));
+  }
+
+  private static boolean isBelowRecentDays(MeasuredLoad measured, double share) {
+    return measured.latest()
+        < share
+            * new DailyPattern(measured.past())
+                .lowest(measured.grid().endEpochSecond(), SECONDS_AROUND);
+  }
+
+  /**
+   * Returns the usual count, which follows the daily pattern; empty unless the load has vanished.
+   *
+   * @param capacity requests per second of a replica; infinite if it is not known
+   */
+  public Optional<Floor> floor(MeasuredLoad measured, double capacity, int holdSeconds) {
+    if (!vanished) {
+      return Optional.empty();
+    }
+    long now = measured.grid().endEpochSecond();
+    double usual = new DailyPattern(measured.past()).peak(now, SECONDS_AHEAD);
+    double count =
+        Math.max(
+            replicas * Math.min(1, usual / (SAME_LOAD * load)),
+            SAME_LOAD * usual > load ? usual / capacity : 0);
+    long overdue = Math.abs(now - epochSecond) - holdSeconds;
+    long steps = overdue < 0 ? 0 : Math.min(STEPS, 1 + overdue / STEP_SECONDS);
+    String since =
+        DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT)
+            .format(Instant.ofEpochSecond(epochSecond).atZone(measured.past().calendar().zone()));
+    return Optional.of(
+        new Floor(
+            (int) Math.ceil(count * (STEPS - steps) / STEPS),
+            Correction.Kind.VANISHED_LOAD,
+            "the load vanished at %s and may come back at once, so the usual count %s"
+                .formatted(
+                    since,
+                    overdue < 0
+                        ? "stays for %d more min".formatted((59 - overdue) / 60)
+                        : "falls in steps")));
+  }
+
+  /** Only a load that has vanished is saved. */
+  public void save(Checkpoint state) {
+    if (vanished) {
+      state.all("vanished_load", new double[] {replicas, load, (double) epochSecond});
+    }
+  }
+
+  /** Returns the saved state, or else what this instance has seen. */
+  public VanishedLoad load(Checkpoint state) {
+    double[] saved = new double[3];
+    state.all("vanished_load", saved);
+    return saved[1] > 0 ? new VanishedLoad((int) saved[0], saved[1], (long) saved[2], true) : this;
+  }
+}

@@ -1,0 +1,180 @@
+package io.productify.optimizer.learn.capacity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Replicas that accept at most 100 requests/s, in a time that gives no warning, and refuse the
+ * rest. Whole hours are played in {@code simulation.ClientsViewTest}.
+ */
+class CapacityLearnerTest {
+
+  private static final Objective PROMISE =
+      new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY);
+  private static final Turnover STEADY = new Turnover(0, 0, false);
+
+  private CapacityLearner learner = new CapacityLearner();
+  private long now = 1_000_000;
+  private double accepts = 100;
+  private boolean measuresRate = true;
+
+  private Conditions conditions() {
+    return new Conditions(
+        PROMISE, 0.1, 0.1, 90, 20, Optional.empty(), true, measuresRate, true, true, false);
+  }
+
+  /** Returns the refusals that become known as bad in some steps of 15 s. */
+  private double play(int steps, int replicas, double offered, double limited) {
+    double all = offered + limited;
+    double refused = all - Math.min(offered, accepts * replicas);
+    double bad = 0;
+    for (int step = 0; step < steps; step++) {
+      now += 15;
+      learner.begin((all - refused) / replicas, conditions(), now);
+      Causes causes =
+          learner.observe(
+              new Sample(
+                  now,
+                  15,
+                  15 * all,
+                  replicas,
+                  all,
+                  all / replicas,
+                  refused / all,
+                  refused / all,
+                  0,
+                  0.1),
+              STEADY,
+              conditions());
+      bad += 15 * refused * causes.shedShare() + causes.earlierShed();
+    }
+    return bad;
+  }
+
+  private double capacity() {
+    return learner.capacity(PROMISE, now).orElseThrow().requestsPerSecond();
+  }
+
+  private void findARateLimiter() {
+    play(12, 8, 750, 0);
+    assertThat(play(2, 8, 750, 300) + play(12, 13, 750, 300) + play(2, 8, 750, 300)).isZero();
+    assertThat(learner.limited()).isCloseTo(300, within(0.01));
+    assertThat(learner.trialReplicas(0)).isZero();
+  }
+
+  @Test
+  void refusalsThatTheReplicasOfATrialAnswerWereBad() {
+    play(12, 12, 1170, 0);
+    assertThat(play(4, 12, 1500, 0) + play(12, 19, 1500, 0)).isCloseTo(4 * 15 * 300, within(1.0));
+  }
+
+  @Test
+  void theVerdictOnARateLimiterCoversItsVariation() {
+    findARateLimiter();
+    assertThat(play(4, 8, 750, 200) + play(4, 8, 750, 450)).isZero();
+    assertThat(learner.trialReplicas(0)).isZero();
+  }
+
+  @Test
+  void itDoesNotCoverTheRefusalsOfFullReplicasAfterIt() {
+    findARateLimiter();
+    play(1, 8, 750, 0);
+    assertThat(play(4, 8, 820, 0)).isCloseTo(4 * 15 * 20, within(1.0));
+    assertThat(learner.limited()).isZero();
+  }
+
+  @Test
+  void norThoseBesideIt() {
+    findARateLimiter();
+    accepts = 70;
+    assertThat(play(4, 8, 750, 300) + play(12, 13, 750, 300))
+        .isCloseTo(4 * 15 * 190, withinPercentage(5));
+    assertThat(capacity()).isLessThan(70);
+  }
+
+  @Test
+  void itEndsAfterAnHour() {
+    findARateLimiter();
+    now += 3600;
+    play(2, 8, 750, 300);
+    assertThat(learner.trialReplicas(0)).isEqualTo(13);
+  }
+
+  @Test
+  void doubtAboutTheLoadStopsNoTrial() {
+    play(12, 8, 750, 0);
+    measuresRate = false;
+    accepts = 70;
+    play(1, 8, 750, 0);
+    assertThat(learner.trialReplicas(0)).isEqualTo(13);
+  }
+
+  @Test
+  void workThatOthersMayHaveDoneProvesNoRate() {
+    play(12, 8, 400, 0);
+    double before = capacity();
+    measuresRate = false;
+    play(40, 8, 790, 0);
+    assertThat(capacity()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"780, 13", "781, 0", "-781, 0"})
+  void aTrialSurvivesARestartAndEndsByTheClock(int secondsLater, int replicas) {
+    play(1, 8, 1000, 0);
+    Checkpoint saved = new Checkpoint();
+    learner.exchange(saved);
+    learner = new CapacityLearner();
+    learner.exchange(Checkpoint.read(saved.text()));
+
+    learner.expire(now + secondsLater, 0, conditions());
+
+    assertThat(learner.trialReplicas(0)).isEqualTo(replicas);
+  }
+
+  /** The lines are in the form in which version 0.2 has saved them. */
+  @Test
+  void theRateLimiterOfADocumentOfVersion1NeedsNoNewTrial() {
+    play(12, 8, 750, 0);
+    learner.migrate(
+        Checkpoint.read(
+            "outcomes.refused.limiter.at 999000\noutcomes.refused.limiter.refused.mean 300"));
+
+    assertThat(play(4, 8, 750, 300)).isZero();
+    assertThat(learner.trialReplicas(0)).isZero();
+  }
+
+  @Test
+  void itsWaitingRefusalsAreBookedWhenTheirTrialHasHelped() {
+    play(12, 8, 750, 0);
+    learner.migrate(
+        Checkpoint.read("outcomes.refused.waiting %d 30 800 8 8 0.1 800 0 0 200".formatted(now)));
+
+    assertThat(learner.trialReplicas(0)).isEqualTo(13);
+    assertThat(play(12, 13, 1000, 0)).isCloseTo(30 * 200, within(1.0));
+  }
+
+  @Test
+  void itsShortageInDoubtLowersTheCapacity() {
+    Checkpoint document =
+        Checkpoint.read(
+            """
+            replica.unloaded 999000 120 60000 10 50 0 0 0.1
+            replica.concurrency_limit 5
+            replica.highest_rate 90
+            replica.capacity 95
+            replica.doubt.proven_rate 90
+            """);
+    learner.exchange(document.part("replica"));
+    learner.migrate(document);
+
+    assertThat(capacity()).isCloseTo(50, within(0.01));
+  }
+}
