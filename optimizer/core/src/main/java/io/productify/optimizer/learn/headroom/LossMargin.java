@@ -24,7 +24,10 @@ record LossMargin(double[] requests, double[] avoidable, double lost, int slotsP
 
   private static final double MAX_MARGIN = 1;
 
-  /** The least margin while such losses have spent the error budget. */
+  /**
+   * The least margin while avoidable losses have spent the error budget; half of it if it took the
+   * others too.
+   */
   private static final double WHILE_SPENT = 0.1;
 
   /**
@@ -44,6 +47,7 @@ record LossMargin(double[] requests, double[] avoidable, double lost, int slotsP
       double most = Math.min(MAX_MARGIN, Math.max(FIRST_STEP, margin + STEP));
       margin = Math.max(0, Math.min(most, margin + overspent));
     }
-    return lost > allowed * all ? Math.max(WHILE_SPENT, margin) : margin;
+    double least = Arrays.stream(avoidable).sum() > allowed * all ? WHILE_SPENT : WHILE_SPENT / 2;
+    return lost > allowed * all ? Math.max(least, margin) : margin;
   }
 }
