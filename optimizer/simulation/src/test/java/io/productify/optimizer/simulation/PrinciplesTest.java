@@ -18,6 +18,7 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -90,16 +91,19 @@ class PrinciplesTest {
   }
 
   /** 30 % of the requests fail in five of the 30 minutes. */
-  @Test
-  void samplesThatComeLateHideNoLoss() {
+  @ParameterizedTest
+  @CsvSource({"5, 0, 40", "5, 13, 40", "15, 0, 40", "5, 13, 20"})
+  void samplesThatComeLateHideNoLoss(int scrapeSeconds, int offsetSeconds, int lateSeconds) {
     Timeline all =
         scenario
-            .scrapes(5, 0)
-            .with(LATE_SCRAPES.of(40).at("10m"), FAILING_DEPENDENCY.of(0.3).at("20m").lasting("5m"))
+            .scrapes(scrapeSeconds, offsetSeconds)
+            .with(
+                LATE_SCRAPES.of(lateSeconds).at("10m"),
+                FAILING_DEPENDENCY.of(0.3).at("20m").lasting("5m"))
             .start()
             .play("30m");
 
-    assertThat(100 - all.slo().served()).isCloseTo(5, withinPercentage(10));
+    assertThat(100 - all.slo().served()).isBetween(4.5, 6.0);
   }
 
   @Test

@@ -18,6 +18,7 @@ public record WindowMeans(MetricsWindow window) {
    */
   private static final double IMPOSSIBLE = 20;
 
+  private static final int MANY_REQUESTS = 20;
   private static final int PEAK_SECONDS = 120;
   private static final int RECENT_SECONDS = 1800;
 
@@ -43,6 +44,14 @@ public record WindowMeans(MetricsWindow window) {
 
   public double newestLoad() {
     return window.median(Series.REQUEST_RATE, 1).orElse(0.0);
+  }
+
+  /**
+   * Tells whether no request was counted beside a load that brings many, as when samples are late.
+   */
+  public boolean miss(Outcomes.Rates rates, int seconds) {
+    return rates.accepted() + rates.refused() + rates.withoutWork() == 0
+        && of(Series.REQUEST_RATE, seconds) * seconds >= MANY_REQUESTS;
   }
 
   /** Tells whether counted requests can be true beside this load. */

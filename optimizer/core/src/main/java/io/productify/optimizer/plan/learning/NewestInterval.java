@@ -45,8 +45,11 @@ record NewestInterval(
             : learned.intervals();
     int seconds = known.newSeconds(grid, context.time());
     Optional<Outcomes> outcomes =
-        source.outcomes.filter(
-            read -> seconds > 0 && !source.window.quality().has(DataQuality.Defect.UNCONFIRMED));
+        source
+            .outcomes
+            .filter(
+                read -> seconds > 0 && !source.window.quality().has(DataQuality.Defect.UNCONFIRMED))
+            .filter(read -> !new WindowMeans(source.window).miss(read.rates(), seconds));
     int running = context.request().counts().current();
     int typed =
         context.parameters().isStartupTyped()

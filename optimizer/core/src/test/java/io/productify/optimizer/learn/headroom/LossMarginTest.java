@@ -41,4 +41,12 @@ class LossMarginTest {
   void aBudgetThatLossesHaveSpentKeepsATenth() {
     assertThat(margin(28, 30_000, 0, 0, 0, 0)).isEqualTo(0.1);
   }
+
+  @Test
+  void lossesThatNoMarginWouldHavePreventedKeepHalfOfThat() {
+    double[] requests = new double[28];
+    Arrays.fill(requests, 1e6);
+
+    assertThat(new LossMargin(requests, new double[28], 30_000, 4).at(99.9, 0)).isEqualTo(0.05);
+  }
 }

@@ -209,7 +209,7 @@ record World(
         .filter(event -> OF_THE_SERVICE.contains(event.fault()))
         .anyMatch(
             event ->
-                event.fault() == Fault.ROLLOUT || event.fault() == Fault.REPLICA_CRASH
+                (event.fault() == Fault.ROLLOUT || event.fault() == Fault.REPLICA_CRASH)
                     ? (event.second() <= until && event.endSecond() + settlingSeconds() >= from)
                     : LongStream.of(event.second(), event.endSecond())
                         .anyMatch(second -> from <= second && second <= until));
