@@ -98,6 +98,9 @@ function budget(promise) {
   if (!promise) {
     return html`<small>no promise</small>`;
   }
+  if (promise.served === null) {
+    return html`<small>not known: the capacity is a guess</small>`;
+  }
   const left = promise.error_budget_left;
   return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
     <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'}</small>`;

@@ -5,6 +5,7 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.headroom.HeadroomTask;
 import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.demand.DemandModel;
 import io.productify.optimizer.plan.demand.DemandModel.Demand;
 import io.productify.optimizer.plan.demand.ReplicaProfile;
@@ -62,7 +63,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     Optional<Headroom> headroom =
         headroomTask(context, fleet, load, replica)
             .map(task -> learners.headroom(task, collected.objectives().budgetLeft()))
-            .map(needed -> load.lesson().need().room(needed, load.forecast(), fleet));
+            .map(needed -> load.lesson().need().room(needed, load.forecast(), fleet))
+            .map(needed -> replica.guessed() ? needed.withoutEstimate() : needed);
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))
@@ -117,10 +119,13 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     ReplicaProfile sized =
         costModel.profile(collected.allocation(), parameters.capacityPerReplica(workPerRequest));
     double assumed = demandModel.requestsPerSecondPerReplica(sized.capacity(), collected.levels());
+    boolean guessed =
+        parameters.capacityPerReplica(workPerRequest).isEmpty()
+            && !collected.present().contains(Series.RESPONSE_TIME);
     return need.perReplica()
         .or(() -> collected.objectives().capacity().map(measured -> measured.insteadOf(assumed)))
         .map(rate -> new ReplicaProfile(rate * workPerRequest, sized.costPerHour(), rate))
-        .orElse(sized.serving(assumed));
+        .orElse(guessed ? sized.serving(assumed).asGuess() : sized.serving(assumed));
   }
 
   /** Returns the highest count that the limits and the cost budget allow in every step. */

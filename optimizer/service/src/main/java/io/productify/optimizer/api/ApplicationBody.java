@@ -95,9 +95,13 @@ public record ApplicationBody(
   public record ComparedBody(
       double hours, ResultBody actual, ResultBody reactive, ResultBody fixed) {
 
-    static @Nullable ComparedBody of(ApplicationView view, Instant now, double promised) {
+    static @Nullable ComparedBody of(
+        ApplicationView view, Instant now, Optional<SloStatus> promise) {
+      double promised = promise.map(SloStatus::serviceLevel).orElse(100.0);
       double hours = view.totals(now).hours();
-      if (hours < 1 || view.counting().queue().isPresent()) {
+      if (hours < 1
+          || view.counting().queue().isPresent()
+          || !promise.map(SloStatus::isKnown).orElse(true)) {
         return null;
       }
       Timeline.Past past = view.past(now, DAY);
@@ -126,7 +130,7 @@ public record ApplicationBody(
 
   static ApplicationBody of(ServingState state, Instant now) {
     Optional<ApplicationView> view = state.view();
-    double promised = state.slo().map(SloStatus::serviceLevel).orElse(100.0);
+
     boolean observing = state.newest().method().mode() == Mode.OBSERVE;
     return new ApplicationBody(
         now.toString(),
@@ -149,7 +153,7 @@ public record ApplicationBody(
         view.map(told -> told.counting().blindSpots()).orElse(List.of()),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
         ApplicationSummary.known(view.map(ApplicationView::unservedByDay).orElse(new double[0])),
-        view.map(told -> ComparedBody.of(told, now, promised)).orElse(null),
+        view.map(told -> ComparedBody.of(told, now, state.slo())).orElse(null),
         QualityBody.of(state.quality()),
         view.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
   }

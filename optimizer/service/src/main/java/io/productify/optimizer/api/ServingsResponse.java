@@ -58,7 +58,12 @@ public record ServingsResponse(
           state.regime().label(),
           Nullables.orNull(state.quality().driftScore()),
           answer.map(DecisionSummary::fallback).orElse(null),
-          state.load().flatMap(DecisionSummary::slo).map(SloStatus::budgetLeft).orElse(null),
+          state
+              .load()
+              .flatMap(DecisionSummary::slo)
+              .filter(SloStatus::isKnown)
+              .map(SloStatus::budgetLeft)
+              .orElse(null),
           answer.map(last -> last.stamp().now().toString()).orElse(null),
           state.openFailure().map(failure -> failure.stamp().now().toString()).orElse(null));
     }

@@ -121,7 +121,7 @@ final class AppGauges {
     void promised(Decision answer) {
       if (answer.loadProblem().isPresent()) {
         slo = answer.slo();
-        counted = slo.isPresent() ? slo : counted;
+        counted = slo.filter(SloStatus::isKnown).isPresent() ? slo : counted;
       }
     }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.not;
+import static org.hamcrest.Matchers.notNullValue;
+import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -119,6 +122,30 @@ class NamedLoadHttpTest {
     post(request)
         .body("desired[0]", equalTo(9))
         .body("reason", containsString("set namespace and job"));
+  }
+
+  @Test
+  void aCapacityThatIsAGuessIsCalledOneAndGivesNoServedShare() {
+    ObjectNode request =
+        request(
+            3,
+            Map.of("load", "query", "query", "sum(jobs_open)", "job", "guess", "group", "guess"));
+    request.withObject("/overrides").put("service_level", 99.9).remove(CAPACITY);
+
+    post(request)
+        .statusCode(200)
+        .body("reason", containsString("(a guess from the replica's size: set " + CAPACITY + ")"))
+        .body("service_level.promised", equalTo(99.9f))
+        .body("service_level.served", nullValue())
+        .body("service_level.error_budget_left", nullValue());
+    get("/applications/guess/guess")
+        .statusCode(200)
+        .body("summary.service_level.served", nullValue());
+
+    request.withObject("/overrides").put(CAPACITY, 100);
+    post(request)
+        .body("reason", not(containsString("guess")))
+        .body("service_level.served", notNullValue());
   }
 
   @Test

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param promised share of the requests that must be served, percent
  * @param windowDays days over which the share is measured
  * @param served share of the requests of these days that were not bad, percent; unless it is
- *     measured, the share that replicas had the capacity for
+ *     measured, the share that replicas had the capacity for. Null if that capacity is a guess
  * @param errorBudgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less
- *     if it was overspent
+ *     if it was overspent; null without a served share
  * @param learning whether less than two days of load are known, so that the headroom is a guess
  * @param measured whether requests are counted; else the served share is estimated
  * @param lost share of the requests that were bad for lack of replicas, percent; only if measured
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record ServiceLevelBody(
     double promised,
     int windowDays,
-    double served,
-    double errorBudgetLeft,
+    @Nullable Double served,
+    @Nullable Double errorBudgetLeft,
     boolean learning,
     boolean measured,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double lost,
@@ -43,8 +43,8 @@ public record ServiceLevelBody(
     return new ServiceLevelBody(
         slo.serviceLevel(),
         slo.windowDays(),
-        slo.served(),
-        slo.budgetLeft(),
+        slo.isKnown() ? slo.served() : null,
+        slo.isKnown() ? slo.budgetLeft() : null,
         slo.learning(),
         slo.measured().isPresent(),
         slo.measured().map(SloStatus.Counted::lost).orElse(null),

@@ -5,12 +5,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the applications that are read together, and keeps their results for one step.
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * ask again also reads for those that asked next after it. So no timer is needed, and an
  * application that has gone is soon left out.
  *
- * <p>After a failure the members of a batch are read in batches of half its size, which isolates
- * the cause. Each step without one doubles the size again; after a refusal only much later. Bounded
- * and thread-safe.
+ * <p>After a failure that is its own, the members of a batch are read in batches of half its size,
+ * which isolates the cause. The size doubles again after some steps without one; after a refusal
+ * only much later. Bounded and thread-safe.
  *
  * @param <Q> the question of an application
  * @param <R> its result
@@ -48,11 +48,27 @@ final class Batches<Q, R> {
     /** Tells whether another question of that kind is worth asking now, with the first. */
     boolean joins(Q first, Q other);
 
-    /** Tells whether a failure is about the batch, and not an outage. */
-    boolean isRefusal(Throwable failure);
+    /** Reads at least two questions. The stage never fails. */
+    CompletionStage<Read<R>> read(List<Q> batch);
+  }
 
-    /** Returns a result for each question; empty for one that must be asked alone. */
-    CompletionStage<List<Optional<R>>> read(List<Q> batch);
+  /** The ways in which the read of a batch ends. */
+  sealed interface Read<R> {
+
+    /**
+     * @param results one for each question; empty for one that must be asked alone
+     */
+    record Answered<R>(List<Optional<R>> results) implements Read<R> {}
+
+    /** The store has turned down the query, so the members ask alone. */
+    record Refused<R>() implements Read<R> {}
+
+    /**
+     * The members fail too, because an overloaded store needs fewer queries and not more.
+     *
+     * @param ofBatch whether the store has answered other queries meanwhile
+     */
+    record Failed<R>(Throwable cause, boolean ofBatch) implements Read<R> {}
   }
 
   private record Cohort(Object kind, long step, int maxSize) {}
@@ -81,7 +97,7 @@ final class Batches<Q, R> {
   }
 
   /**
-   * Returns the result of an application; empty if it must ask alone. Never fails.
+   * Returns the result of an application; empty if it must ask alone. Fails if its batch does.
    *
    * @param step names the step, such as by its end
    */
@@ -90,20 +106,32 @@ final class Batches<Q, R> {
     CompletableFuture<Boolean> start = new CompletableFuture<>();
     CompletableFuture<Optional<R>> result;
     synchronized (this) {
-      Member member =
-          members.computeIfAbsent(
-              app, any -> new Member(question, new Cohort(kind, step, MAX_SIZE)));
-      member.question = question;
-      if (!member.cohort.kind().equals(kind)) {
-        member.resultStep = Long.MIN_VALUE;
-      } else if (member.resultStep != step && member.cohort.step() < step) {
-        begin(batchOf(member, step), step, start);
+      Member known = members.get(app);
+      if (known != null
+          && known.cohort.kind().equals(kind)
+          && known.resultStep != step
+          && known.cohort.step() < step) {
+        known.question = question;
+        begin(batchOf(known, step), step, start);
       }
-      move(member, new Cohort(kind, step, member.cohort.maxSize()));
+      enlist(app, step, question);
+      Member member = Objects.requireNonNull(members.get(app));
       result = member.resultStep == step ? member.result.copy() : alone();
     }
     start.complete(true);
     return result;
+  }
+
+  /** Has an application that has asked alone read with others from the next step on. */
+  synchronized void enlist(String app, long step, Q question) {
+    Object kind = reader.kind(question);
+    Member member =
+        members.computeIfAbsent(app, any -> new Member(question, new Cohort(kind, step, MAX_SIZE)));
+    member.question = question;
+    if (!member.cohort.kind().equals(kind)) {
+      member.resultStep = Long.MIN_VALUE;
+    }
+    move(member, new Cohort(kind, step, member.cohort.maxSize()));
   }
 
   private List<Member> batchOf(Member first, long step) {
@@ -123,33 +151,47 @@ final class Batches<Q, R> {
   private void begin(List<Member> batch, long step, CompletableFuture<Boolean> start) {
 
     if (batch.size() == 1) {
-      resize(batch, null);
+      resize(batch, new Read.Answered<>(List.of()));
       return;
     }
     List<Q> questions = batch.stream().map(member -> member.question).toList();
-    CompletableFuture<List<Optional<R>>> results =
+    CompletableFuture<Read<R>> results =
         start
             .thenCompose(now -> reader.read(questions))
-            .whenComplete((all, failure) -> resize(batch, failure));
+            .thenApply(
+                read -> {
+                  resize(batch, read);
+                  return read;
+                });
     for (int i = 0; i < batch.size(); i++) {
       int index = i;
       batch.get(i).resultStep = step;
-      batch.get(i).result =
-          results.thenApply(all -> all.get(index)).exceptionally(failure -> Optional.empty());
+      batch.get(i).result = results.thenCompose(read -> resultOf(read, index));
     }
   }
 
-  private synchronized void resize(List<Member> batch, @Nullable Throwable failure) {
+  private CompletableFuture<Optional<R>> resultOf(Read<R> read, int index) {
+    if (read instanceof Read.Failed<R> failed) {
+      return CompletableFuture.failedFuture(failed.cause());
+    }
+    return read instanceof Read.Answered<R> answered
+        ? CompletableFuture.completedFuture(answered.results().get(index))
+        : alone();
+  }
+
+  /** The smaller a batch that has failed, the surer it holds the cause, and the later it grows. */
+  private synchronized void resize(List<Member> batch, Read<R> read) {
+    if (read instanceof Read.Failed<R> failed && !failed.ofBatch()) {
+      return;
+    }
+    boolean answered = read instanceof Read.Answered;
+    int reads = read instanceof Read.Refused ? READS_AFTER_REFUSAL : MAX_SIZE / batch.size();
     for (Member member : batch) {
-      member.readsUntilGrowth =
-          failure != null && reader.isRefusal(failure)
-              ? READS_AFTER_REFUSAL
-              : Math.max(0, member.readsUntilGrowth - 1);
+      member.readsUntilGrowth = answered ? Math.max(0, member.readsUntilGrowth - 1) : reads;
       int maxSize =
-          failure != null
-              ? Integer.highestOneBit(batch.size() - 1)
-              : Math.min(
-                  MAX_SIZE, member.cohort.maxSize() * (member.readsUntilGrowth == 0 ? 2 : 1));
+          answered
+              ? Math.min(MAX_SIZE, member.cohort.maxSize() * (member.readsUntilGrowth == 0 ? 2 : 1))
+              : Integer.highestOneBit(batch.size() - 1);
       if (member.cohort.maxSize() != maxSize && leave(member)) {
         move(member, new Cohort(member.cohort.kind(), member.cohort.step(), maxSize));
       }

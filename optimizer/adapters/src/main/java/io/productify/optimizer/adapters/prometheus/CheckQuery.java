@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param query PromQL without comments, whose parentheses match
  */
-record CheckQuery(String query, Dialect dialect) implements LoadQueries {
+record CheckQuery(String query, CounterRates rates) implements LoadQueries {
 
   @Override
   public String requestRate(int span) {

@@ -1,50 +1,48 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.BoundedMap;
-import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.load.source.LabelMatcher;
-import io.productify.optimizer.load.source.LoadSource;
-import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the conventions and labels in which the load of an application has series, and whether it
- * has native histograms, so that the other queries ask only for these. Bounded and thread-safe.
+ * Remembers the conventions and labels that the window of each application has, so that the other
+ * queries ask only for these. Bounded and thread-safe.
  */
 final class ConventionFinder {
-
-  /** The names of the joined queries begin with this. */
-  private static final String QUERY = "convention ";
-
-  private static final String NATIVE = "native histograms";
-
-  private static final int LIFETIME_SECONDS = 600;
 
   /** A window or a history is looked at every quarter of an hour. */
   private static final int STEP_SECONDS = 900;
 
+  /** The last sighting of a candidate, with its time. */
+  private record Seen(ConventionSearch.Sighting sighting, long epochSecond) {}
+
   /**
-   * @param epochSecond time of the search; 0 if it is in doubt
+   * @param seen by the candidate
    */
-  private record Found(SeriesSettings series, long epochSecond) {}
+  private record Found(SeriesSettings series, Map<Integer, Seen> seen, Expiry expiry) {}
 
   private final PrometheusSettings settings;
+  private final Function<String, SeriesSettings> configured;
   private final Map<String, Found> found;
 
-  ConventionFinder(PrometheusSettings settings) {
+  /**
+   * @param configured returns the settings of an application with all conventions
+   */
+  ConventionFinder(PrometheusSettings settings, Function<String, SeriesSettings> configured) {
     this.settings = settings;
+    this.configured = configured;
     this.found =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
   }
@@ -54,161 +52,165 @@ final class ConventionFinder {
    * last ones stay.
    */
   Uni<SeriesSettings> current(QueryApi client, ScalingTarget target, Instant now) {
-    SeriesSettings all = settings.series();
-    Optional<Found> known = Optional.ofNullable(found.get(target.app()));
-    Optional<SeriesSettings> lately = fresh(target.app(), now);
-    if (lately.isPresent()) {
-      return Uni.createFrom().item(lately.get());
+    if (!isDue(target, now)) {
+      return Uni.createFrom().item(known(target.app()));
     }
-    SourceQueries load = LoadQueries.of(all, target, client.dialect()).ofSource().orElse(null);
-    if (load == null) {
-      return Uni.createFrom().item(all);
+    List<ScalingTarget> one = List.of(target);
+    Found last = found.get(target.app());
+    Uni<List<ConventionSearch.Sighting>> past =
+        last != null && last.expiry().ageSeconds(now) < STEP_SECONDS
+            ? Uni.createFrom().item(List.of())
+            : inPast(client, search(client, one), quarters(settings.windowAt(now)));
+    return Uni.combine()
+        .all()
+        .unis(past, atPresent(client, one, now))
+        .with(
+            (earlier, present) ->
+                learn(
+                    search(client, one),
+                    Stream.concat(earlier.stream(), present.get(0).stream()).toList(),
+                    now));
+  }
+
+  /** Tells whether the next reading of an application would search. */
+  boolean isDue(ScalingTarget target, Instant now) {
+    Found known = found.get(target.app());
+    return hasConventions(target) && (known == null || known.expiry().isPast(now));
+  }
+
+  private boolean hasConventions(ScalingTarget target) {
+    return settings
+        .series()
+        .sources()
+        .named(target.identity().loadOrDefault().source())
+        .isPresent();
+  }
+
+  /** Searches again for a batch if one of its members is due. */
+  Uni<Void> refresh(QueryApi client, List<ScalingTarget> batch, Instant now) {
+    if (batch.stream().noneMatch(target -> isDue(target, now))) {
+      return Uni.createFrom().voidItem();
     }
-    long end = now.getEpochSecond() - settings.limits().offsetSeconds();
-    long seconds = now.getEpochSecond() - settings.window().gridEndingAt(now).startEpochSecond();
-    return search(client, load, quarters(end, seconds))
-        .invoke(fresh -> fresh.ifPresent(one -> found.put(target.app(), one)))
-        .map(fresh -> narrowed(load, fresh.or(() -> known)));
+    List<ScalingTarget> near =
+        batch.stream()
+            .filter(
+                target ->
+                    Optional.ofNullable(found.get(target.app()))
+                        .map(known -> known.expiry().isNear(now))
+                        .orElse(true))
+            .toList();
+    return atPresent(client, near, now)
+        .invoke(
+            sightings ->
+                IntStream.range(0, near.size())
+                    .forEach(
+                        i -> learn(search(client, List.of(near.get(i))), sightings.get(i), now)))
+        .replaceWithVoid();
   }
 
-  /** Returns them without a query; empty if a search is due. */
-  Optional<SeriesSettings> fresh(String app, Instant now) {
-    return Optional.ofNullable(found.get(app))
-        .filter(
-            last ->
-                Math.abs(now.getEpochSecond() - last.epochSecond())
-                    < Jitter.of(app, LIFETIME_SECONDS))
-        .map(Found::series);
+  private Uni<List<List<ConventionSearch.Sighting>>> atPresent(
+      QueryApi client, List<ScalingTarget> targets, Instant now) {
+    Instant at = now.minusSeconds(settings.limits().offsetSeconds());
+    List<String> asked = search(client, targets.subList(0, 1)).load().counterNames();
+    return ListQuery.send(
+        targets,
+        part -> search(client, part).ofPresent(),
+        named -> client.instant(asked, named, at));
   }
 
-  /** Returns the settings with the conventions of a history. */
-  static Uni<SeriesSettings> within(
-      QueryApi client, SeriesSettings all, ScalingTarget target, TimeGrid grid) {
-    return LoadQueries.of(all, target, client.dialect())
-        .ofSource()
-        .map(load -> searchHistory(client, load, grid).map(fresh -> narrowed(load, fresh)))
-        .orElseGet(() -> Uni.createFrom().item(all));
+  private ConventionSearch search(QueryApi client, List<ScalingTarget> targets) {
+    return ConventionSearch.of(
+        LoadQueries.of(
+                configured.apply(targets.get(0).app()),
+                targets,
+                new CounterRates(client.dialect(), settings.assumedSpans()))
+            .ofSource()
+            .orElseThrow());
   }
 
-  /** Only a load that never lasts for a quarter of an hour needs all points of a day or more. */
-  private static Uni<Optional<Found>> searchHistory(
-      QueryApi client, SourceQueries load, TimeGrid grid) {
+  /**
+   * A candidate, or its native histograms, stay for as long as the window may have their series.
+   */
+  private SeriesSettings learn(
+      ConventionSearch search, List<ConventionSearch.Sighting> sightings, Instant now) {
+    String app = search.load().target().app();
+    Found last = found.get(app);
+    Map<Integer, Seen> seen = new HashMap<>(last == null ? Map.of() : last.seen());
+    long oldest = settings.windowAt(now).startEpochSecond();
+    seen.values().removeIf(each -> !sightings.isEmpty() && each.epochSecond() < oldest);
+    sightings.forEach(
+        each ->
+            seen.merge(
+                each.candidate(),
+                new Seen(each, now.getEpochSecond()),
+                (old, fresh) ->
+                    old.sighting().nativeHistograms() && !each.nativeHistograms() ? old : fresh));
+    SeriesSettings series = search.narrowed(seen.values().stream().map(Seen::sighting).toList());
+    found.put(app, new Found(series, Map.copyOf(seen), Expiry.usual(app, now)));
+    return series;
+  }
+
+  /**
+   * Returns a load with the conventions of a history. Only one that never lasts for a quarter of an
+   * hour needs all points of a day or more.
+   */
+  static Uni<Load> within(QueryApi client, Load load, TimeGrid grid) {
+    ConventionSearch search =
+        load.queries(client.dialect()).ofSource().map(ConventionSearch::of).orElse(null);
+    if (search == null) {
+      return Uni.createFrom().item(load);
+    }
     Duration length = Duration.ofSeconds(grid.endEpochSecond() - grid.startEpochSecond());
-    if (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0) {
-      return search(client, load, grid);
-    }
-    return search(client, load, quarters(grid.endEpochSecond(), length.toSeconds()))
-        .flatMap(
-            found -> found.isPresent() ? Uni.createFrom().item(found) : search(client, load, grid));
+    Uni<List<ConventionSearch.Sighting>> inAll = inPast(client, search, grid);
+    return (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0
+            ? inAll
+            : inPast(client, search, quarters(grid))
+                .flatMap(used -> used.isEmpty() ? inAll : Uni.createFrom().item(used)))
+        .map(used -> load.with(search.narrowed(used), load.spans()));
   }
 
-  private static TimeGrid quarters(long endEpochSecond, long seconds) {
-    int steps = (int) (seconds / STEP_SECONDS);
-    return new TimeGrid(endEpochSecond - (long) steps * STEP_SECONDS, STEP_SECONDS, steps + 1);
+  private static Uni<List<ConventionSearch.Sighting>> inPast(
+      QueryApi client, ConventionSearch search, TimeGrid grid) {
+    ListQuery<List<ConventionSearch.Sighting>> query = search.ofPast(grid);
+    return client
+        .range(search.load().counterNames(), query.named(), grid)
+        .map(answer -> query.split().apply(answer).get(0));
   }
 
-  /** Tells whether the reading of a time has searched, as each does while the load is missing. */
-  boolean hasJustSearched(String app, Instant now) {
-    Found known = found.get(app);
-    return known != null
-        && known.epochSecond() == now.getEpochSecond() - settings.limits().offsetSeconds();
+  private static TimeGrid quarters(TimeGrid grid) {
+    long seconds = grid.endEpochSecond() - grid.startEpochSecond();
+    return TimeGrid.endingAt(
+        Instant.ofEpochSecond(grid.endEpochSecond()),
+        STEP_SECONDS,
+        (int) (seconds / STEP_SECONDS) + 1);
   }
 
   /** Returns the settings with the conventions that were found last, or else with all. */
   SeriesSettings known(String app) {
-    return last(app).orElse(settings.series());
+    return Optional.ofNullable(found.get(app))
+        .map(Found::series)
+        .orElseGet(() -> configured.apply(app));
   }
 
+  /** Returns them only if the load has had series. */
   Optional<SeriesSettings> last(String app) {
-    return Optional.ofNullable(found.get(app)).map(Found::series);
+    return Optional.ofNullable(found.get(app))
+        .filter(known -> !known.seen().isEmpty())
+        .map(Found::series);
   }
 
   /** Has the next reading search again, because an application lacks its rate or a part of it. */
   void doubt(String app) {
-    found.computeIfPresent(app, (key, old) -> new Found(old.series(), 0));
+    expire(app, Expiry::atOnce);
   }
 
-  /** Without a finding, one convention shows as well as all that the load is missing. */
-  private static SeriesSettings narrowed(SourceQueries load, Optional<Found> finding) {
-    return finding
-        .map(Found::series)
-        .orElseGet(() -> with(load, List.of(load.candidates().get(0).convention()), true));
+  /** Has it searched again soon, because some replicas have no series under the known names. */
+  void suspect(String app) {
+    expire(app, Expiry::soon);
   }
 
-  private static SeriesSettings with(
-      SourceQueries load, List<Convention> conventions, boolean nativeHistograms) {
-    return load.settings()
-        .with(
-            new LoadSource(
-                load.source().name(), load.source().perReplica(), conventions, nativeHistograms));
-  }
-
-  /** Keeps each candidate that is the first with series at some point. */
-  private static Uni<Optional<Found>> search(QueryApi client, SourceQueries load, TimeGrid grid) {
-    List<SourceSeries> candidates = candidates(load);
-    String query =
-        IntStream.range(0, candidates.size())
-            .mapToObj(
-                i ->
-                    PromQl.labelled(
-                        PromQl.count(
-                            SeriesSettings.withoutNegative(
-                                load.target().identity(), candidates.get(i).presence())),
-                        PromQl.SERIES,
-                        QUERY + i))
-            .collect(Collectors.joining(" or on () "));
-    return client
-        .range(load.counterNames(), query + orNativeHistograms(load, candidates), grid)
-        .map(
-            answer -> {
-              List<Convention> used =
-                  IntStream.range(0, candidates.size())
-                      .filter(i -> !answer.series(QUERY + i).isEmpty())
-                      .mapToObj(i -> candidates.get(i).asFound())
-                      .toList();
-              return used.isEmpty()
-                  ? Optional.empty()
-                  : Optional.of(
-                      new Found(
-                          with(
-                              load,
-                              used,
-                              !load.dialect().nativeHistograms()
-                                  || !answer.series(NATIVE).isEmpty()),
-                          answer.whole() ? grid.endEpochSecond() : 0));
-            });
-  }
-
-  /**
-   * If the policy selects by a status, the conventions with that label come first: the others would
-   * ignore it.
-   */
-  private static List<SourceSeries> candidates(SourceQueries load) {
-    Identity identity = load.target().identity();
-    Stream<SourceSeries> renamed =
-        load.source().conventions().stream()
-            .filter(any -> !identity.namespace().isEmpty())
-            .flatMap(each -> each.naming().withExportedNamespace().map(each::with).stream())
-            .flatMap(load::series);
-    return Stream.concat(load.candidates().stream(), renamed)
-        .sorted(
-            Comparator.comparing(
-                (SourceSeries each) ->
-                    identity.matchers().stream()
-                        .map(LabelMatcher::label)
-                        .noneMatch(each.statusLabels()::contains)))
-        .toList();
-  }
-
-  private static String orNativeHistograms(SourceQueries load, List<SourceSeries> candidates) {
-    return candidates.stream()
-        .filter(any -> load.dialect().nativeHistograms())
-        .flatMap(SourceSeries::nativeHistograms)
-        .map(series -> SeriesSettings.withoutNegative(load.target().identity(), series))
-        .map(series -> "count(%s)".formatted(PromQl.selector(series)))
-        .distinct()
-        .reduce("%s or %s"::formatted)
-        .map(query -> " or " + PromQl.labelled(query, PromQl.SERIES, NATIVE))
-        .orElse("");
+  private void expire(String app, UnaryOperator<Expiry> when) {
+    found.computeIfPresent(
+        app, (key, old) -> new Found(old.series(), old.seen(), when.apply(old.expiry())));
   }
 }

@@ -1,8 +1,8 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
-import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Selector;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,14 +11,30 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A load in the series that the configuration names: the only ones with queue and activator. */
-record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect dialect)
+record DefaultSeriesQueries(
+    SeriesSettings settings, Identity identity, Members all, CounterRates rates)
     implements LoadQueries {
 
-  /** Returns the series of a metric that belong to the application. */
+  static DefaultSeriesQueries of(
+      SeriesSettings settings, List<ScalingTarget> targets, CounterRates rates) {
+    return new DefaultSeriesQueries(
+        settings,
+        targets.get(0).identity(),
+        Members.of(
+            targets.stream()
+                .map(
+                    target ->
+                        settings.matchersOf(
+                            target.identity(),
+                            settings.appLabel(),
+                            Optional.of(NomadSeries.NAMESPACE)))
+                .toList()),
+        rates);
+  }
+
+  /** Returns the series of a metric that belong to the applications. */
   Selector selector(String metric) {
-    return new Selector(
-        metric,
-        settings.matchersOf(identity, settings.appLabel(), Optional.of(NomadSeries.NAMESPACE)));
+    return new Selector(metric, all.matchers());
   }
 
   @Override
@@ -36,7 +52,7 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   /** Returns the value of a gauge, or the rate of a counter, with one series for each alias. */
   String of(Series.Metric metric, int span) {
     Selector series = selector(settings.nameOf(metric));
-    return sum(metric.counter() ? PromQl.rate(series, span, dialect) : PromQl.selector(series));
+    return sum(metric.counter() ? rates.of(series, span) : PromQl.selector(series));
   }
 
   @Override
@@ -50,15 +66,16 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   }
 
   private String sum(String series) {
-    return "sum by (%s) (%s)"
+    return "sum %s (%s)"
         .formatted(
-            settings.appLabel(),
+            all.grouping().by(List.of(settings.appLabel())),
             ScrapeTargets.ANY.namedBy(settings.appLabel()).withoutCopies(series));
   }
 
   @Override
   public Optional<String> ofReporters(Function<Selector, String> expression) {
-    return ofCounters(counter -> SeriesSettings.orWithoutNegative(identity, counter, expression));
+    return ofCounters(
+        counter -> settings.ofReporters(identity, counter, all.grouping(), expression));
   }
 
   @Override
@@ -73,7 +90,7 @@ record DefaultSeriesQueries(SeriesSettings settings, Identity identity, Dialect 
   }
 
   @Override
-  public List<LabelMatcher> ownMatchers() {
-    return settings.ownOf(identity, selector(settings.requestCounter()).matchers());
+  public Optional<Members> members() {
+    return Optional.of(all);
   }
 }

@@ -115,8 +115,9 @@ final class DoubleScrapes {
   }
 
   /** Checks an application in the background, and logs a warning once for each cause. */
-  void check(SeriesSettings series, ScalingTarget target, Instant at) {
-    LoadQueries load = LoadQueries.of(series, target, client.dialect());
+  void check(Load found, Instant at) {
+    ScalingTarget target = found.target();
+    LoadQueries load = found.queries(client.dialect());
     Optional<String> counters = load.ofCounters(PromQl::selector);
     if (counters.isEmpty() || load.isCountedByProxy()) {
       return;
@@ -133,20 +134,20 @@ final class DoubleScrapes {
     queue
         .run(() -> remedy(load, queries, at))
         .flatMap(
-            found -> {
-              if (found.isEmpty()) {
-                return Uni.createFrom().item(found);
+            matcher -> {
+              if (matcher.isEmpty()) {
+                return Uni.createFrom().item(matcher);
               }
               queries.put(REPLICAS, replicas(inAllGroups(target)));
               return queue.run(() -> remedy(load, queries, at));
             })
         .subscribe()
-        .with(found -> found.ifPresent(matcher -> warn(target, matcher)), failure -> {});
+        .with(confirmed -> confirmed.ifPresent(matcher -> warn(target, matcher)), failure -> {});
   }
 
   private Uni<Optional<String>> remedy(LoadQueries load, Map<String, String> queries, Instant at) {
     return client
-        .instant(load.counterNames(), PromQl.together(queries), at)
+        .instant(load.counterNames(), queries, at)
         .map(answer -> remedy(answer, scrapeSeconds));
   }
 

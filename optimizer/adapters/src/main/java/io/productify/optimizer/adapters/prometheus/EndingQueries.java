@@ -28,7 +28,7 @@ record EndingQueries(SourceQueries load, String prefix) {
   private static final String REQUESTS = "requests";
   private static final String ERRORS = "errors";
   private static final String ABANDONED = "abandoned";
-  private static final String UNANSWERED = "unanswered";
+  private static final String ARRIVALS = "arrivals %d.%d";
   private static final String CALLERS = "callers";
 
   /** The label with the index of the candidate that has answered. */
@@ -40,144 +40,189 @@ record EndingQueries(SourceQueries load, String prefix) {
   /**
    * Returns the queries of the load's own counters, by their names.
    *
-   * @param counter makes the increase of a counter, given series that its known targets have
+   * @param counter makes the increase of a counter
    * @param gauge makes the increase of a gauge
    */
   Map<String, String> of(
-      BiFunction<Selector, Selector, String> counter, Function<Selector, String> gauge) {
+      BiFunction<SourceSeries, Selector, String> counter,
+      BiFunction<SourceSeries, Selector, String> gauge) {
     List<SourceSeries> candidates = load.candidates();
-    BiFunction<SourceSeries, Selector, String> increase = increases(counter);
-    BiFunction<SourceSeries, List<Selector>, Optional<String>> apart =
-        (each, selectors) ->
-            selectors.stream()
-                .filter(
-                    one ->
-                        each.countsErrors() && one.beyond(each.convention().requests()).isEmpty())
-                .map(one -> increase.apply(each, one.where(each.matchers())))
-                .reduce("%s or %s"::formatted)
-                .map(query -> sum(each, query));
-    Map<String, Function<SourceSeries, Optional<String>>> all = new LinkedHashMap<>();
-    all.put(
-        REQUESTS,
-        each ->
-            Optional.of(
-                PromQl.labelled(
-                    each.targets()
-                        .sumOfMeansBy(
-                            each.countsErrors() ? each.statusLabels() : List.of(),
-                            increase.apply(each, each.requests())),
-                    CANDIDATE,
-                    Integer.toString(candidates.indexOf(each)))));
-    all.put(ERRORS, each -> apart.apply(each, each.endings().errors()));
-    all.put(ABANDONED, each -> apart.apply(each, each.endings().abandoned()));
-    all.put(
-        UNANSWERED,
-        each -> {
-          List<String> open =
-              each.endings().arrivals().inProgress().stream()
-                  .map(one -> sum(each, gauge.apply(one.where(each.matchers()))))
-                  .toList();
-          return open.isEmpty()
-              ? Optional.empty()
-              : each.unanswered(series -> sum(each, increase.apply(each, series)), open);
-        });
     Map<String, String> queries = new LinkedHashMap<>();
-    all.forEach(
-        (name, query) ->
-            load.firstWithData(query).ifPresent(text -> queries.put(prefix + name, text)));
+    queries.put(prefix + REQUESTS, requests(counter));
+    load.sum(each -> apart(each, each.endings().errors(), counter))
+        .ifPresent(query -> queries.put(prefix + ERRORS, query));
+    load.sum(each -> apart(each, each.endings().abandoned(), counter))
+        .ifPresent(query -> queries.put(prefix + ABANDONED, query));
+    for (int i = 0; i < candidates.size(); i++) {
+      List<String> parts = arrivals(candidates.get(i), counter, gauge);
+      for (int part = 0; part < parts.size(); part++) {
+        queries.put(prefix + ARRIVALS.formatted(i, part), parts.get(part));
+      }
+    }
     return queries;
+  }
+
+  private String requests(BiFunction<SourceSeries, Selector, String> counter) {
+    List<SourceSeries> candidates = load.candidates();
+    String ofTargets =
+        load.firstWithData(
+                each ->
+                    Optional.of(
+                        PromQl.labelled(
+                            each.increasesBy(
+                                statusLabels(each), counter.apply(each, each.requests())),
+                            CANDIDATE,
+                            Integer.toString(candidates.indexOf(each)))))
+            .orElseThrow();
+    List<String> kept =
+        Stream.concat(
+                Stream.of(CANDIDATE),
+                candidates.stream().flatMap(each -> statusLabels(each).stream()))
+            .toList();
+    return "sum %s (%s)".formatted(load.grouping().by(kept), ofTargets);
+  }
+
+  private static List<String> statusLabels(SourceSeries each) {
+    return each.countsErrors() ? each.statusLabels() : List.of();
+  }
+
+  /** Returns the increase of those counters that are no part of the counter of requests. */
+  private static Optional<String> apart(
+      SourceSeries each,
+      List<Selector> selectors,
+      BiFunction<SourceSeries, Selector, String> counter) {
+    return selectors.stream()
+        .filter(one -> each.countsErrors() && one.beyond(each.convention().requests()).isEmpty())
+        .map(one -> counter.apply(each, one.where(each.matchers())))
+        .reduce("%s or %s"::formatted)
+        .map(query -> each.increasesBy(List.of(), query));
+  }
+
+  /**
+   * Returns the queries whose sum is the arrivals that have ended. As one, those of Envoy would be
+   * too long.
+   */
+  private static List<String> arrivals(
+      SourceSeries each,
+      BiFunction<SourceSeries, Selector, String> counter,
+      BiFunction<SourceSeries, Selector, String> gauge) {
+    List<String> arrived = each.arrivals(series -> sum(each, counter.apply(each, series)));
+    List<String> open =
+        each.endings().arrivals().inProgress().stream()
+            .map(one -> "-" + sum(each, gauge.apply(each, one.where(each.matchers()))))
+            .toList();
+    return arrived.isEmpty() || open.isEmpty()
+        ? List.of()
+        : Stream.concat(arrived.stream(), open.stream()).toList();
   }
 
   /** Returns the query of the requests that failed at some callers, by its name. */
   Map<String, String> ofCallers(
-      BiFunction<Selector, Selector, String> counter, Predicate<LoadSource.Convention> wanted) {
+      BiFunction<SourceSeries, Selector, String> counter, Predicate<LoadSource.Convention> wanted) {
     return load.firstWithData(
             each ->
                 Optional.of(
                         each.endings().callers().stream()
                             .filter(wanted)
-                            .map(
-                                caller ->
-                                    sum(
-                                        each,
-                                        load.series(caller)
-                                            .map(
-                                                series ->
-                                                    increases(counter)
-                                                        .apply(series, series.requests()))
-                                            .collect(Collectors.joining(" or "))))
+                            .map(caller -> ofCaller(load.series(caller).toList(), counter))
                             .toList())
                     .filter(sums -> !sums.isEmpty())
-                    .map(PromQl::sumOf))
+                    .map(Grouping.NONE::sumOf))
         .map(query -> Map.of(prefix + CALLERS, query))
         .orElse(Map.of());
   }
 
-  private BiFunction<SourceSeries, Selector, String> increases(
-      BiFunction<Selector, Selector, String> counter) {
-    return (each, series) ->
-        counter.apply(
-            series,
-            SeriesSettings.withoutNegative(
-                load.target().identity(), new Selector(series.metric(), each.matchers())));
+  private static String ofCaller(
+      List<SourceSeries> labels, BiFunction<SourceSeries, Selector, String> counter) {
+    return sum(
+        labels.get(0),
+        labels.stream()
+            .map(series -> counter.apply(series, series.requests()))
+            .collect(Collectors.joining(" or ")));
   }
 
   private static String sum(SourceSeries each, String increases) {
-    return each.targets().sumOfMeansBy(List.of(), increases);
-  }
-
-  /** Returns the series that an answer has counted; empty if it has no requests. */
-  private Optional<SourceSeries> answering(PrometheusAnswer answer) {
-    List<SourceSeries> candidates = load.candidates();
-    return IntStream.range(0, candidates.size())
-        .filter(
-            i ->
-                answer.series(prefix + REQUESTS).stream()
-                    .anyMatch(one -> one.label(CANDIDATE).equals(Integer.toString(i))))
-        .mapToObj(candidates::get)
-        .findFirst();
+    return each.grouping().sum(each.increasesBy(List.of(), increases));
   }
 
   /** Returns the rates of an answer; empty if it lacks some requests, or cannot be true. */
   Optional<Outcomes.Rates> read(PrometheusAnswer answer, int seconds) {
+    List<Integer> answering =
+        IntStream.range(0, load.candidates().size())
+            .filter(i -> !requestsOf(answer, i).isEmpty())
+            .boxed()
+            .toList();
+    double atCallers = total(answer.series(prefix + CALLERS));
     // Without any replica, only callers have series.
-    return answering(answer)
-        .or(
-            () ->
-                load.candidates().stream()
-                    .filter(any -> total(answer.series(prefix + CALLERS)) > 0)
-                    .findFirst())
-        .filter(series -> answer.whole() && series.countsErrors())
-        .flatMap(series -> read(answer, series, seconds));
-  }
-
-  private Optional<Outcomes.Rates> read(PrometheusAnswer answer, SourceSeries series, int seconds) {
-    List<SampleSeries> left = new ArrayList<>(answer.series(prefix + REQUESTS));
-    Endings endings = series.endings();
-    Function<List<Selector>, Stream<List<LabelMatcher>>> statuses =
-        selectors ->
-            selectors.stream()
-                .flatMap(each -> each.beyond(series.convention().requests()).stream());
-    double elsewhere = take(new ArrayList<>(left), endings.elsewhere().stream().map(List::of));
-    double refused = take(left, endings.refused().stream().map(List::of));
-    double abandoned = take(left, statuses.apply(endings.abandoned()));
-    double withoutWork = take(left, endings.withoutWork().stream().map(List::of));
-    double failed = take(left, statuses.apply(endings.errors()));
-    double others = total(left);
+    List<Integer> counted = answering.isEmpty() && atCallers > 0 ? List.of(0) : answering;
+    if (counted.isEmpty()
+        || !answer.whole()
+        || !counted.stream().map(load.candidates()::get).allMatch(SourceSeries::countsErrors)) {
+      return Optional.empty();
+    }
+    ByStatus all = new ByStatus();
+    counted.forEach(i -> all.add(requestsOf(answer, i), load.candidates().get(i)));
     double failedApart = total(answer.series(prefix + ERRORS));
     double abandonedApart = total(answer.series(prefix + ABANDONED));
-    if (failedApart > IMPOSSIBLE * others) {
+    if (failedApart > IMPOSSIBLE * all.others) {
       return Optional.empty();
     }
     return Optional.of(
         new Outcomes.Rates(
-            Math.max(0, others - failedApart - abandonedApart) / seconds,
-            (failed + failedApart) / seconds,
-            refused / seconds,
-            (abandoned + abandonedApart + total(answer.series(prefix + UNANSWERED))) / seconds,
-            withoutWork / seconds,
-            total(answer.series(prefix + CALLERS)) / seconds,
-            elsewhere / seconds));
+            Math.max(0, all.others - failedApart - abandonedApart) / seconds,
+            (all.failed + failedApart) / seconds,
+            all.refused / seconds,
+            (all.abandoned + abandonedApart + unanswered(answer, counted.get(0))) / seconds,
+            all.withoutWork / seconds,
+            atCallers / seconds,
+            all.elsewhere / seconds));
+  }
+
+  private List<SampleSeries> requestsOf(PrometheusAnswer answer, int candidate) {
+    return answer.series(prefix + REQUESTS).stream()
+        .filter(one -> one.label(CANDIDATE).equals(Integer.toString(candidate)))
+        .toList();
+  }
+
+  /** Returns the arrivals that have ended without an answer. */
+  private double unanswered(PrometheusAnswer answer, int candidate) {
+    Endings.Arrivals arrivals = load.candidates().get(candidate).endings().arrivals();
+    int parts =
+        arrivals.counters().size() + arrivals.retries().size() + arrivals.inProgress().size();
+    double ended =
+        IntStream.range(0, parts)
+            .mapToDouble(
+                part ->
+                    PrometheusAnswer.finite(
+                            answer.series(prefix + ARRIVALS.formatted(candidate, part)))
+                        .sum())
+            .sum();
+    return Math.max(0, ended - total(answer.series(prefix + REQUESTS)));
+  }
+
+  /** The requests of a span, by their statuses. */
+  private static final class ByStatus {
+    private double elsewhere;
+    private double refused;
+    private double abandoned;
+    private double withoutWork;
+    private double failed;
+    private double others;
+
+    void add(List<SampleSeries> requests, SourceSeries series) {
+      List<SampleSeries> left = new ArrayList<>(requests);
+      Endings endings = series.endings();
+      Function<List<Selector>, Stream<List<LabelMatcher>>> statuses =
+          selectors ->
+              selectors.stream()
+                  .flatMap(each -> each.beyond(series.convention().requests()).stream());
+      elsewhere += take(new ArrayList<>(left), endings.elsewhere().stream().map(List::of));
+      refused += take(left, endings.refused().stream().map(List::of));
+      abandoned += take(left, statuses.apply(endings.abandoned()));
+      withoutWork += take(left, endings.withoutWork().stream().map(List::of));
+      failed += take(left, statuses.apply(endings.errors()));
+      others += total(left);
+    }
   }
 
   /** Removes the series that meet all conditions of some status, and returns their sum. */

@@ -15,7 +15,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The address of the Prometheus query API, with time limit and credentials.
@@ -100,18 +99,30 @@ public record Endpoint(
       if (http && Connection.hasPlainHost(uri) && plain) {
         return url.replaceAll("/+$", "");
       }
+      if (String.valueOf(uri.getRawAuthority()).contains("@")) {
+        throw invalidUrl("; user and password go into " + ConnectionMistakes.BASIC);
+      }
+      if (ConnectionMistakes.GRAFANA_PAGE.matcher(String.valueOf(uri.getRawPath())).find()) {
+        throw invalidUrl("; this seems to be a page of Grafana: " + ConnectionMistakes.NOT_GRAFANA);
+      }
     } catch (URISyntaxException e) {
-      throw invalidUrl(e);
+      throw invalidUrl(
+          " ("
+              + e.getReason()
+              + ")"
+              + (url.contains("@")
+                  ? "; user and password go into " + ConnectionMistakes.BASIC
+                  : ""));
     }
-    throw invalidUrl(null);
+    throw invalidUrl("");
   }
 
   /** The message does not hold the address, which may contain a password. */
-  private static IllegalArgumentException invalidUrl(@Nullable URISyntaxException cause) {
+  private static IllegalArgumentException invalidUrl(String cause) {
     return new IllegalArgumentException(
         KEY
             + "url must be http://host[:port][/prefix] or https://..., without user, query or"
             + " fragment"
-            + (cause == null ? "" : " (" + cause.getReason() + ")"));
+            + cause);
   }
 }

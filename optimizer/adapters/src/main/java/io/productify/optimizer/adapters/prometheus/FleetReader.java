@@ -7,30 +7,26 @@ import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
-import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
-import java.util.function.BiFunction;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
  * Reads the ends of the windows and the newest outcomes of many applications at once. Both end with
- * the window, so they serve all requests of a step. An application asks alone for whatever its
- * batch does not bring in time.
+ * the window, so they serve all requests of a step. An application waits for its batch, and then
+ * asks alone for whatever that has not brought.
  */
 final class FleetReader implements Batches.Reader<FleetReader.Question, FleetReader.Result> {
 
@@ -38,32 +34,26 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   private static final int MAX_POINTS = 32;
 
   /**
-   * A batch takes a place in the queue for so many members. Otherwise those that a slow batch
-   * leaves to ask alone would slow down the next batch, and so on.
+   * A batch takes a place of those that ask alone for so many members, so that they give way to it.
    */
   private static final int MEMBERS_PER_PLACE = 16;
 
   private final QueryApi client;
-  private final ReadingQueue queue;
   private final WindowReader windows;
-  private final Scheduler scheduler;
-
-  /**
-   * To ask alone costs a slow store ten times as much, so it begins as late as the request allows.
-   */
-  private final Duration patience;
-
-  /** Without a bound, a slow store would get ever more and smaller batches, which all time out. */
-  private final Semaphore underWay = new Semaphore(PrometheusMetricsSource.READINGS_AT_ONCE);
-
+  private final ReadingQueue ofOthers;
+  private final ReadingQueue ofBatches;
+  private final BiConsumer<List<Load>, Instant> onRead;
   private final Batches<Question, Result> batches;
+
+  /** The number of answers so far, which tells a heavy batch from an overloaded store. */
+  private final AtomicLong answers = new AtomicLong();
+
+  /** While the store fails, a batch is only sent after it has answered a trivial query. */
+  private volatile boolean failing;
+
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
-  /**
-   * @param own the matchers that select the application
-   */
-  record Question(
-      Load load, List<LabelMatcher> own, TimeGrid window, Optional<Outcomes.Query> outcomes) {}
+  record Question(Load load, TimeGrid window, Optional<Outcomes.Query> outcomes) {}
 
   /**
    * The part of a batch's answers that belongs to one application.
@@ -93,39 +83,52 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
       Optional<LoadSource> source,
       boolean namespaced,
       List<LabelMatcher> matchers,
+      List<LabelMatcher> requestMatchers,
       boolean refusalsApart,
       RateSpans spans,
       Optional<OptionalDouble> latency) {}
 
+  /**
+   * @param queue that of the applications that ask alone
+   * @param onRead takes the loads of each batch that was answered, and its time
+   */
   FleetReader(
-      QueryApi client, WindowReader windows, PrometheusSettings settings, ReadingQueue queue) {
-    this.queue = queue;
-    this.client = client;
+      WindowReader windows,
+      PrometheusSettings settings,
+      ReadingQueue queue,
+      BiConsumer<List<Load>, Instant> onRead) {
+    this.client = windows.client();
     this.windows = windows;
-    this.scheduler = queue.scheduler();
-    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).multipliedBy(3).dividedBy(4);
+    this.ofOthers = queue;
+    this.ofBatches =
+        new ReadingQueue(
+            PrometheusMetricsSource.READINGS_AT_ONCE,
+            settings.endpoint().timeoutMs(),
+            queue.scheduler());
+    this.onRead = onRead;
     this.batches = new Batches<>(settings.limits().applications(), this);
   }
 
-  /** Returns the result of an application; empty if it must ask alone. Never fails. */
-  CompletableFuture<Optional<Result>> resultOf(
-      Load load, TimeGrid window, Optional<Outcomes.Query> outcomes) {
-    List<LabelMatcher> own = load.queries(client.dialect()).ownMatchers();
-    return own.isEmpty()
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : batches.read(
-            load.app(), window.endEpochSecond(), new Question(load, own, window, outcomes));
+  /** Returns the result of an application; empty if it must ask alone. Fails if the store does. */
+  Uni<Optional<Result>> resultOf(Question question) {
+    return isAlone(question)
+        ? Uni.createFrom().item(Optional.empty())
+        : Uni.createFrom()
+            .completionStage(
+                () ->
+                    batches.read(
+                        question.load().app(), question.window().endEpochSecond(), question));
   }
 
-  /** Waits for such a result, and returns none if it is late. */
-  Uni<Optional<Result>> inTime(CompletableFuture<Optional<Result>> result) {
-    return Uni.createFrom()
-        .completionStage(
-            result.isDone()
-                ? result
-                : scheduler
-                    .within(patience, result.copy())
-                    .exceptionally(late -> Optional.empty()));
+  /** Has an application that has asked alone read with others from the next step on. */
+  void enlist(Question question) {
+    if (!isAlone(question)) {
+      batches.enlist(question.load().app(), question.window().endEpochSecond(), question);
+    }
+  }
+
+  private boolean isAlone(Question question) {
+    return question.load().queries(client.dialect()).members().isEmpty();
   }
 
   @Override
@@ -136,6 +139,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
         load.series().sources().named(identity.loadOrDefault().source()),
         !identity.namespace().isEmpty(),
         identity.matchers(),
+        load.series().requestMatchers(),
         load.target().refusalsApart(),
         load.spans(),
         question.outcomes().map(Outcomes.Query::latencySeconds));
@@ -155,51 +159,70 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     return windows.toRead(member.load(), first.window());
   }
 
-  /** A store that names a part of PromQL which it lacks has not refused the batch. */
   @Override
-  public CompletionStage<List<Optional<Result>>> read(List<Question> batch) {
-    if (!underWay.tryAcquire()) {
-      return CompletableFuture.completedStage(Collections.nCopies(batch.size(), Optional.empty()));
-    }
-    Dialect assumed = client.dialect();
-    return queue.occupy(
+  public CompletionStage<Batches.Read<Result>> read(List<Question> batch) {
+    long before = answers.get();
+    Instant end = Instant.ofEpochSecond(batch.get(0).window().endEpochSecond());
+    List<Load> loads = batch.stream().map(Question::load).toList();
+    Uni<Batches.Read<Result>> read =
+        ofBatches
+            .run(
+                () ->
+                    (failing
+                            ? counted(
+                                    client.ping(
+                                        loads.get(0).queries(client.dialect()).counterNames(), end))
+                                .replaceWithVoid()
+                            : Uni.createFrom().voidItem())
+                        .chain(() -> client.inDialect(dialect -> ask(batch, dialect))))
+            .invoke(() -> onRead.accept(loads, end))
+            .map(Batches.Read.Answered::new);
+    return ofOthers.occupy(
         1 + (batch.size() - 1) / MEMBERS_PER_PLACE,
-        Uni.createFrom()
-            .deferred(() -> ask(batch))
-            .onFailure(any -> !client.dialect().equals(assumed))
-            .recoverWithUni(() -> ask(batch))
-            .onFailure()
-            .transform(PrometheusClient::joined)
-            .onFailure()
-            .invoke(this::warn)
-            .onTermination()
-            .invoke(() -> underWay.release())
+        read.onFailure()
+            .recoverWithItem(failure -> failed(PrometheusClient.joined(failure), before))
             .subscribeAsCompletionStage());
   }
 
-  private Uni<List<Optional<Result>>> ask(List<Question> batch) {
+  private Uni<PrometheusAnswer> counted(Uni<PrometheusAnswer> query) {
+    return query.invoke(
+        () -> {
+          answers.incrementAndGet();
+          failing = false;
+        });
+  }
+
+  private Batches.Read<Result> failed(Throwable failure, long answersBefore) {
+    String why = String.valueOf(failure.getMessage());
+    if (QueryFailure.isRefusal(failure)) {
+      log.warn(
+          "batch " + why,
+          "A query for several applications was refused, so they are read alone and then in smaller batches: "
+              + why);
+      return new Batches.Read.Refused<>();
+    }
+    boolean answering = answers.get() > answersBefore;
+    failing = !answering;
+    return new Batches.Read.Failed<>(failure, answering && !QueryFailure.isBusy(failure));
+  }
+
+  private Uni<List<Optional<Result>>> ask(List<Question> batch, Dialect dialect) {
     Question first = batch.get(0);
-    LoadQueries load = first.load().queries(client.dialect());
+    List<Load> loads = batch.stream().map(Question::load).toList();
     int points = first.window().length();
     int longest =
         batch.stream().mapToInt(member -> tail(first, member).length()).max().orElseThrow();
     TimeGrid tail = first.window().part(points - Math.min(MAX_POINTS, longest), points);
-    BatchQuery query = new BatchQuery(batch.stream().map(Question::own).toList());
-    List<Uni<List<Optional<PrometheusAnswer>>>> answers = new ArrayList<>();
-    answers.add(
-        client
-            .range(load.counterNames(), query.of(windows.queryOf(first.load(), load)), tail)
-            .map(query::split));
-    List<Outcomes.Query> spans = load instanceof SourceQueries ? spans(batch) : List.of();
-    for (Outcomes.Query span : spans) {
-      answers.addAll(
-          outcomes(
-              batch,
-              query,
-              new OutcomeQueries((SourceQueries) load, span, first.load().spans(), 0, 0)));
-    }
+    List<Uni<List<Optional<PrometheusAnswer>>>> parts = new ArrayList<>();
+    parts.add(window(loads, tail, dialect));
+    List<Outcomes.Query> spans =
+        first.load().queries(dialect) instanceof SourceQueries ? spans(batch) : List.of();
+    spans.forEach(
+        span ->
+            parts.addAll(
+                outcomes(loads, span, Instant.ofEpochSecond(tail.endEpochSecond()), dialect)));
     return Uni.join()
-        .all(answers)
+        .all(parts)
         .andCollectFailures()
         .map(
             all ->
@@ -208,6 +231,20 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                         member ->
                             result(tail, spans, all.stream().map(one -> one.get(member)).toList()))
                     .toList());
+  }
+
+  private Uni<List<Optional<PrometheusAnswer>>> window(
+      List<Load> loads, TimeGrid tail, Dialect dialect) {
+    Load first = loads.get(0);
+    return ListQuery.send(
+        loads,
+        part -> {
+          LoadQueries queries = Load.queries(part, dialect);
+          return new ListQuery<>(
+              WindowReader.queries(first.series(), queries),
+              queries.members().orElseThrow()::splitSums);
+        },
+        named -> counted(client.range(first.queries(dialect).counterNames(), named, tail)));
   }
 
   /**
@@ -230,35 +267,42 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
 
   /** Callers name an application by other labels, so each has a query of its own. */
   private List<Uni<List<Optional<PrometheusAnswer>>>> outcomes(
-      List<Question> batch, BatchQuery ofLoad, OutcomeQueries queries) {
-    Instant end = Instant.ofEpochSecond(batch.get(0).window().endEpochSecond());
-    BiFunction<BatchQuery, Map<String, String>, Uni<List<Optional<PrometheusAnswer>>>> ask =
-        (query, named) ->
-            client
-                .instant(queries.load().counterNames(), query.of(PromQl.together(named)), end)
-                .map(query::split);
-    return Stream.concat(
-            Stream.of(ask.apply(ofLoad, queries.ofNewest())),
-            queries.load().candidates().get(0).endings().callers().stream()
-                .map(
-                    caller ->
-                        ask.apply(ofCaller(batch, caller), queries.ofCallers(caller::equals))))
-        .toList();
+      List<Load> loads, Outcomes.Query span, Instant end, Dialect dialect) {
+    SourceQueries first = loads.get(0).queries(dialect).ofSource().orElseThrow();
+    Function<Map<String, String>, Uni<PrometheusAnswer>> send =
+        named -> counted(client.instant(first.counterNames(), named, end));
+    Function<List<Load>, OutcomeQueries> of =
+        part ->
+            new OutcomeQueries(Load.queries(part, dialect).ofSource().orElseThrow(), span, 0, 0);
+    List<Uni<List<Optional<PrometheusAnswer>>>> answered = new ArrayList<>();
+    answered.add(
+        ListQuery.send(
+            loads,
+            of.andThen(
+                queries ->
+                    new ListQuery<>(
+                        queries.ofNewest(), queries.load().members().orElseThrow()::splitSums)),
+            send));
+    for (LoadSource.Convention caller : first.candidates().get(0).endings().callers()) {
+      answered.add(
+          ListQuery.send(
+              loads,
+              of.andThen(
+                  queries ->
+                      new ListQuery<>(
+                          queries.ofCallers(caller::equals),
+                          queries.load().series(caller).findFirst().orElseThrow().members()
+                              ::splitSums)),
+              send));
+    }
+    return answered;
   }
 
-  private BatchQuery ofCaller(List<Question> batch, LoadSource.Convention caller) {
-    return new BatchQuery(
-        batch.stream()
-            .map(member -> (SourceQueries) member.load().queries(client.dialect()))
-            .flatMap(load -> load.series(caller).map(load::ownMatchers))
-            .toList());
-  }
-
-  /** Only its own query shows that the load of an application is missing. */
+  /** Only its own query shows that the load of an application is missing, or adds up its names. */
   private static Optional<Result> result(
-      TimeGrid tail, List<Outcomes.Query> spans, List<Optional<PrometheusAnswer>> answers) {
-    List<PrometheusAnswer> all = answers.stream().flatMap(Optional::stream).toList();
-    if (all.size() < answers.size() || all.get(0).series().isEmpty()) {
+      TimeGrid tail, List<Outcomes.Query> spans, List<Optional<PrometheusAnswer>> parts) {
+    List<PrometheusAnswer> all = parts.stream().flatMap(Optional::stream).toList();
+    if (all.size() < parts.size() || all.get(0).series().isEmpty()) {
       return Optional.empty();
     }
     Map<Integer, PrometheusAnswer> outcomes = new HashMap<>();
@@ -270,18 +314,5 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
               all.get(0).asked(), all.subList(1 + i * each, 1 + (i + 1) * each)));
     }
     return Optional.of(new Result(tail, all.get(0), outcomes));
-  }
-
-  @Override
-  public boolean isRefusal(Throwable failure) {
-    return PrometheusClient.isRefusal(failure);
-  }
-
-  private void warn(Throwable failure) {
-    String why = String.valueOf(failure.getMessage());
-    log.warn(
-        "batch " + why,
-        "A query for several applications failed, so they are read alone and then in smaller batches: "
-            + why);
   }
 }

@@ -1,10 +1,8 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.MetricsWindow;
-import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.load.source.LabelMatcher;
 import io.smallrye.mutiny.Uni;
 import java.util.Arrays;
 import java.util.List;
@@ -27,20 +25,21 @@ final class HistoryReader {
   private static final double JUMP = 1.1;
 
   private final BackgroundClient background;
-  private final SeriesSettings series;
+  private final Rhythms rhythms;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
-  HistoryReader(BackgroundClient background, SeriesSettings series) {
+  HistoryReader(BackgroundClient background, Rhythms rhythms) {
     this.background = background;
-    this.series = series;
+    this.rhythms = rhythms;
   }
 
-  Uni<MetricsWindow> read(ScalingTarget target, TimeGrid grid, RateSpans spans) {
+  Uni<MetricsWindow> read(Load load, TimeGrid grid) {
     return background
         .run(
             (client, dialect) ->
-                ConventionFinder.within(client, series, target, grid)
-                    .flatMap(found -> read(client, new Load(target, found, spans), grid, dialect)))
+                ConventionFinder.within(client, load, grid)
+                    .flatMap(found -> rhythms.within(client, found, grid))
+                    .flatMap(found -> read(client, found, grid, dialect)))
         .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
         .onFailure()
         .invoke(this::warn);
@@ -52,11 +51,12 @@ final class HistoryReader {
     int resetSpan = Math.max(grid.stepSeconds() + spans.seconds(), spans.memorySeconds());
     LoadQueries load = asked.queries(dialect);
     Map<String, String> further =
-        OfferedLoad.queries(load, counter -> PromQl.rate(counter, span, load.dialect()), span);
-    load.ofCounters(counter -> "sum(%s)".formatted(PromQl.resets(counter, resetSpan)))
+        OfferedLoad.queries(load, counter -> load.rates().of(counter, span), span);
+    load.ofCounters(counter -> PromQl.resets(counter, resetSpan))
+        .map(Grouping.NONE::sum)
         .ifPresent(query -> further.put(RESETS, query));
-    if (asked.target().identity().matchers().stream().anyMatch(LabelMatcher::isNegative)) {
-      load.ofReporters(counter -> "count(%s)".formatted(PromQl.rate(counter, span, load.dialect())))
+    if (asked.series().leavesOutRequests(asked.target().identity())) {
+      load.ofReporters(counter -> "count(%s)".formatted(load.rates().of(counter, span)))
           .ifPresent(query -> further.put(REPORTING, query));
     }
     return client

@@ -1,19 +1,19 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.source.Selector;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Writes the exact increase of each series in a span. Unlike {@code increase}, spans in a row add
  * up to the counter: also if its samples come up to two scrapes late, or if it appears with its
  * first requests already counted.
  *
- * @param seconds the span, a multiple of the scrape interval
+ * @param seconds the span, a multiple of the interval of the load
  * @param ageSeconds time since its end
  */
-record Increase(int seconds, int ageSeconds, RateSpans spans, Dialect dialect) {
+record Increase(int seconds, int ageSeconds, CounterRates rates, Grouping grouping) {
 
   private static final int MAX_LATE_SCRAPES = 2;
 
@@ -24,13 +24,14 @@ record Increase(int seconds, int ageSeconds, RateSpans spans, Dialect dialect) {
    * @param ofTarget series that a known target has
    */
   String ofCounter(Selector counter, Selector ofTarget) {
-    return "%1$s - (%2$s <= 2 * %1$s or 0 * %3$s and on (instance, job) %4$s or %5$s)"
+    return "%1$s - (%2$s <= 2 * %1$s or 0 * %3$s and %6$s %4$s or %5$s)"
         .formatted(
             atEnd(counter),
             atBegin(counter),
             recent(counter, MAX_LATE_SCRAPES),
             before(ofTarget, 0),
-            "min_over_time(%s[%ds]%s)".formatted(PromQl.selector(counter), seconds, offset(0)));
+            "min_over_time(%s[%ds]%s)".formatted(PromQl.selector(counter), seconds, offset(0)),
+            grouping.on(List.of("instance", "job")));
   }
 
   String ofGauge(Selector gauge) {
@@ -40,7 +41,8 @@ record Increase(int seconds, int ageSeconds, RateSpans spans, Dialect dialect) {
   private String atEnd(Selector series) {
     return "(%s)"
         .formatted(
-            PromQl.classicOrNative(series, dialect, each -> PromQl.selector(each) + offset(0)));
+            PromQl.classicOrNative(
+                series, rates.dialect(), each -> PromQl.selector(each) + offset(0)));
   }
 
   /** A series whose newest sample is late has its span as many scrapes earlier. */
@@ -52,29 +54,26 @@ record Increase(int seconds, int ageSeconds, RateSpans spans, Dialect dialect) {
 
   /** Prometheus 2 has no {@code last_over_time} of a native histogram. */
   private String before(Selector series, int lateScrapes) {
-    String offset = offset(seconds + lateScrapes * spans.scrapeSeconds());
+    String offset = offset(seconds + lateScrapes * rates.spans().scrapeSeconds());
     return "(%s)"
         .formatted(
             PromQl.classicOrNative(
                 series,
-                dialect,
+                rates.dialect(),
                 each ->
                     each.equals(series)
                         ? "last_over_time(%s[%ds]%s)"
-                            .formatted(PromQl.selector(each), spans.memorySeconds(), offset)
+                            .formatted(PromQl.selector(each), rates.spans().memorySeconds(), offset)
                         : PromQl.selector(each) + offset));
   }
 
   /** A range of Prometheus 2 includes its beginning, so this one is a millisecond shorter. */
   private String recent(Selector series, int lateScrapes) {
-    int millis = 1000 * (lateScrapes + 1) * spans.scrapeSeconds() - 1;
-    return Stream.concat(
-            Stream.of(series),
-            PromQl.nativeHistogram(series).filter(any -> dialect.nativeHistograms()).stream())
-        .map(
-            each ->
-                "count_over_time(%s[%dms]%s)".formatted(PromQl.selector(each), millis, offset(0)))
-        .collect(Collectors.joining(" or ", "(", ")"));
+    int millis = 1000 * (lateScrapes + 1) * rates.spans().scrapeSeconds() - 1;
+    return PromQl.eitherForm(
+        series,
+        rates.dialect(),
+        each -> "count_over_time(%s[%dms]%s)".formatted(PromQl.selector(each), millis, offset(0)));
   }
 
   private String offset(int more) {

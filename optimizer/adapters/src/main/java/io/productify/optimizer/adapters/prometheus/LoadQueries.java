@@ -1,10 +1,8 @@
 package io.productify.optimizer.adapters.prometheus;
 
-import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.Endings;
-import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Selector;
 import java.util.List;
@@ -13,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The queries for the load of one application. Every span is that of a rate, in seconds, and holds
- * at least two scrapes.
+ * The queries for the loads of a list of applications, which differ only in name and namespace.
+ * Every span is that of a rate, in seconds, and holds at least two scrapes.
  */
 sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQueries, CheckQuery {
 
@@ -27,12 +25,11 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQ
    *
    * @throws IllegalArgumentException if the settings have no such source
    */
-  static LoadQueries of(SeriesSettings settings, ScalingTarget target, Dialect dialect) {
-    Identity identity = target.identity();
-    NamedLoad load = identity.loadOrDefault();
+  static LoadQueries of(SeriesSettings settings, List<ScalingTarget> targets, CounterRates rates) {
+    NamedLoad load = targets.get(0).identity().loadOrDefault();
     settings.sources().requireReadable(load);
     if (load.isQuery()) {
-      return new CheckQuery(load.name(), dialect);
+      return new CheckQuery(load.name(), rates);
     }
     return settings
         .sources()
@@ -40,13 +37,10 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQ
         .map(
             source ->
                 new SourceQueries(
-                    settings,
-                    source,
-                    target,
-                    source.nativeHistograms() ? dialect : dialect.classic()))
+                    settings, source, targets, source.nativeHistograms() ? rates : rates.classic()))
         .<LoadQueries>map(
             queries -> queries.source().isQueue() ? new QueueQueries(queries) : queries)
-        .orElseGet(() -> new DefaultSeriesQueries(settings, identity, dialect));
+        .orElseGet(() -> DefaultSeriesQueries.of(settings, targets, rates));
   }
 
   /**
@@ -59,15 +53,20 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQ
     return Optional.empty();
   }
 
-  /** Returns the parts of PromQL that the store understands and this load needs. */
-  Dialect dialect();
+  CounterRates rates();
 
-  /**
-   * Returns the matchers in which its selectors differ from those of similar applications; none if
-   * it cannot be read with others.
-   */
-  default List<LabelMatcher> ownMatchers() {
-    return List.of();
+  /** Returns the parts of PromQL that the store understands and this load needs. */
+  default Dialect dialect() {
+    return rates().dialect();
+  }
+
+  /** Returns the applications of its queries; empty if the load cannot be read with others. */
+  default Optional<Members> members() {
+    return Optional.empty();
+  }
+
+  default Grouping grouping() {
+    return members().map(Members::grouping).orElse(Grouping.NONE);
   }
 
   /** Returns the requests per second, however they ended. */
@@ -147,7 +146,10 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQ
     return Optional.empty();
   }
 
-  /** Does the same; if negative matchers leave no counter, with those that they leave out. */
+  /**
+   * Does the same with the requests that matchers leave out, as far as those show that a reporter
+   * is up.
+   */
   default Optional<String> ofReporters(Function<Selector, String> expression) {
     return Optional.empty();
   }

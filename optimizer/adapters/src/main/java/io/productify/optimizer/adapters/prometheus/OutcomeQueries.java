@@ -18,8 +18,7 @@ import java.util.function.Predicate;
  * @param ageSeconds time since the end of the window, at which they end too
  * @param offsetSeconds how late samples may come
  */
-record OutcomeQueries(
-    SourceQueries load, Outcomes.Query asked, RateSpans spans, int ageSeconds, int offsetSeconds) {
+record OutcomeQueries(SourceQueries load, Outcomes.Query asked, int ageSeconds, int offsetSeconds) {
 
   /** The prefixes of the names of the two spans. */
   private static final String NEWEST = "outcome_";
@@ -57,17 +56,29 @@ record OutcomeQueries(
   /** Returns those of the newest span, as the load's own series count it. */
   Map<String, String> ofNewest() {
     Map<String, String> queries = withOffset(slowQueries(NEWEST, spanSeconds()));
-    queries.putAll(new EndingQueries(load, NEWEST).of(newest()::ofCounter, newest()::ofGauge));
+    queries.putAll(
+        new EndingQueries(load, NEWEST)
+            .of(this::increase, (each, gauge) -> newest(each).ofGauge(gauge)));
     return queries;
   }
 
   /** Returns that of the newest span at some callers. */
   Map<String, String> ofCallers(Predicate<LoadSource.Convention> wanted) {
-    return new EndingQueries(load, NEWEST).ofCallers(newest()::ofCounter, wanted);
+    return new EndingQueries(load, NEWEST).ofCallers(this::increase, wanted);
   }
 
-  private Increase newest() {
-    return new Increase(countedSeconds(), ageSeconds, spans, load.dialect());
+  private String increase(SourceSeries series, Selector counter) {
+    return newest(series)
+        .ofCounter(
+            counter, load.withAllRequests(new Selector(counter.metric(), series.matchers())));
+  }
+
+  private Increase newest(SourceSeries series) {
+    return new Increase(countedSeconds(), ageSeconds, load.rates(), series.grouping());
+  }
+
+  private RateSpans spans() {
+    return load.rates().spans();
   }
 
   private Map<String, String> withOffset(Map<String, String> queries) {
@@ -79,27 +90,26 @@ record OutcomeQueries(
   }
 
   private int spanSeconds() {
-    return Math.max(asked.seconds(), spans.seconds());
+    return Math.max(asked.seconds(), spans().seconds());
   }
 
   private int countedSeconds() {
-    return (asked.seconds() + spans.scrapeSeconds() - 1)
-        / spans.scrapeSeconds()
-        * spans.scrapeSeconds();
+    int interval = spans().intervalSeconds();
+    return (asked.seconds() + interval - 1) / interval * interval;
   }
 
   private int rangeOf(Outcomes.Span span) {
-    return Math.max(span.seconds(), spans.seconds());
+    return Math.max(span.seconds(), spans().seconds());
   }
 
   /** An earlier span has all its samples, and replicas that have ended in it. */
   private Map<String, String> backfill(int range) {
     EndingQueries endings = new EndingQueries(load, BACKFILL);
-    BiFunction<Selector, Selector, String> increase =
-        (counter, ofTarget) ->
-            "(%s) * %d".formatted(PromQl.rate(counter, range, load.dialect()), range);
+    BiFunction<SourceSeries, Selector, String> increase =
+        (each, counter) -> "(%s) * %d".formatted(load.rates().of(counter, range), range);
     Map<String, String> queries =
-        endings.of(increase, gauge -> "delta(%s[%ds])".formatted(PromQl.selector(gauge), range));
+        endings.of(
+            increase, (each, gauge) -> "delta(%s[%ds])".formatted(PromQl.selector(gauge), range));
     queries.putAll(endings.ofCallers(increase, any -> true));
     queries.putAll(slowQueries(BACKFILL, range));
     return queries;
@@ -112,14 +122,16 @@ record OutcomeQueries(
   }
 
   private Map<String, String> slowQueries(String prefix, int range) {
-    return slow(prefix).map(queries -> queries.of(range, range + spans.seconds())).orElse(Map.of());
+    return slow(prefix)
+        .map(queries -> queries.of(range, range + spans().seconds()))
+        .orElse(Map.of());
   }
 
   private Map<String, String> replicas() {
     Map<String, String> queries = new LinkedHashMap<>();
-    Optional.of(spans)
+    Optional.of(load)
         .filter(any -> asked.ordered() > 0)
-        .flatMap(load::serving)
+        .flatMap(SourceQueries::serving)
         .ifPresent(
             serving -> {
               queries.put(SERVING, serving);

@@ -16,7 +16,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Reads all that a plan needs only of the present, with at most one query: outcomes, signals, sizes
- * and the scrape interval.
+ * and the rhythm.
  */
 final class PresentReader {
 
@@ -28,7 +28,7 @@ final class PresentReader {
   private final QueryApi client;
   private final PrometheusSettings settings;
   private final SignalReader signals;
-  private final ScrapeIntervals intervals;
+  private final Rhythms rhythms;
   private final Map<ScalingTarget, Sized> sizes;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
@@ -42,17 +42,14 @@ final class PresentReader {
   private record Sized(ReplicaSizes sizes, Instant readAt) {}
 
   /** The parts that a query must have, beside signals and replicas. */
-  private record Wanted(boolean sizes, boolean newestOutcomes, boolean interval, boolean jumps) {}
+  private record Wanted(boolean sizes, boolean newestOutcomes, boolean rhythm, boolean jumps) {}
 
   PresentReader(
-      QueryApi client,
-      PrometheusSettings settings,
-      SignalReader signals,
-      ScrapeIntervals intervals) {
+      QueryApi client, PrometheusSettings settings, SignalReader signals, Rhythms rhythms) {
     this.client = client;
     this.settings = settings;
     this.signals = signals;
-    this.intervals = intervals;
+    this.rhythms = rhythms;
     this.sizes =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
   }
@@ -68,7 +65,7 @@ final class PresentReader {
         new Wanted(
             query.size() != Size.REPORTED && known.isEmpty(),
             outcomes.isEmpty(),
-            intervals.isDue(load.app(), query.now()),
+            batched.isEmpty() && rhythms.isDue(load.app(), query.now()),
             jumps);
     return ask(query, load, wanted)
         .map(
@@ -127,8 +124,8 @@ final class PresentReader {
             dialect -> queries(query, load, wanted, dialect),
             query.now());
     Uni<PrometheusAnswer> learned =
-        wanted.interval()
-            ? answer.invoke(read -> intervals.learn(target.app(), read, query.now()))
+        wanted.rhythm()
+            ? answer.call(read -> rhythms.learn(client, List.of(load), List.of(read), query.now()))
             : answer;
     return query.size() == Size.REQUIRED ? learned : signals.orNothing("Nomad's series", learned);
   }
@@ -147,12 +144,11 @@ final class PresentReader {
             asked -> queries.putAll(wanted.newestOutcomes() ? asked.of() : asked.unshared()));
     if (wanted.jumps() && load.queries(dialect) instanceof SourceQueries source) {
       source
-          .ofCounters(counter -> "count(%s)".formatted(PromQl.jumping(counter, load.spans())))
+          .ofCounters(counter -> "count(%s)".formatted(source.rates().jumping(counter)))
           .ifPresent(text -> queries.put(JUMPING, text));
     }
-    if (wanted.interval()) {
-      ScrapeIntervals.query(load.queries(dialect))
-          .ifPresent(text -> queries.put(ScrapeIntervals.QUERY, text));
+    if (wanted.rhythm()) {
+      queries.putAll(RhythmQueries.first(load.queries(dialect)));
     }
     return queries;
   }
@@ -164,10 +160,7 @@ final class PresentReader {
     return load.queries(dialect) instanceof SourceQueries source
         ? query
             .outcomes()
-            .map(
-                asked ->
-                    new OutcomeQueries(
-                        source, asked, load.spans(), age, settings.limits().offsetSeconds()))
+            .map(asked -> new OutcomeQueries(source, asked, age, settings.limits().offsetSeconds()))
         : Optional.empty();
   }
 }

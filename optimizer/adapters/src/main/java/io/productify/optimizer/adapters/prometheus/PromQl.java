@@ -2,7 +2,8 @@ package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Selector;
-import java.util.LinkedHashMap;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes PromQL queries. */
 final class PromQl {
@@ -33,11 +35,10 @@ final class PromQl {
 
   private static final String REPORTER = "(" + String.join(", ", REPORTER_LABELS) + ")";
 
-  /**
-   * A counter that goes back three times in so many scrapes is that of changing workers, not of a
-   * restart.
-   */
-  private static final int JUMPING_SCRAPES = 40;
+  /** VictoriaMetrics refuses a longer query, unless -search.maxQueryLen allows it. */
+  static final int MAX_BYTES = 16_384;
+
+  private static final String OR = " or ";
 
   private PromQl() {}
 
@@ -49,7 +50,37 @@ final class PromQl {
   static String together(Map<String, String> queries) {
     return queries.entrySet().stream()
         .map(query -> labelled(query.getValue(), SERIES, query.getKey()))
-        .collect(Collectors.joining(" or "));
+        .collect(Collectors.joining(OR));
+  }
+
+  /** Joins queries into as few as the stores accept. */
+  static List<String> packed(Map<String, String> queries) {
+    List<String> texts = new ArrayList<>();
+    int bytes = 0;
+    for (Map.Entry<String, String> query : queries.entrySet()) {
+      String next = labelled(query.getValue(), SERIES, query.getKey());
+      bytes += OR.length() + bytesOf(next);
+      if (texts.isEmpty() || bytes > MAX_BYTES) {
+        texts.add(next);
+        bytes = bytesOf(next);
+      } else {
+        texts.add(texts.remove(texts.size() - 1) + OR + next);
+      }
+    }
+    return texts;
+  }
+
+  /** Tells whether none of some queries is too long by itself. */
+  static boolean eachFits(Map<String, String> queries) {
+    return queries.entrySet().stream()
+        .allMatch(
+            query ->
+                bytesOf(query.getValue()) + bytesOf(labelled("", SERIES, query.getKey()))
+                    <= MAX_BYTES);
+  }
+
+  private static int bytesOf(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
   /** Gives each series of a query a label. */
@@ -57,30 +88,37 @@ final class PromQl {
     return "label_replace(%s,\"%s\",%s,\"\",\"\")".formatted(query, label, quoted(value));
   }
 
-  /** Returns the sum of those queries that have a result. */
-  static String sumOf(List<String> queries) {
-    Map<String, String> numbered = new LinkedHashMap<>();
-    queries.forEach(query -> numbered.put(Integer.toString(numbered.size()), query));
-    return queries.size() == 1 ? queries.get(0) : "sum(%s)".formatted(together(numbered));
-  }
-
   /** Writes the clause of an aggregation. */
   static String by(List<String> labels) {
+    return "by " + labels(labels);
+  }
+
+  /** Writes a list of labels in parentheses. */
+  static String labels(List<String> labels) {
     return labels.stream()
         .distinct()
         .map(label -> label.contains(".") ? quoted(label) : label)
-        .collect(Collectors.joining(",", "by (", ")"));
+        .collect(Collectors.joining(",", "(", ")"));
   }
 
-  /** Returns the number of series of a counter, or of the native histogram that holds it. */
-  static String count(Selector counter) {
-    String names =
-        literal(counter.metric())
-            + nativeHistogram(counter).map(series -> "|" + literal(series.metric())).orElse("");
-    return "count({__name__=~%s,%s})"
+  /**
+   * Returns an expression of the series of a counter, or else of the native histogram that holds
+   * it.
+   */
+  static String eitherForm(
+      Selector counter, Dialect dialect, Function<Selector, String> expression) {
+    return Stream.concat(
+            Stream.of(counter),
+            nativeHistogram(counter).filter(any -> dialect.nativeHistograms()).stream())
+        .map(expression)
+        .collect(Collectors.joining(OR, "(", ")"));
+  }
+
+  /** Returns the newest sample within some seconds that end some seconds ago. */
+  static String last(Selector series, int withinSeconds, int ageSeconds) {
+    return "last_over_time(%s[%ds]%s)"
         .formatted(
-            quoted(names),
-            counter.matchers().stream().map(PromQl::matcher).collect(Collectors.joining(",")));
+            selector(series), withinSeconds, ageSeconds == 0 ? "" : " offset " + ageSeconds + "s");
   }
 
   /** Writes a selector. Every value in it stays text. */
@@ -97,14 +135,6 @@ final class PromQl {
     return label + matcher.operator() + quoted(matcher.value());
   }
 
-  /**
-   * Returns the rate of each series of a counter. Sum and count of a histogram are also read from a
-   * native one; a series that exists in both forms counts once.
-   */
-  static String rate(Selector counter, int spanSeconds, Dialect dialect) {
-    return classicOrNative(counter, dialect, series -> rate(series, spanSeconds));
-  }
-
   /** Returns an expression of a counter, or else of the native histogram that holds it. */
   static String classicOrNative(
       Selector counter, Dialect dialect, Function<Selector, String> expression) {
@@ -117,63 +147,13 @@ final class PromQl {
         .formatted(expression.apply(counter), part.group(2), expression.apply(histogram));
   }
 
-  private static String rate(Selector series, int spanSeconds) {
+  static String rate(Selector series, int spanSeconds) {
     return "rate(%s[%ds])".formatted(selector(series), spanSeconds);
   }
 
   /** Returns the series of a counter that went back within a time. */
   static String resets(Selector counter, int spanSeconds) {
     return "resets(%s[%ds]) > 0".formatted(selector(counter), spanSeconds);
-  }
-
-  /**
-   * Returns the newest rate of each series of a counter, also after a lost scrape. A series that
-   * went back has none.
-   */
-  static String lastRate(Selector counter, RateSpans spans, Dialect dialect) {
-    String rates = survivingRate(counter, spans, dialect);
-    if (spans.hasSpareScrape()) {
-      // The last two of many samples are noisy, and the rate of all is too low if the newest are
-      // late.
-      rates = "%s > (%s) or %2$s".formatted(rate(counter, spans.seconds()), rates);
-    }
-    return "(%s) unless %s".formatted(rates, unsteady(counter, spans));
-  }
-
-  /** Returns the series that have just gone back, or keep doing so. */
-  private static String unsteady(Selector counter, RateSpans spans) {
-    return "(%s or %s)".formatted(resets(counter, spans.memorySeconds()), jumping(counter, spans));
-  }
-
-  /** Returns the series that keep going back, as if each scrape reached another worker. */
-  static String jumping(Selector counter, RateSpans spans) {
-    return "resets(%s[%ds]) > 2"
-        .formatted(selector(counter), JUMPING_SCRAPES * spans.scrapeSeconds());
-  }
-
-  /** Returns the number of replicas or proxies whose series all have such a rate. */
-  static String reporters(Selector counter, RateSpans spans, Dialect dialect) {
-    return "sum(0 * count by %1$s (%3$s) or count by %1$s (%2$s) > bool 0)"
-        .formatted(REPORTER, survivingRate(counter, spans, dialect), unsteady(counter, spans));
-  }
-
-  /**
-   * Returns a rate that survives a lost or late scrape. Prometheus 2 has no {@code irate} of a
-   * native histogram.
-   */
-  static String survivingRate(Selector counter, RateSpans spans, Dialect dialect) {
-
-    String classic = "irate(%s[%ds])".formatted(selector(counter), spans.memorySeconds());
-    return nativeHistogram(counter)
-        .filter(histogram -> dialect.nativeHistograms())
-        .map(
-            histogram ->
-                "%s or histogram_count(%s or %s)"
-                    .formatted(
-                        classic,
-                        rate(histogram, spans.seconds()),
-                        rate(histogram, spans.memorySeconds())))
-        .orElse(classic);
   }
 
   /** Returns the native histogram that would hold a counter; empty if its name is no such part. */
@@ -194,7 +174,9 @@ final class PromQl {
     }
     return "%s or histogram_quantile(%s, %s)"
         .formatted(
-            classic, quantile, nativeSum(new Selector(name, buckets.matchers()), spanSeconds));
+            classic,
+            quantile,
+            nativeSum(new Selector(name, buckets.matchers()), spanSeconds, Grouping.NONE));
   }
 
   /**
@@ -210,13 +192,15 @@ final class PromQl {
   }
 
   /** Returns the share of a native histogram above a value. */
-  static String nativeShareAbove(Selector histogram, double value, int spanSeconds) {
-    return "histogram_fraction(%s, +Inf, %s)".formatted(value, nativeSum(histogram, spanSeconds));
+  static String nativeShareAbove(
+      Selector histogram, double value, int spanSeconds, Grouping grouping) {
+    return "histogram_fraction(%s, +Inf, %s)"
+        .formatted(value, nativeSum(histogram, spanSeconds, grouping));
   }
 
   /** The quantiles of a summary have this name too, and would make Prometheus warn. */
-  private static String nativeSum(Selector histogram, int spanSeconds) {
-    return "sum(%1$s and histogram_count(%1$s))".formatted(rate(histogram, spanSeconds));
+  private static String nativeSum(Selector histogram, int spanSeconds, Grouping grouping) {
+    return grouping.sum("%1$s and histogram_count(%1$s)".formatted(rate(histogram, spanSeconds)));
   }
 
   /** Returns the number of replicas with at least half the rate of the busiest one. */

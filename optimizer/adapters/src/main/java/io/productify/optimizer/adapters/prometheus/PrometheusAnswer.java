@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -41,6 +42,18 @@ public record PrometheusAnswer(
 
   DataQuality quality() {
     return whole() ? DataQuality.COMPLETE : DataQuality.of(DataQuality.Defect.PARTIAL, IN_PART);
+  }
+
+  PrometheusAnswer with(List<SampleSeries> part) {
+    return new PrometheusAnswer(asked, part, warnings);
+  }
+
+  /** Returns this answer with that of a later range. */
+  PrometheusAnswer followedBy(PrometheusAnswer later) {
+    PrometheusAnswer both = joined(asked, List.of(this, later));
+    Map<Map<String, String>, SampleSeries> whole = new LinkedHashMap<>();
+    both.series().forEach(one -> whole.merge(one.labels(), one, SampleSeries::followedBy));
+    return both.with(List.copyOf(whole.values()));
   }
 
   /** Returns the series and the warnings of several answers. */

@@ -23,13 +23,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -56,20 +55,13 @@ final class PrometheusClient implements QueryApi {
   /** Time after which the newest dialect is tried again, because a store may be upgraded. */
   private static final Duration DIALECT_LIFETIME = Duration.ofHours(1);
 
-  private static final String INVALID =
-      "status 400, the query or a regular expression in it is invalid there";
+  /** Azure and Amazon allow 32 days, with the range of a rate before the first point. */
+  private static final Duration LONGEST_RANGE = Duration.ofDays(30);
 
-  private static final String NOT_EVALUATED = "status 422, the query is invalid there or too large";
+  /** The limit of Prometheus, Thanos and Mimir. */
+  private static final int MAX_POINTS = 11_000;
 
-  private static final Pattern REFUSAL =
-      Pattern.compile(": (status (400|405|413|414|422)|the answer is too large)");
-
-  private static final Pattern BUSY = Pattern.compile("(status 429|\\(Retry-After\\))$");
-
-  /** No count changes during a pause, so a longer one is cut short. */
-  private static final int LONGEST_PAUSE_SECONDS = 60;
-
-  private final AtomicInteger pauses = new AtomicInteger();
+  private final Pauses pauses;
   private final Scheduler scheduler;
   private final AtomicReference<Dialect> dialect = new AtomicReference<>(Dialect.NEWEST);
   private final Endpoint endpoint;
@@ -83,6 +75,7 @@ final class PrometheusClient implements QueryApi {
 
   PrometheusClient(Vertx vertx, Endpoint endpoint, Runnable onAnswer, Scheduler scheduler) {
     this.scheduler = scheduler;
+    this.pauses = new Pauses(scheduler);
     this.endpoint = endpoint;
     this.onAnswer = onAnswer;
     WebClientOptions options =
@@ -120,8 +113,7 @@ final class PrometheusClient implements QueryApi {
               if (!dialect().equals(assumed)) {
                 return inDialect(queries);
               }
-              return assumed.nativeHistograms()
-                      && String.valueOf(failure.getMessage()).endsWith(INVALID)
+              return assumed.nativeHistograms() && QueryFailure.isInvalid(failure)
                   ? queries.apply(assumed.classic()).invoke(() -> learnDialect(Dialect::classic))
                   : Uni.createFrom().failure(failure);
             });
@@ -134,9 +126,18 @@ final class PrometheusClient implements QueryApi {
     }
   }
 
-  /** Another status than 200, or another kind of answer, is a failure. */
+  /**
+   * Another status than 200, or another kind of answer, is a failure. A long range is read in
+   * parts.
+   */
   @Override
   public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
+    int most = (int) Math.min(MAX_POINTS, 1 + LONGEST_RANGE.toSeconds() / grid.stepSeconds());
+    if (grid.length() > most) {
+      return range(asked, promQl, grid.part(0, most))
+          .flatMap(
+              first -> range(asked, promQl, grid.part(most, grid.length())).map(first::followedBy));
+    }
     Map<String, String> parameters =
         Map.of(
             "query", promQl,
@@ -161,8 +162,11 @@ final class PrometheusClient implements QueryApi {
 
   private Uni<PrometheusAnswer> ask(
       List<String> asked, boolean range, boolean compressed, Map<String, String> parameters) {
-    if (pauses.get() > 0) {
-      return Uni.createFrom().failure(unusable(asked, "it has asked us to wait (Retry-After)"));
+    if (pauses.isPaused()) {
+      return Uni.createFrom()
+          .failure(
+              unusable(
+                  asked, "it has asked us to wait (429 or Retry-After)", QueryFailure.Kind.BUSY));
     }
     String path = range ? "/api/v1/query_range" : "/api/v1/query";
     String form = form(parameters);
@@ -170,6 +174,8 @@ final class PrometheusClient implements QueryApi {
     HttpRequest<Buffer> request =
         web.requestAbs(inAddress ? HttpMethod.GET : HttpMethod.POST, endpoint.url() + path)
             .timeout(endpoint.timeoutMs());
+    // The front ends of Thanos and Mimir would keep a result that late samples still change.
+    request.putHeader("Cache-Control", "no-store");
     endpoint.access().get().headers().forEach(request::putHeader);
     if (!compressed) {
       request.putHeader("Accept-Encoding", "identity");
@@ -205,14 +211,19 @@ final class PrometheusClient implements QueryApi {
 
   private MetricsUnavailableException unanswered(List<String> asked, Throwable cause) {
     if (cause instanceof BoundedBody.TooLargeException) {
-      return new MetricsUnavailableException(
-          String.valueOf(unusable(asked, cause.getMessage()).getMessage()), asked, cause);
+      return unusable(asked, cause.getMessage(), QueryFailure.Kind.TOO_MUCH);
     }
     String failure =
         cause instanceof TimeoutException
             ? "Prometheus did not answer within " + endpoint.timeoutMs() + " ms"
             : "Prometheus cannot be reached";
-    return new MetricsUnavailableException(failure + ", asked for " + asked.get(0), asked, cause);
+    return new MetricsUnavailableException(
+        failure
+            + ", asked for "
+            + asked.get(0)
+            + new ConnectionMistakes(endpoint).ofConnection(cause),
+        asked,
+        cause);
   }
 
   private PrometheusAnswer answerOf(
@@ -220,60 +231,52 @@ final class PrometheusClient implements QueryApi {
     if (response.statusCode() == 400 || response.statusCode() == 422) {
       learnDialect(known -> known.without(String.valueOf(response.bodyAsString())));
     }
-    if (response.statusCode() == 429 || response.statusCode() == 503) {
-      pause(String.valueOf(response.getHeader("Retry-After")).strip());
-    }
-    if (response.statusCode() != 200) {
-      throw unusable(asked, meaningOf(response.statusCode()));
+    int status = response.statusCode();
+    pauses.refused(status, String.valueOf(response.getHeader("Retry-After")).strip());
+    if (status != 200) {
+      throw refusal(asked, response);
     }
     try {
       String body = response.bodyAsString();
       PrometheusAnswer answer = PrometheusAnswer.parse(asked, range, body == null ? "" : body);
       answer.warnings().forEach(text -> log.warn(text, "Prometheus warns: " + text));
+      pauses.answered();
       onAnswer.run();
       return answer;
     } catch (DecodeException e) {
-      throw unusable(asked, e.getMessage());
+      throw mistake(asked, response).orElseGet(() -> unusable(asked, e.getMessage()));
     }
   }
 
-  /** Sends no query for the seconds that a store has named. A date is not read. */
-  private void pause(String retryAfter) {
-    if (retryAfter.matches("0*[1-9][0-9]{0,8}")) {
-      pauses.incrementAndGet();
-      long seconds = Math.min(LONGEST_PAUSE_SECONDS, Long.parseLong(retryAfter));
-      scheduler.schedule(Duration.ofSeconds(seconds), pauses::decrementAndGet);
-    }
+  private Optional<MetricsUnavailableException> mistake(
+      List<String> asked, HttpResponse<Buffer> response) {
+    return new ConnectionMistakes(endpoint)
+        .of(response)
+        .map(message -> new MetricsUnavailableException(message, asked));
   }
 
-  private static String meaningOf(int status) {
-    if (status >= 300 && status < 400) {
-      return "it redirects (" + status + "), as a login page does";
-    }
-    if (status == 400 || status == 422) {
-      return status == 400 ? INVALID : NOT_EVALUATED;
-    }
-    return status == 401 || status == 403
-        ? "it refuses our credentials (" + status + ")"
-        : "status " + status;
+  private MetricsUnavailableException refusal(List<String> asked, HttpResponse<Buffer> response) {
+    int status = response.statusCode();
+    String why =
+        "status "
+            + status
+            + switch (status) {
+              case 400 -> ", the query or a regular expression in it is invalid there";
+              case 422 -> ", the query is invalid there or too large";
+              default -> "";
+            };
+    return mistake(asked, response)
+        .orElseGet(
+            () ->
+                QueryFailure.ofStatus(status)
+                    .map(kind -> unusable(asked, why, kind))
+                    .orElseGet(() -> unusable(asked, why)));
   }
 
-  /** Tells whether the store could not evaluate a query, or its answer was too large. */
-  static boolean isTooMuch(Throwable failure) {
-    return String.valueOf(failure.getMessage()).endsWith(NOT_EVALUATED)
-        || failure.getCause() instanceof BoundedBody.TooLargeException;
-  }
-
-  /**
-   * Tells whether the store or a proxy has turned down a query, as for its length or its method.
-   */
-  static boolean isRefusal(Throwable failure) {
-    return REFUSAL.matcher(String.valueOf(failure.getMessage())).find();
-  }
-
-  /** Tells whether the store has asked for a pause. */
-  static boolean isBusy(Throwable failure) {
-    return BUSY.matcher(String.valueOf(failure.getMessage())).find();
+  static MetricsUnavailableException unusable(
+      List<String> asked, @Nullable String why, QueryFailure.Kind kind) {
+    return new MetricsUnavailableException(
+        String.valueOf(unusable(asked, why).getMessage()), asked, new QueryFailure(kind));
   }
 
   /** Returns the failure of an answer that cannot be used. */

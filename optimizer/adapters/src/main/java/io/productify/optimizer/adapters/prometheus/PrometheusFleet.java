@@ -35,24 +35,24 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   private static final String AT_CALLERS = "failed at callers";
 
-  /** The scrape interval that Prometheus has by default. */
-  private static final int SCRAPE_SECONDS = 60;
-
-  private final SeriesSettings series;
+  private final PrometheusSettings settings;
+  private final Rhythms rhythms;
   private final QueryApi client;
   private final List<LabelMatcher> scope;
 
   /** Opens no connection yet. */
   public PrometheusFleet(
       QueryApi.Connector connector, PrometheusSettings settings, double queriesPerSecond) {
-    this.series = settings.series();
-    this.scope = WorkloadQueries.scope(series.matchers());
+    this.settings = settings;
+    this.rhythms = new Rhythms(settings);
+    this.scope = WorkloadQueries.scope(settings.series().matchers());
     this.client = new ThrottledClient(connector, settings.endpoint(), queriesPerSecond);
   }
 
   @Override
   public List<FoundLoad> loads(Instant at) {
-    return awaited(Uni.createFrom().completionStage(new PrometheusLoads(client, series).find(at)));
+    return awaited(
+        Uni.createFrom().completionStage(new PrometheusLoads(client, settings).find(at)));
   }
 
   @Override
@@ -93,12 +93,14 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         new Identity(
             found.load().name(), namespace, "", Optional.of(found.load()), found.matchers());
     ScalingTarget target = ScalingTarget.of("", identity, "").withRefusalsApart();
-    RateSpans spans = new RateSpans(found.scrapeIntervalSeconds().orElse(SCRAPE_SECONDS), 1);
+
     List<UsageHistory> parts = new ArrayList<>();
     for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
       Load load =
-          new Load(target, awaited(ConventionFinder.within(client, series, target, part)), spans);
+          awaited(
+              ConventionFinder.within(client, settings.assumedLoad(target), part)
+                  .flatMap(known -> rhythms.within(client, known, part)));
       parts.add(readOrSplit(load, workload.map(known -> new WorkloadQueries(known, scope)), part));
     }
     return UsageHistory.joined(grid, parts);
@@ -109,7 +111,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
       return read(load, workload, grid);
     } catch (MetricsUnavailableException e) {
       int half = grid.length() / 2;
-      if (half < MIN_POINTS || !PrometheusClient.isTooMuch(e)) {
+      if (half < MIN_POINTS || !QueryFailure.isTooMuch(e)) {
         throw e;
       }
       return UsageHistory.joined(
@@ -132,7 +134,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     PrometheusAnswer answer =
         named.isEmpty()
             ? PrometheusAnswer.NONE
-            : whole(client.range(List.of("outcomes and replicas"), PromQl.together(named), grid));
+            : whole(client.range(List.of("outcomes and replicas"), named, grid));
     Map<Usage, double[]> columns = new EnumMap<>(Map.of(Usage.REQUEST_RATE, rates));
     asked
         .keySet()
@@ -149,7 +151,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
                     .map(each -> each.sumOfRates(each.requests(), span))
                     .toList())
             .filter(rates -> !rates.isEmpty())
-            .map(PromQl::sumOf)
+            .map(Grouping.NONE::sumOf)
         : Optional.empty();
   }
 
@@ -189,11 +191,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     return load.isCountedByProxy()
         ? load.ready("max")
         : load.ofCounters(
-            counter ->
-                "count(count %s (%s))"
-                    .formatted(
-                        PromQl.by(PromQl.REPORTER_LABELS),
-                        PromQl.classicOrNative(counter, load.dialect(), PromQl::selector)));
+                counter -> PromQl.classicOrNative(counter, load.dialect(), PromQl::selector))
+            .map(
+                counters ->
+                    "count(count %s (%s))".formatted(PromQl.by(PromQl.REPORTER_LABELS), counters));
   }
 
   private static PrometheusAnswer whole(Uni<PrometheusAnswer> query) {

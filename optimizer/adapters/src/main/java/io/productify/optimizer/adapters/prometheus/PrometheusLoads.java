@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Endings;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
@@ -13,6 +14,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private static final int LONG_SECONDS = 600;
 
   private final SeriesSettings settings;
+  private final RateSpans assumed;
   private final QueryApi client;
 
   /** A name, and the values of its scope labels. */
@@ -49,11 +52,12 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   /** Opens no connection yet. */
   public PrometheusLoads(Vertx vertx, PrometheusSettings settings) {
-    this(new PrometheusClient(vertx, settings.endpoint(), () -> {}), settings.series());
+    this(new PrometheusClient(vertx, settings.endpoint(), () -> {}), settings);
   }
 
-  PrometheusLoads(QueryApi client, SeriesSettings settings) {
-    this.settings = settings;
+  PrometheusLoads(QueryApi client, PrometheusSettings settings) {
+    this.settings = settings.series();
+    this.assumed = settings.assumedSpans();
     this.client = client;
   }
 
@@ -93,16 +97,27 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   }
 
   private Uni<List<FoundLoad>> find(String source, Convention convention, Instant now) {
-    List<LabelMatcher> configured = settings.matchers().stream().map(PromQl::configured).toList();
-    Selector counter = convention.requests().where(configured);
-    Selector presence = convention.presence().where(configured);
+    return rates(convention, assumed, now)
+        .flatMap(
+            rates ->
+                rates.isEmpty()
+                    ? Uni.createFrom().item(List.of())
+                    : rhythms(convention, now)
+                        .flatMap(
+                            rhythms ->
+                                withFlushed(convention, rates, rhythms, now)
+                                    .map(all -> loads(source, convention, all, rhythms))));
+  }
+
+  private Uni<Map<Key, Double>> rates(Convention convention, RateSpans spans, Instant now) {
+    Selector counter = convention.requests().where(settings.configured());
     boolean repeated = convention.queue().filter(QueueSeries::isOffset).isPresent();
     return client
         .inDialect(
             dialect -> {
               String rate =
                   Stream.of(SHORT_SECONDS, LONG_SECONDS)
-                      .map(span -> PromQl.rate(counter, span, dialect))
+                      .map(span -> new CounterRates(dialect, spans).of(counter, span))
                       .map(
                           rates ->
                               ScrapeTargets.ANY.sumBy(
@@ -114,27 +129,104 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                       ? ""
                       : " or 0 * count %s (%s)"
                           .formatted(
-                              PromQl.by(grouping(convention, dialect)), PromQl.selector(presence));
+                              PromQl.by(grouping(convention, dialect)),
+                              PromQl.selector(convention.presence().where(settings.configured())));
               return client.instant(List.of(counter.metric()), rate + idle, now);
             })
-        .map(answer -> byKey(convention, answer, Double::sum))
-        .flatMap(
-            rates ->
-                rates.isEmpty()
-                    ? Uni.createFrom().item(List.of())
-                    : intervals(convention, presence, now)
-                        .map(intervals -> loads(source, convention, rates, intervals)));
+        .map(
+            answer -> {
+              Map<Key, Double> rates = new HashMap<>();
+              byKey(convention, answer)
+                  .forEach(
+                      (key, own) ->
+                          PrometheusAnswer.finite(own.series())
+                              .forEach(rate -> rates.merge(key, rate, Double::sum)));
+              return rates;
+            });
   }
 
-  /** The interval is only a remark, so a load is also listed if this query fails. */
-  private Uni<Map<Key, Double>> intervals(Convention convention, Selector counter, Instant now) {
-    String query =
-        ScrapeIntervalQueries.shortest(counter, PromQl.by(grouping(convention, client.dialect())));
+  /** The rhythm is only a remark, so a load is also listed if these queries fail. */
+  private Uni<Map<Key, RateSpans>> rhythms(Convention convention, Instant now) {
+    Selector counter = convention.presence().where(settings.configured());
+    List<String> asked = List.of(counter.metric());
+    RhythmQueries queries =
+        new RhythmQueries(
+            expression -> Optional.of(expression.apply(counter)),
+            new Grouping(grouping(convention, client.dialect())));
+    Map<Key, RateSpans> found = new HashMap<>();
     return client
-        .instant(List.of(counter.metric()), query, now)
+        .instant(asked, queries.first(), now)
+        .call(
+            first -> {
+              Map<TimeGrid, List<Key>> resting = new HashMap<>();
+              byKey(convention, first)
+                  .forEach(
+                      (key, own) ->
+                          RhythmQueries.scrapeSeconds(own)
+                              .ifPresent(
+                                  seconds -> {
+                                    found.put(key, assumed.scrapedEvery(seconds));
+                                    if (RhythmQueries.rests(own) && convention.queue().isEmpty()) {
+                                      resting
+                                          .computeIfAbsent(
+                                              RhythmQueries.secondGrid(
+                                                  assumed.scrapedEvery(seconds), now),
+                                              any -> new ArrayList<>())
+                                          .add(key);
+                                    }
+                                  }));
+              return inTurn(
+                  resting.keySet(),
+                  grid ->
+                      client
+                          .range(asked, queries.second(), grid)
+                          .invoke(
+                              second ->
+                                  byKey(convention, second)
+                                      .forEach(
+                                          (key, own) -> {
+                                            if (resting
+                                                .getOrDefault(grid, List.of())
+                                                .contains(key)) {
+                                              found.computeIfPresent(
+                                                  key,
+                                                  (same, spans) ->
+                                                      spans.flushedEvery(
+                                                          FlushPeriod.of(own.series(), grid)
+                                                              .orElse(0)));
+                                            }
+                                          })));
+            })
         .onFailure()
         .recoverWithItem(PrometheusAnswer.NONE)
-        .map(answer -> byKey(convention, answer, Math::max));
+        .replaceWith(found);
+  }
+
+  /** Returns the rates with those of flushed counters read again, in their own rhythm. */
+  private Uni<Map<Key, Double>> withFlushed(
+      Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms, Instant now) {
+    Map<Key, Double> all = new HashMap<>(rates);
+    return inTurn(
+            rhythms.values().stream().filter(RateSpans::isFlushed).distinct().toList(),
+            spans ->
+                rates(convention, spans, now)
+                    .invoke(
+                        again ->
+                            again.forEach(
+                                (key, rate) -> {
+                                  if (spans.equals(rhythms.get(key))) {
+                                    all.put(key, rate);
+                                  }
+                                })))
+        .replaceWith(all);
+  }
+
+  private static <T> Uni<Void> inTurn(Collection<T> all, Function<T, Uni<?>> query) {
+    Uni<Void> done = Uni.createFrom().voidItem();
+    for (T each : all) {
+      done = done.call(() -> query.apply(each));
+    }
+    return done;
   }
 
   private static List<String> grouping(Convention convention, Dialect dialect) {
@@ -144,19 +236,20 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .toList();
   }
 
-  private static Map<Key, Double> byKey(
-      Convention convention, PrometheusAnswer answer, BinaryOperator<Double> merge) {
-    Map<Key, Double> values = new HashMap<>();
+  private static Map<Key, PrometheusAnswer> byKey(Convention convention, PrometheusAnswer answer) {
+    Map<Key, List<SampleSeries>> parts = new HashMap<>();
     for (SampleSeries series : answer.series()) {
       List<LabelMatcher> scope = first(convention.naming().scopeLabels(), series).stream().toList();
       first(convention.naming().labels(), series)
           .flatMap(label -> convention.naming().nameIn(label.value()))
           .ifPresent(
               name ->
-                  PrometheusAnswer.finite(List.of(series))
-                      .forEach(value -> values.merge(new Key(name, scope), value, merge)));
+                  parts
+                      .computeIfAbsent(new Key(name, scope), any -> new ArrayList<>())
+                      .add(series));
     }
-    return values;
+    return parts.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, part -> answer.with(part.getValue())));
   }
 
   private static Optional<LabelMatcher> first(List<String> labels, SampleSeries series) {
@@ -167,20 +260,20 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   }
 
   private static List<FoundLoad> loads(
-      String source, Convention convention, Map<Key, Double> rates, Map<Key, Double> intervals) {
+      String source, Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms) {
     Map<String, Long> namesakes =
         rates.keySet().stream().collect(Collectors.groupingBy(Key::name, Collectors.counting()));
     return rates.entrySet().stream()
         .map(
             rate -> {
               Key key = rate.getKey();
-              Double seconds = intervals.get(key);
+              RateSpans spans = rhythms.get(key);
               return new FoundLoad(
                   new NamedLoad(source, key.name()),
                   convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
                   namesakes.getOrDefault(key.name(), 1L) > 1 ? key.scope() : List.of(),
                   rate.getValue(),
-                  seconds == null ? OptionalInt.empty() : OptionalInt.of((int) Math.round(seconds)),
+                  spans == null ? OptionalInt.empty() : OptionalInt.of(spans.intervalSeconds()),
                   convention.queue().isPresent());
             })
         .toList();

@@ -21,9 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -31,11 +29,11 @@ import org.jboss.logging.Logger;
  * Reads windows and allocations from Prometheus, or from another server with its query API.
  *
  * <p>{@link FleetReader} reads the new samples of many applications at once. Without it, a reading
- * takes two queries: one for the load, and one for the allocations, the signals and the scrape
- * interval, as far as they are needed. If one fails, the reading fails, unless the plan needs no
- * allocations. If one is answered only in part, the window is partial. Now and then a third one
- * finds the convention of a named load. After each history, {@link DoubleScrapes} checks the
- * application. The stages complete on a Vert.x event loop.
+ * takes two queries: one for the load, and one for the allocations, the signals and the rhythm, as
+ * far as they are needed. If one fails, the reading fails, unless the plan needs no allocations. If
+ * one is answered only in part, the window is partial. Now and then a further one finds the
+ * convention of a named load. After each history, {@link DoubleScrapes} checks the application. The
+ * stages complete on a Vert.x event loop.
  */
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
 
@@ -49,7 +47,9 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final QueryApi client;
   private final BackgroundClient background;
   private final ReadingQueue queue;
-  private final ScrapeIntervals intervals;
+  private final Rhythms rhythms;
+  private final MissingLoads missing;
+  private final EndedProxies endedProxies;
   private final ConventionFinder conventions;
   private final WindowReader windows;
   private final FleetReader fleet;
@@ -83,13 +83,15 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.background = new BackgroundClient(connector, settings);
     this.queue =
         new ReadingQueue(READINGS_AT_ONCE, settings.endpoint().timeoutMs(), connector.scheduler());
-    this.intervals = new ScrapeIntervals(settings);
-    this.conventions = new ConventionFinder(settings);
+    this.rhythms = new Rhythms(settings);
+    this.missing = new MissingLoads(settings, background, connector.scheduler());
+    this.endedProxies = new EndedProxies(client, settings.limits().applications());
+    this.conventions = new ConventionFinder(settings, missing::series);
     this.windows = new WindowReader(client, background, settings, connector);
     this.signals = new SignalReader(settings, signalNames);
-    this.fleet = new FleetReader(client, windows, settings, queue);
-    this.presents = new PresentReader(client, settings, signals, intervals);
-    this.histories = new HistoryReader(background, settings.series());
+    this.fleet = new FleetReader(windows, settings, queue, this::refresh);
+    this.presents = new PresentReader(client, settings, signals, rhythms);
+    this.histories = new HistoryReader(background, rhythms);
 
     this.loads =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
@@ -141,60 +143,90 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   /**
-   * A reading that its batch serves, and that has no search due, does not wait in the queue, so
-   * those that ask alone cannot hold it up. One that waits there still takes a late batch.
+   * A reading that its batch serves does not wait in the queue, so those that ask alone cannot hold
+   * it up.
    */
   private Uni<MetricsReading> reading(MetricsQuery query) {
     ScalingTarget target = query.target();
-    Function<Load, CompletableFuture<Optional<FleetReader.Result>>> batchOf =
-        load -> fleet.resultOf(load, settings.windowAt(query.now()), query.outcomes());
-    Optional<Load> known = conventions.last(target.app()).map(series -> load(target, series));
-    Optional<CompletableFuture<Optional<FleetReader.Result>>> batch = known.map(batchOf);
-    Supplier<Uni<MetricsReading>> rest =
-        () ->
-            conventions
-                .current(client, target, query.now())
-                .map(series -> load(target, series))
-                .flatMap(
-                    load ->
-                        known.equals(Optional.of(load))
-                            ? reading(query, load, batch.orElseThrow().getNow(Optional.empty()))
-                            : fleet
-                                .inTime(batchOf.apply(load))
-                                .flatMap(batched -> reading(query, load, batched)));
-    return batch
-        .map(fleet::inTime)
-        .orElseGet(() -> Uni.createFrom().item(Optional.empty()))
+    if (conventions.last(target.app()).isEmpty()
+        && settings
+            .series()
+            .sources()
+            .named(target.identity().loadOrDefault().source())
+            .isPresent()) {
+      return queue.run(() -> alone(query));
+    }
+    Load load = load(target, conventions.known(target.app()));
+    return fleet
+        .resultOf(question(query, load))
         .flatMap(
             batched ->
-                batched.filter(result -> result.serves(query)).isPresent()
-                        && conventions.fresh(target.app(), query.now()).isPresent()
-                    ? rest.get()
-                    : queue.run(rest))
-        .onFailure()
+                batched
+                    .map(result -> withBatch(query, load, result))
+                    .orElseGet(() -> queue.run(() -> alone(query))));
+  }
+
+  private FleetReader.Question question(MetricsQuery query, Load load) {
+    return new FleetReader.Question(load, settings.windowAt(query.now()), query.outcomes());
+  }
+
+  /** A missing load is read again if its cause shows that it is only idle. */
+  private Uni<MetricsReading> alone(MetricsQuery query) {
+    ScalingTarget target = query.target();
+    SeriesSettings before = missing.series(target.app());
+    boolean searches = conventions.isDue(target, query.now());
+    return conventions
+        .current(client, target, query.now())
+        .flatMap(series -> read(query, load(target, series), Optional.empty(), searches))
+        .invoke(read -> fleet.enlist(question(query, read.load())))
+        .call(
+            read ->
+                read.hasRate() ? Uni.createFrom().voidItem() : missing.examine(target, query.now()))
+        .flatMap(
+            read -> {
+              if (missing.series(target.app()).equals(before)) {
+                return reading(query, read);
+              }
+              conventions.doubt(target.app());
+              return alone(query);
+            });
+  }
+
+  /** If its own queries fail, the plan has what the batch has brought, unless it needs more. */
+  private Uni<MetricsReading> withBatch(MetricsQuery query, Load load, FleetReader.Result batched) {
+    TimeGrid grid = settings.windowAt(query.now());
+    Supplier<Uni<Read>> rest = () -> read(query, load, Optional.of(batched), false);
+    return (batched.serves(query) ? rest.get() : queue.run(rest))
+        .onFailure(
+            any ->
+                query.size() != Size.REQUIRED
+                    && windows.toRead(load, grid).length() <= batched.tail().length())
         .recoverWithUni(
             failure ->
-                batch
-                    .flatMap(result -> result.getNow(Optional.empty()))
-                    .flatMap(batched -> ofBatchAlone(query, known.orElseThrow(), batched))
-                    .map(reading -> reading.invoke(() -> warnOfOwnQueries(failure)))
-                    .orElseGet(() -> Uni.createFrom().failure(failure)));
+                windows
+                    .read(load, grid, Optional.of(batched))
+                    .map(scraped -> new Read(load, scraped, presents.ofBatch(query, batched)))
+                    .invoke(() -> warnOfOwnQueries(failure)))
+        .flatMap(read -> reading(query, read));
   }
 
   /**
-   * Returns the reading of an application whose own queries have failed; empty if it needs them.
+   * Looks at the conventions and rhythms of a batch again when they are due. No plan waits for
+   * that.
    */
-  private Optional<Uni<MetricsReading>> ofBatchAlone(
-      MetricsQuery query, Load load, FleetReader.Result batched) {
-    TimeGrid grid = settings.windowAt(query.now());
-    if (query.size() == Size.REQUIRED
-        || windows.toRead(load, grid).length() > batched.tail().length()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        windows
-            .read(load, grid, Optional.of(batched))
-            .map(scraped -> reading(query, scraped, presents.ofBatch(query, batched), load)));
+  private void refresh(List<Load> batch, Instant windowEnd) {
+    Instant now = windowEnd.plusSeconds(settings.limits().offsetSeconds());
+    conventions
+        .refresh(client, batch.stream().map(Load::target).toList(), now)
+        .chain(() -> rhythms.refresh(client, batch, now))
+        .subscribe()
+        .with(
+            done -> {},
+            failure ->
+                log.warn(
+                    "refresh " + failure.getMessage(),
+                    "The names and intervals of some loads cannot be read, the last ones stay in use: "
+                        + failure.getMessage()));
   }
 
   private void warnOfOwnQueries(Throwable failure) {
@@ -206,7 +238,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   private Load load(ScalingTarget target, SeriesSettings series) {
-    RateSpans spans = intervals.spans(target.app());
+    RateSpans spans = rhythms.spans(target.app());
     Load known = loads.get(target);
     Load load =
         known == null || known.target().refusalsApart() != target.refusalsApart()
@@ -216,19 +248,29 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     return load;
   }
 
-  /** Window and outcomes are read again if the scrape interval is not the assumed one. */
-  private Uni<MetricsReading> reading(
-      MetricsQuery query, Load assumed, Optional<FleetReader.Result> batched) {
+  /** The answers of one reading. */
+  private record Read(Load load, ScrapedLoad scraped, PresentReader.Present present) {
+
+    boolean hasRate() {
+      return scraped.window().median(Series.REQUEST_RATE, 1).isPresent();
+    }
+  }
+
+  /**
+   * Window and outcomes are read again if the rhythm is not the assumed one.
+   *
+   * @param jumps whether to look for counters that keep going back
+   */
+  private Uni<Read> read(
+      MetricsQuery query, Load assumed, Optional<FleetReader.Result> batched, boolean jumps) {
     TimeGrid grid = settings.windowAt(query.now());
-    boolean searched = conventions.hasJustSearched(assumed.app(), query.now());
     return Uni.combine()
         .all()
-        .unis(
-            windows.read(assumed, grid, batched), presents.read(query, assumed, batched, searched))
+        .unis(windows.read(assumed, grid, batched), presents.read(query, assumed, batched, jumps))
         .collectFailures()
         .withUni(
             (scraped, present) -> {
-              Load load = assumed.with(assumed.series(), intervals.spans(assumed.app()));
+              Load load = batched.isPresent() ? assumed : load(query.target(), assumed.series());
               return Uni.combine()
                   .all()
                   .unis(
@@ -237,71 +279,92 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
                           : windows.readWhole(load, grid),
                       load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
                           ? Uni.createFrom().item(present)
-                          : presents.read(query, load, Optional.empty(), searched))
+                          : presents.read(query, load, Optional.empty(), jumps))
                   .collectFailures()
-                  .with((window, answer) -> reading(query, window, answer, load));
+                  .with((window, answer) -> new Read(load, window, answer));
             });
   }
 
-  private MetricsReading reading(
-      MetricsQuery query, ScrapedLoad scraped, PresentReader.Present present, Load read) {
-    ScalingTarget target = query.target();
-    ReplicaSizes sizes = present.sizes();
-    LoadQueries load = read.queries(client.dialect());
-    MetricsWindow window = scraped.window();
-    Optional<Search> search = Optional.empty();
-    if (window.median(Series.REQUEST_RATE, 1).isEmpty()) {
-      LoadQueries all = LoadQueries.of(settings.series(), target, client.dialect());
-      search =
-          Optional.of(
-              new Search(
-                  all.counterNames(), present.countersJump() ? JUMPING_REMEDY : all.remedy()));
-      intervals.doubt(target.app());
-      conventions.doubt(target.app());
-    }
-    if (!load.isCountedByProxy() && scraped.hasLostReporters()) {
-      // Their successors may have another kind of histogram.
-      conventions.doubt(target.app());
-    }
-    Optional<OutcomeQueries> outcomes = presents.outcomes(query, read, client.dialect());
+  private Uni<MetricsReading> reading(MetricsQuery query, Read read) {
+    LoadQueries load = read.load().queries(client.dialect());
+    raiseDoubts(query, read, load);
+    return load.isCountedByProxy() && load instanceof SourceQueries
+        ? endedProxies.of(read.load(), read.scraped()).map(ended -> reading(query, read, ended))
+        : Uni.createFrom().item(reading(query, read, new int[read.scraped().reporters().length]));
+  }
 
-    int memorySteps = read.spans().memorySteps(window.grid().stepSeconds());
+  /** Has conventions and rhythm read again if the load suggests that they have changed. */
+  private void raiseDoubts(MetricsQuery query, Read read, LoadQueries load) {
+    String app = query.target().app();
+    ScrapedLoad scraped = read.scraped();
+    if (!read.hasRate() || (!read.load().spans().isFlushed() && scraped.restsAndJumps())) {
+      rhythms.doubt(app);
+    }
+    // The successors of lost reporters may have other names, or another kind of histogram.
+    if (!read.hasRate() || scraped.hasLostReporters()) {
+      conventions.doubt(app);
+    } else if (!load.isCountedByProxy() && scraped.newestReporters() < query.currentReplicas()) {
+      conventions.suspect(app);
+    }
+  }
+
+  private MetricsReading reading(MetricsQuery query, Read read, int[] ended) {
+    PresentReader.Present present = read.present();
+    LoadQueries load = read.load().queries(client.dialect());
+    MetricsWindow window = read.scraped().window();
+    int memorySteps = read.load().spans().memorySteps(window.grid().stepSeconds());
     return new MetricsReading(
         query.size() == Size.REQUIRED ? window.with(present.answer().quality()) : window,
-        sizes.median(),
-        sizes.doubt(),
-        search,
-        Optional.of(new Reporters(scraped.reporters(), load.isCountedByProxy(), memorySteps)),
+        present.sizes().median(),
+        present.sizes().doubt(),
+        read.hasRate() ? Optional.empty() : Optional.of(search(query.target(), present)),
+        Optional.of(
+            new Reporters(read.scraped().reporters(), load.isCountedByProxy(), memorySteps, ended)),
         query.signals()
-            ? Optional.of(signals.reading(target, present.answer(), query.now()))
+            ? Optional.of(signals.reading(query.target(), present.answer(), query.now()))
             : Optional.empty(),
-        outcomes.flatMap(queries -> queries.read(present.answer())),
+        presents
+            .outcomes(query, read.load(), client.dialect())
+            .flatMap(queries -> queries.read(present.answer())),
         load.blindSpots());
+  }
+
+  private Search search(ScalingTarget target, PresentReader.Present present) {
+    LoadQueries all = settings.assumedLoad(target).queries(client.dialect());
+    String hint =
+        missing
+            .nearestName(target.app())
+            .map(name -> "did you mean %s? It ".formatted(PromQl.quoted(name)))
+            .orElse("");
+    return new Search(
+        all.counterNames(), present.countersJump() ? JUMPING_REMEDY : hint + all.remedy());
   }
 
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
-
-    return histories
-        .read(target, grid, intervals.spans(target.app()))
+    return readHistory(target, grid)
         .invoke(
             read ->
                 doubleScrapes.check(
-                    conventions.known(target.app()),
-                    target,
+                    new Load(target, conventions.known(target.app()), rhythms.spans(target.app())),
                     Instant.ofEpochSecond(grid.endEpochSecond())))
         .subscribeAsCompletionStage();
   }
 
   @Override
   public CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
-    return histories.read(target, grid, intervals.spans(target.app())).subscribeAsCompletionStage();
+    return readHistory(target, grid).subscribeAsCompletionStage();
+  }
+
+  private Uni<MetricsWindow> readHistory(ScalingTarget target, TimeGrid grid) {
+    return histories.read(
+        new Load(target, missing.series(target.app()), settings.assumedSpans()), grid);
   }
 
   /** Asks Prometheus for a constant: true if it answers, false if it does not. Never fails. */
   public CompletionStage<Boolean> ping(Instant now) {
     return client
-        .instant(List.of("vector(1)"), "vector(1)", now)
+        .ping(List.of("vector(1)"), now)
         .map(answer -> true)
         .onFailure(MetricsUnavailableException.class)
         .recoverWithItem(false)

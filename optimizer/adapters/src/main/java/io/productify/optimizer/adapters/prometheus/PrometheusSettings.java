@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
 import java.time.Instant;
 
@@ -25,6 +26,16 @@ public record PrometheusSettings(
   public static PrometheusSettings of(String url) {
     return new PrometheusSettings(
         Endpoint.of(url), WindowSettings.defaults(), SeriesSettings.defaults());
+  }
+
+  /** Returns the ranges of a load whose rhythm is not known. */
+  RateSpans assumedSpans() {
+    return new RateSpans(window.scrapeIntervalSeconds());
+  }
+
+  /** Returns the load of an application before anything is known of its series. */
+  Load assumedLoad(ScalingTarget target) {
+    return new Load(target, series, assumedSpans());
   }
 
   /** Returns the points of the window that a request reads. */

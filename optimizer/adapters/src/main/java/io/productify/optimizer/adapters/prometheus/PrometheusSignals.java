@@ -47,7 +47,7 @@ public final class PrometheusSignals
   private final BackgroundClient background;
   private final SignalReader signals;
   private final NodeReader nodes;
-  private final ScrapeIntervals intervals;
+  private final Rhythms rhythms;
   private final ConventionFinder conventions;
   private final Duration soon;
   private final Scheduler scheduler;
@@ -69,8 +69,8 @@ public final class PrometheusSignals
     this.background = new BackgroundClient(connector, prometheus);
     this.signals = new SignalReader(prometheus, settings);
     this.nodes = new NodeReader(client, settings);
-    this.intervals = new ScrapeIntervals(prometheus);
-    this.conventions = new ConventionFinder(prometheus);
+    this.rhythms = new Rhythms(prometheus);
+    this.conventions = new ConventionFinder(prometheus, app -> prometheus.series());
     this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
 
@@ -90,39 +90,38 @@ public final class PrometheusSignals
   @Override
   public CompletionStage<SignalReading> readWarm(
       ScalingTarget target, Duration warmUp, Instant now) {
-    boolean due = intervals.isDue(target.app(), now);
-    Uni<PrometheusAnswer> all =
-        conventions
-            .current(client, target, now)
-            .onFailure()
-            .recoverWithItem(() -> conventions.known(target.app()))
-            .flatMap(
-                series ->
-                    signals.ask(
-                        client,
-                        List.of("the signals"),
-                        dialect -> {
-                          Load load = new Load(target, series, intervals.spans(target.app()));
-                          Map<String, String> queries = signals.queries(load, dialect, warmUp);
-                          ScrapeIntervals.query(load.queries(dialect))
-                              .filter(query -> due)
-                              .ifPresent(query -> queries.put(ScrapeIntervals.QUERY, query));
-                          return queries;
-                        },
-                        now));
-    return signals
-        .orNothing("the signals", all)
+    return conventions
+        .current(client, target, now)
+        .onFailure()
+        .recoverWithItem(() -> conventions.known(target.app()))
+        .flatMap(series -> ask(new Load(target, series, rhythms.spans(target.app())), warmUp, now))
         .map(
             answer -> {
-              if (due) {
-                intervals.learn(target.app(), answer, now);
-              }
               if (Double.isNaN(answer.value(Signal.REQUEST_RATE.label()))) {
                 conventions.doubt(target.app());
               }
               return signals.reading(target, answer, now);
             })
         .subscribeAsCompletionStage();
+  }
+
+  private Uni<PrometheusAnswer> ask(Load load, Duration warmUp, Instant now) {
+    boolean due = rhythms.isDue(load.app(), now);
+    Uni<PrometheusAnswer> all =
+        signals.orNothing(
+            "the signals",
+            signals.ask(
+                client,
+                List.of("the signals"),
+                dialect -> {
+                  Map<String, String> queries = signals.queries(load, dialect, warmUp);
+                  queries.putAll(due ? RhythmQueries.first(load.queries(dialect)) : Map.of());
+                  return queries;
+                },
+                now));
+    return due
+        ? all.call(answer -> rhythms.learn(client, List.of(load), List.of(answer), now))
+        : all;
   }
 
   /** One query, with a third of the usual time limit, because a plan waits for the answer. */
@@ -203,12 +202,13 @@ public final class PrometheusSignals
       ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
     return background.run(
         (slow, dialect) ->
-            ConventionFinder.within(slow, prometheus.series(), target, grid)
+            ConventionFinder.within(slow, prometheus.assumedLoad(target), grid)
+                .flatMap(load -> rhythms.within(slow, load, grid))
                 .flatMap(
-                    series ->
+                    load ->
                         columns(
                             slow,
-                            asked.apply(new SignalQueries(prometheus, series, settings, dialect)),
+                            asked.apply(new SignalQueries(prometheus, load, settings, dialect)),
                             grid)));
   }
 

@@ -8,6 +8,7 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -51,6 +52,36 @@ public interface QueryApi extends AutoCloseable {
 
   /** Asks for the samples at one moment, with the same failures as {@link #range}. */
   Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at);
+
+  /** Asks for named queries on a grid, in as few requests as their length allows. */
+  default Uni<PrometheusAnswer> range(
+      List<String> asked, Map<String, String> named, TimeGrid grid) {
+    return packed(asked, named, text -> range(asked, text, grid));
+  }
+
+  /** Asks for named queries at one moment, in as few requests as their length allows. */
+  default Uni<PrometheusAnswer> instant(List<String> asked, Map<String, String> named, Instant at) {
+    return packed(asked, named, text -> instant(asked, text, at));
+  }
+
+  private static Uni<PrometheusAnswer> packed(
+      List<String> asked, Map<String, String> named, Function<String, Uni<PrometheusAnswer>> ask) {
+    List<Uni<PrometheusAnswer>> parts = PromQl.packed(named).stream().map(ask).toList();
+    if (parts.size() <= 1) {
+      return parts.isEmpty() ? Uni.createFrom().item(PrometheusAnswer.NONE) : parts.get(0);
+    }
+    return Uni.join()
+        .all(parts)
+        .andCollectFailures()
+        .onFailure()
+        .transform(PrometheusClient::joined)
+        .map(all -> PrometheusAnswer.joined(asked, all));
+  }
+
+  /** Asks for a constant. */
+  default Uni<PrometheusAnswer> ping(List<String> asked, Instant at) {
+    return instant(asked, "vector(1)", at);
+  }
 
   /** Returns the dialect that the store is known or assumed to understand. */
   default Dialect dialect() {

@@ -17,9 +17,7 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
 
   /** Returns the newest sample within some seconds that end some seconds ago. */
   static Function<Selector, String> last(int within, int ago) {
-    return series ->
-        "last_over_time(%s[%ds]%s)"
-            .formatted(PromQl.selector(series), within, ago == 0 ? "" : " offset " + ago + "s");
+    return series -> PromQl.last(series, within, ago);
   }
 
   Selector own(Selector metric) {
@@ -56,7 +54,7 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
                 "clamp_min(%s - (%s or vector(0)), 0)"
                     .formatted(
                         total.apply(started),
-                        PromQl.sumOf(queue.done().stream().map(total).toList())));
+                        Grouping.NONE.sumOf(queue.done().stream().map(total).toList())));
   }
 
   /** The workers of a queue are those that have its counter. */
@@ -82,7 +80,7 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
   String done(Function<Selector, String> now, Function<Selector, String> before) {
     return queue.isOffset()
         ? "sum(clamp_min(%s - %s, 0))".formatted(offset(now), offset(before))
-        : PromQl.sumOf(
+        : Grouping.NONE.sumOf(
             queue.done().stream()
                 .map(this::own)
                 .map(

@@ -31,8 +31,8 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   private static final String UNSCRAPED = "queue_unscraped";
 
   @Override
-  public Dialect dialect() {
-    return source.dialect();
+  public CounterRates rates() {
+    return source.rates();
   }
 
   @Override
@@ -83,11 +83,16 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   /** Returns the query of the time between two scrapes. */
   String scrapeInterval() {
     return first(
-        each -> "(%s)".formatted(ScrapeIntervalQueries.longest(each.own(each.queue().backlog()))));
+        each ->
+            "(%s)"
+                .formatted(
+                    RhythmQueries.scrapeInterval(each.own(each.queue().backlog()), Grouping.NONE)));
   }
 
-  /** Returns the query whose answer {@link #read} takes. A step holds at least one scrape. */
-  String steps(int step) {
+  /**
+   * Returns the named queries whose answer {@link #read} takes. A step holds at least one scrape.
+   */
+  Map<String, String> steps(int step) {
     Map<String, String> queries = new LinkedHashMap<>();
     queries.put(DONE, first(each -> each.done(last(step, 0), last(MEMORY_SECONDS, step))));
     queries.put(BACKLOG, first(each -> each.backlog(last(step, 0))));
@@ -115,7 +120,7 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
       queries.put(UNCOMMITTED, first(lags.andThen("count(%s < 0)"::formatted)));
       queries.put(STUCK, first(QueueExpressions::stuck));
     }
-    return PromQl.together(queries);
+    return queries;
   }
 
   /** An item in a partition without a commit shows in no series, and so would start no worker. */

@@ -5,22 +5,48 @@ package io.productify.optimizer.adapters.prometheus;
  *
  * @param scrapeSeconds time between two of its samples
  * @param configuredSeconds the configured scrape interval; no rate is finer than it
+ * @param flushSeconds the period in which its counters jump; 0 if they move with each scrape
  */
-record RateSpans(int scrapeSeconds, int configuredSeconds) {
+record RateSpans(int scrapeSeconds, int configuredSeconds, int flushSeconds) {
 
-  /** Returns the shortest range that holds two scrapes. */
+  /** Creates the ranges of a load that is scraped as configured. */
+  RateSpans(int configuredSeconds) {
+    this(configuredSeconds, configuredSeconds, 0);
+  }
+
+  RateSpans scrapedEvery(int seconds) {
+    return new RateSpans(seconds, configuredSeconds, flushSeconds);
+  }
+
+  RateSpans flushedEvery(int seconds) {
+    return new RateSpans(scrapeSeconds, configuredSeconds, seconds);
+  }
+
+  boolean isFlushed() {
+    return flushSeconds > 0;
+  }
+
+  /** Returns the time between two changes of a busy counter. */
+  int intervalSeconds() {
+    return Math.max(scrapeSeconds, flushSeconds);
+  }
+
+  /** Returns the shortest range that holds two changes. */
   int seconds() {
-    return 2 * Math.max(scrapeSeconds, configuredSeconds);
+    return 2 * Math.max(intervalSeconds(), configuredSeconds);
   }
 
-  /** Returns the range that still holds two if one is lost, and the next is half a scrape late. */
+  /**
+   * Returns the range that still holds two scrapes if one is lost, and the next is half a scrape
+   * late.
+   */
   int memorySeconds() {
-    return Math.max(seconds(), (7 * scrapeSeconds + 1) / 2);
+    return Math.max(2 * configuredSeconds, (7 * scrapeSeconds + 1) / 2);
   }
 
-  /** Returns that range in steps, at least 3. */
+  /** Returns the steps for which a rate remembers a sample, at least 3. */
   int memorySteps(int stepSeconds) {
-    return Math.max(3, (memorySeconds() + stepSeconds - 1) / stepSeconds);
+    return Math.max(3, (memorySeconds() + flushSeconds + stepSeconds - 1) / stepSeconds);
   }
 
   /** Tells whether the shortest range holds three scrapes or more. */

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 
 /**
  * The samples of one series from Prometheus, in any order and at any distance.
@@ -25,6 +26,15 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
   /** Returns the value of a label; empty text where the series does not have it. */
   String label(String name) {
     return labels.getOrDefault(name, "");
+  }
+
+  SampleSeries followedBy(SampleSeries later) {
+    return new SampleSeries(
+        labels, joined(epochSeconds, later.epochSeconds), joined(values, later.values));
+  }
+
+  private static double[] joined(double[] first, double[] second) {
+    return DoubleStream.concat(Arrays.stream(first), Arrays.stream(second)).toArray();
   }
 
   /** Returns a test whether a series meets all of some conditions. */

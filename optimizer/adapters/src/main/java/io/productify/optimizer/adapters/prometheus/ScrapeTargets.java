@@ -15,7 +15,7 @@ record ScrapeTargets(List<String> copyLabels) {
       new ScrapeTargets(List.of("job", "prometheus", "prometheus_replica", "replica"));
 
   /** Series that differ in one of these are never the same. */
-  private static final List<String> TARGET_LABELS =
+  static final List<String> TARGET_LABELS =
       List.of("instance", "exported_instance", "pod", "alloc_id", "namespace", "cluster");
 
   /** Returns the targets of series whose label {@code service} is that of a Kubernetes Service. */
@@ -28,11 +28,16 @@ record ScrapeTargets(List<String> copyLabels) {
     return new ScrapeTargets(copyLabels.stream().filter(each -> !each.equals(label)).toList());
   }
 
-  /**
-   * Adds up rates. Of two copies the higher counts, because the rate of a new or late one is too
-   * low.
-   */
+  /** Adds up rates. */
   String sumBy(List<String> labels, String rates) {
+    return "sum %s (%s)".formatted(PromQl.by(labels), ratesBy(labels, rates));
+  }
+
+  /**
+   * Returns the rate of each target. Of two copies the higher counts, because the rate of a new or
+   * late one is too low.
+   */
+  String ratesBy(List<String> labels, String rates) {
     return once("max", labels, rates);
   }
 
@@ -45,17 +50,17 @@ record ScrapeTargets(List<String> copyLabels) {
   }
 
   /**
-   * Adds up increases. Two copies see a burst at different times, so only their mean adds up to it.
+   * Returns the increase of each target. Two copies see a burst at different times, so only their
+   * mean adds up to it.
    */
-  String sumOfMeansBy(List<String> labels, String increases) {
+  String increasesBy(List<String> labels, String increases) {
     return once("avg", labels, increases);
   }
 
   private String once(String merge, List<String> labels, String series) {
     List<String> target = Stream.concat(labels.stream(), TARGET_LABELS.stream()).toList();
-    return "sum %s (%s %s (sum %s (%s)))"
+    return "%s %s (sum %s (%s))"
         .formatted(
-            PromQl.by(labels),
             merge,
             PromQl.by(target),
             PromQl.by(Stream.concat(target.stream(), copyLabels.stream()).toList()),

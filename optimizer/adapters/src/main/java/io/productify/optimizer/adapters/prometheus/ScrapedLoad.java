@@ -6,6 +6,7 @@ import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The load of an application in a window or a part of it.
@@ -44,15 +45,13 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
   }
 
   /** Returns the queries that go with the request rate, by their names. */
-  static Map<String, String> queries(LoadQueries load, RateSpans spans) {
-    Dialect dialect = load.dialect();
+  static Map<String, String> queries(LoadQueries load) {
+    CounterRates rates = load.rates();
     Map<String, String> queries = new LinkedHashMap<>();
-    load.sumOfCounters(counter -> PromQl.lastRate(counter, spans, dialect))
-        .ifPresent(query -> queries.put(CEILING, query));
-    queries.putAll(
-        OfferedLoad.queries(
-            load, counter -> PromQl.lastRate(counter, spans, dialect), spans.memorySeconds()));
-    load.ofReporters(counter -> PromQl.reporters(counter, spans, dialect))
+    load.sumOfCounters(rates::last).ifPresent(query -> queries.put(CEILING, query));
+    queries.putAll(OfferedLoad.queries(load, rates::last, rates.spans().memorySeconds()));
+    load.ofReporters(counter -> rates.reporters(counter, load.grouping()))
+        .map(load.grouping()::sum)
         .ifPresent(query -> queries.put(REPORTERS, query));
     return queries;
   }
@@ -138,6 +137,21 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
     int last = reporters.length - 1;
     return Arrays.stream(reporters, Math.max(0, last - RECENT_POINTS), last)
         .anyMatch(count -> count > reporters[last]);
+  }
+
+  int newestReporters() {
+    return reporters[reporters.length - 1];
+  }
+
+  /** Tells whether the newest rates are now nothing and now many, as those of a flushed counter. */
+  boolean restsAndJumps() {
+    double[] rates = window.column(Series.REQUEST_RATE).orElse(new double[0]);
+    long jumps =
+        IntStream.range(Math.max(1, rates.length - 4 * RECENT_POINTS), rates.length)
+            .filter(
+                i -> rates[i - 1] == 0 && rates[i] * grid().stepSeconds() >= FlushPeriod.LEAST_JUMP)
+            .count();
+    return jumps >= 2;
   }
 
   TimeGrid grid() {

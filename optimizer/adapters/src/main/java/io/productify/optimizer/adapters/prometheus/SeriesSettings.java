@@ -26,13 +26,26 @@ import java.util.stream.Stream;
  * @param names metric names that differ from the default ones, by {@link Series.Metric#key}
  * @param appAliases for an application, further label values that mean the same application
  * @param sources the other sources that a policy may name
+ * @param requestMatchers those of the matchers that are known to select among the requests of a
+ *     replica, such as {@code path!=/health}, and not among replicas
  */
 public record SeriesSettings(
     String appLabel,
     List<String> matchers,
     Map<String, String> names,
     Map<String, List<String>> appAliases,
-    LoadSources sources) {
+    LoadSources sources,
+    List<LabelMatcher> requestMatchers) {
+
+  /** Creates the configured settings. */
+  public SeriesSettings(
+      String appLabel,
+      List<String> matchers,
+      Map<String, String> names,
+      Map<String, List<String>> appAliases,
+      LoadSources sources) {
+    this(appLabel, matchers, names, appAliases, sources, List.of());
+  }
 
   /** Creates settings with the shipped sources. */
   public SeriesSettings(
@@ -103,7 +116,7 @@ public record SeriesSettings(
       Identity identity, String nameLabel, Optional<String> namespaceLabel) {
     List<LabelMatcher> all = new ArrayList<>();
     all.add(named(nameLabel, identity.loadOrDefault().name()));
-    matchers.forEach(text -> all.add(PromQl.configured(text)));
+    all.addAll(configured());
     all.addAll(identity.matchers());
     namespaceLabel
         .filter(label -> !identity.namespace().isEmpty())
@@ -114,10 +127,9 @@ public record SeriesSettings(
     return all;
   }
 
-  /** Returns those of {@link #matchersOf} that select the name and the namespace. */
-  List<LabelMatcher> ownOf(Identity identity, List<LabelMatcher> all) {
-    int shared = matchers.size() + identity.matchers().size();
-    return Stream.concat(all.stream().limit(1), all.stream().skip(1L + shared)).toList();
+  /** Returns the configured conditions. */
+  List<LabelMatcher> configured() {
+    return matchers.stream().map(PromQl::configured).toList();
   }
 
   /** Returns these settings with only one source. */
@@ -127,22 +139,41 @@ public record SeriesSettings(
         matchers,
         names,
         appAliases,
-        new LoadSources(List.of(source), sources.queryAllowed()));
+        new LoadSources(List.of(source), sources.queryAllowed()),
+        requestMatchers);
   }
 
-  /** Returns the series of a counter with those that a policy's negative matchers leave out. */
-  static Selector withoutNegative(Identity identity, Selector counter) {
-    List<LabelMatcher> kept = new ArrayList<>(counter.matchers());
+  SeriesSettings withRequestMatchers(List<LabelMatcher> found) {
+    return new SeriesSettings(appLabel, matchers, names, appAliases, sources, found);
+  }
+
+  /** Tells whether a replica may have only requests that the load leaves out. */
+  boolean leavesOutRequests(Identity identity) {
+    return !requestMatchers.isEmpty()
+        || identity.matchers().stream().anyMatch(LabelMatcher::isNegative);
+  }
+
+  /** Returns the series of a counter with those requests. */
+  Selector withAllRequests(Identity identity, Selector counter) {
+    List<LabelMatcher> kept = new ArrayList<>(counter.without(requestMatchers).matchers());
     identity.matchers().stream().filter(LabelMatcher::isNegative).forEach(kept::remove);
     return new Selector(counter.metric(), kept);
   }
 
-  /** Returns an expression of a counter or, if that has no result, of those series too. */
-  static String orWithoutNegative(
-      Identity identity, Selector counter, Function<Selector, String> expression) {
-    return Stream.of(counter, withoutNegative(identity, counter))
+  /**
+   * Returns an expression of the series that show a reporter. A policy's negative matchers may
+   * leave out whole replicas, so those count only if there is no other.
+   */
+  String ofReporters(
+      Identity identity,
+      Selector counter,
+      Grouping grouping,
+      Function<Selector, String> expression) {
+    return Stream.of(counter.without(requestMatchers), withAllRequests(identity, counter))
         .distinct()
         .map(expression)
-        .collect(Collectors.joining(" or ", "(", ")"));
+        .reduce((first, all) -> "(%s) or %s (%s)".formatted(first, grouping.on(List.of()), all))
+        .map("(%s)"::formatted)
+        .orElseThrow();
   }
 }

@@ -29,43 +29,52 @@ final class SignalQueries {
 
   private final SignalSettings settings;
   private final SeriesSettings series;
-  private final Dialect dialect;
+  private final CounterRates rates;
   private final int rateWindowSeconds;
 
+  /** Creates the queries for a load as it is configured. */
   SignalQueries(PrometheusSettings prometheus, SignalSettings settings, Dialect dialect) {
-    this(prometheus, prometheus.series(), settings, dialect);
+    this(
+        prometheus,
+        prometheus.series(),
+        settings,
+        new CounterRates(dialect, prometheus.assumedSpans()));
   }
 
-  /** Creates the queries for the conventions that an application was found in. */
+  /** Creates the queries for a load as it was found. */
   SignalQueries(
+      PrometheusSettings prometheus, Load load, SignalSettings settings, Dialect dialect) {
+    this(prometheus, load.series(), settings, new CounterRates(dialect, load.spans()));
+  }
+
+  private SignalQueries(
       PrometheusSettings prometheus,
       SeriesSettings series,
       SignalSettings settings,
-      Dialect dialect) {
+      CounterRates rates) {
     this.settings = settings;
     this.series = series;
-    this.dialect = dialect;
+    this.rates = rates;
     this.rateWindowSeconds = prometheus.window().rateWindowSeconds();
   }
 
   /**
    * Returns the query of every signal that can be read of a target.
    *
-   * @param span range for the rates of the application's own counters
    * @param warmUp time after its start in which a replica gives no signal
    */
-  Map<Signal, String> of(ScalingTarget target, int span, Duration warmUp) {
+  Map<Signal, String> of(ScalingTarget target, Duration warmUp) {
     Map<Signal, String> queries = new EnumMap<>(Signal.class);
     queries.putAll(new AllocationQueries(settings, target, rateWindowSeconds).ofWarm(warmUp));
     group(queries, target);
     room(target).ifPresent(query -> queries.put(Signal.ROOM, query));
-    application(queries, target, span);
+    application(queries, target, rates.spans().seconds());
     return queries;
   }
 
   /** Returns them for replicas of any age. */
   Map<Signal, String> of(ScalingTarget target) {
-    return of(target, rateWindowSeconds, Duration.ZERO);
+    return of(target, Duration.ZERO);
   }
 
   /** Returns the query of every column of a usage history that can be read of a target. */
@@ -89,30 +98,28 @@ final class SignalQueries {
   }
 
   private LoadQueries load(ScalingTarget target) {
-    return LoadQueries.of(series, target, dialect);
+    return LoadQueries.of(series, List.of(target), rates);
   }
 
   /** Returns a metric that the application exports beside the default series. */
   private Selector own(String metric, ScalingTarget target) {
-    return new DefaultSeriesQueries(series, target.identity(), dialect).selector(metric);
+    return DefaultSeriesQueries.of(series, List.of(target), rates).selector(metric);
   }
 
   /** Counts the replicas whose counter of requests meets a condition; empty behind a proxy. */
   private Optional<String> instances(ScalingTarget target, String condition) {
     return Optional.of(load(target))
         .filter(load -> !load.isCountedByProxy())
-        .flatMap(
-            load ->
-                load.ofCounters(
-                    requests ->
-                        "count(sum by (%s) (%s)%s)"
-                            .formatted(
-                                MetricNames.INSTANCE_LABEL, PromQl.selector(requests), condition)));
+        .flatMap(load -> load.ofCounters(PromQl::selector))
+        .map(
+            requests ->
+                "count(sum by (%s) (%s)%s)"
+                    .formatted(MetricNames.INSTANCE_LABEL, requests, condition));
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
   Map<Usage, String> latencies(ScalingTarget target, int stepSeconds, double percent) {
-    int span = Math.max(stepSeconds, rateWindowSeconds);
+    int span = Math.max(stepSeconds, rates.spans().seconds());
     LoadQueries load = load(target);
     String meanReplicas = new ReplicaCounts(target, load, span).onNomad(instances(target, ""));
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
@@ -120,7 +127,8 @@ final class SignalQueries {
     if (load instanceof DefaultSeriesQueries) {
       Selector buckets =
           own(settings.nameOf(SignalSeries.RESPONSE_TIME_BUCKET).orElseThrow(), target);
-      queries.put(Usage.LATENCY_SECONDS, PromQl.latency(buckets, percent / 100, span, dialect));
+      queries.put(
+          Usage.LATENCY_SECONDS, PromQl.latency(buckets, percent / 100, span, rates.dialect()));
       queries.put(Usage.LATENCY_FLOOR, PromQl.latencyFloor(buckets, percent / 100, span));
       queries.put(Usage.LATENCY_BUCKETS, SlowShareQueries.summed(buckets, 1, span));
     }
@@ -134,14 +142,14 @@ final class SignalQueries {
 
   /** Returns the query of the mean count of each step, by whichever series tell it. */
   String meanReplicas(ScalingTarget target, int stepSeconds) {
-    return new ReplicaCounts(target, load(target), Math.max(stepSeconds, rateWindowSeconds))
+    return new ReplicaCounts(target, load(target), Math.max(stepSeconds, rates.spans().seconds()))
         .mean(instances(target, ""));
   }
 
   /** Returns those queries, and the ones of the failed and the unanswered share. */
   Map<Usage, String> outcomes(
       ScalingTarget target, int stepSeconds, Optional<LatencyObjective> latency) {
-    int span = Math.max(stepSeconds, rateWindowSeconds);
+    int span = Math.max(stepSeconds, rates.spans().seconds());
     LoadQueries load = load(target);
     Map<Usage, String> queries =
         latencies(
@@ -263,8 +271,7 @@ final class SignalQueries {
             () ->
                 settings
                     .nameOf(SignalSeries.ERRORS)
-                    .map(
-                        name -> "sum(%s)".formatted(PromQl.rate(own(name, target), span, dialect))))
+                    .map(name -> "sum(%s)".formatted(rates.of(own(name, target), span))))
         .ifPresent(query -> queries.put(Signal.ERROR_RATE, query));
   }
 

@@ -46,11 +46,9 @@ final class SignalReader {
   /** Returns the queries by their names. */
   Map<String, String> queries(Load load, Dialect dialect, Duration warmUp) {
     ScalingTarget target = load.target();
-    SignalQueries written = new SignalQueries(prometheus, load.series(), settings, dialect);
+    SignalQueries written = new SignalQueries(prometheus, load, settings, dialect);
     Map<String, String> queries = new LinkedHashMap<>();
-    written
-        .of(target, load.spans().seconds(), warmUp)
-        .forEach((signal, text) -> queries.put(signal.label(), text));
+    written.of(target, warmUp).forEach((signal, text) -> queries.put(signal.label(), text));
     written.newestSample(target).ifPresent(query -> queries.put(MEASURED_AT, query));
     queries.put(JOBS, written.jobs(target));
     return queries;
@@ -83,9 +81,8 @@ final class SignalReader {
       return Uni.createFrom().item(PrometheusAnswer.NONE);
     }
     return client
-        .instant(asked, PromQl.together(queries), now)
-        .onFailure(
-            failure -> PrometheusClient.isTooMuch(failure) && client.dialect().equals(assumed))
+        .instant(asked, queries, now)
+        .onFailure(failure -> QueryFailure.isTooMuch(failure) && client.dialect().equals(assumed))
         .recoverWithUni(
             refusal ->
                 Uni.join()

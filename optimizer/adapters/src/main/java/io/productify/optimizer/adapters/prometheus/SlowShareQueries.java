@@ -42,7 +42,8 @@ record SlowShareQueries(SourceQueries load, String prefix, double latencySeconds
             "rate(%1$s[%2$ds]) or rate(%1$s[%3$ds])"
                 .formatted(PromQl.selector(series), span, lateSpan);
     String grouping =
-        PromQl.by(Stream.concat(Stream.of(BOUND), PromQl.REPORTER_LABELS.stream()).toList());
+        load.grouping()
+            .by(Stream.concat(Stream.of(BOUND), PromQl.REPORTER_LABELS.stream()).toList());
     Map<String, String> queries = new LinkedHashMap<>();
     load.ofHistogram(
             (series, time) ->
@@ -53,10 +54,10 @@ record SlowShareQueries(SourceQueries load, String prefix, double latencySeconds
         .ifPresent(query -> queries.put(prefix + BUCKETS, query));
     load.ofHistogram(
             (series, time) ->
-                "sum(%s) / sum(%s) / %d"
+                "%s / %s / %d"
                     .formatted(
-                        rate.apply(series.part("_sum")),
-                        rate.apply(series.part("_count")),
+                        load.grouping().sum(rate.apply(series.part("_sum"))),
+                        load.grouping().sum(rate.apply(series.part("_count"))),
                         time.unitsPerSecond()))
         .ifPresent(query -> queries.put(prefix + MEAN, query));
     load.ofHistogram(
@@ -65,7 +66,10 @@ record SlowShareQueries(SourceQueries load, String prefix, double latencySeconds
                     .map(
                         range ->
                             PromQl.nativeShareAbove(
-                                series, latencySeconds * time.unitsPerSecond(), range))
+                                series,
+                                latencySeconds * time.unitsPerSecond(),
+                                range,
+                                load.grouping()))
                     .collect(Collectors.joining(" or ")))
         .filter(any -> load.dialect().nativeHistograms())
         .ifPresent(query -> queries.put(prefix + NATIVE, query));

@@ -18,23 +18,25 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A load in the series of a {@link LoadSource}. Each query joins the sums of all conventions and
- * name labels with {@code or}. A sum has no labels, so at each moment the first one with data wins:
- * no request counts twice, and the history goes on when a program changes its names.
+ * Loads in the series of a {@link LoadSource}. Each query joins all conventions and name labels
+ * with {@code or}. At each moment the first one with data wins, for each replica or proxy if {@link
+ * LoadSource#namesAddUp}. So no request counts twice, and the load goes on while a program changes
+ * its names.
  */
 final class SourceQueries implements LoadQueries {
 
   private final SeriesSettings settings;
   private final LoadSource source;
-  private final ScalingTarget target;
-  private final Dialect dialect;
+  private final List<ScalingTarget> targets;
+  private final CounterRates rates;
   private final List<SourceSeries> candidates;
 
-  SourceQueries(SeriesSettings settings, LoadSource source, ScalingTarget target, Dialect dialect) {
+  SourceQueries(
+      SeriesSettings settings, LoadSource source, List<ScalingTarget> targets, CounterRates rates) {
     this.settings = settings;
     this.source = source;
-    this.target = target;
-    this.dialect = dialect;
+    this.targets = targets;
+    this.rates = rates;
     this.candidates = source.conventions().stream().flatMap(this::series).toList();
   }
 
@@ -51,13 +53,14 @@ final class SourceQueries implements LoadQueries {
     return source;
   }
 
+  /** Returns the first application. */
   ScalingTarget target() {
-    return target;
+    return targets.get(0);
   }
 
   @Override
-  public Dialect dialect() {
-    return dialect;
+  public CounterRates rates() {
+    return rates;
   }
 
   /** Returns the series of each convention and name label, in the order in which they are tried. */
@@ -65,7 +68,7 @@ final class SourceQueries implements LoadQueries {
     return candidates;
   }
 
-  /** Returns the series of the application under each name label of a convention. */
+  /** Returns the series of the applications under each name label of a convention. */
   Stream<SourceSeries> series(Convention convention) {
     return convention
         .naming()
@@ -73,89 +76,105 @@ final class SourceQueries implements LoadQueries {
         .map(
             naming -> {
               String label = naming.labels().get(0);
-              List<LabelMatcher> matchers =
-                  settings.matchersOf(target.identity(), label, naming.namespaceLabel());
-              matchers.set(0, PromQl.matching(label, naming.valueOf(matchers.get(0).value())));
-              matchers.addAll(naming.further());
               boolean ofService =
                   label.equals(Naming.EXPORTED + "service")
                       || (source.perReplica() && naming.serviceIsName());
-              ScrapeTargets targets =
+              ScrapeTargets scraped =
                   ofService ? ScrapeTargets.ANY.behindServices() : ScrapeTargets.ANY;
               return new SourceSeries(
                   convention.with(naming),
-                  matchers,
-                  targets.namedBy(label),
-                  dialect,
-                  target.refusalsApart());
+                  Members.of(targets.stream().map(target -> matchers(target, naming)).toList()),
+                  scraped.namedBy(label),
+                  rates,
+                  target().refusalsApart());
             });
+  }
+
+  private List<LabelMatcher> matchers(ScalingTarget target, Naming naming) {
+    String label = naming.labels().get(0);
+    List<LabelMatcher> matchers =
+        settings.matchersOf(target.identity(), label, naming.namespaceLabel());
+    matchers.set(0, PromQl.matching(label, naming.valueOf(matchers.get(0).value())));
+    matchers.addAll(naming.further());
+    return matchers;
   }
 
   /** A load that is changing its convention has none. */
   @Override
-  public List<LabelMatcher> ownMatchers() {
-    List<SourceSeries> all = candidates();
-    return all.size() == 1
-            && all.get(0).endings().callers().stream()
-                .allMatch(caller -> caller.naming().labels().size() == 1)
-        ? ownMatchers(all.get(0))
-        : List.of();
+  public Optional<Members> members() {
+    return Optional.of(candidates.get(0))
+        .filter(
+            only ->
+                candidates.size() == 1
+                    && only.endings().callers().stream()
+                        .allMatch(caller -> caller.naming().labels().size() == 1))
+        .map(SourceSeries::members);
   }
 
-  List<LabelMatcher> ownMatchers(SourceSeries series) {
-    int end = series.matchers().size() - series.convention().naming().further().size();
-    return settings.ownOf(target.identity(), series.matchers().subList(0, end));
+  /** Returns the series of a counter with the requests that matchers leave out. */
+  Selector withAllRequests(Selector counter) {
+    return settings.withAllRequests(target().identity(), counter);
   }
 
   Optional<String> firstWithData(Function<SourceSeries, Optional<String>> query) {
-    return candidates().stream()
-        .map(query)
-        .flatMap(Optional::stream)
-        .reduce("%s or on () %s"::formatted)
-        .map("(%s)"::formatted);
+    String on = PromQl.labels(source.namesAddUp() ? ScrapeTargets.TARGET_LABELS : List.of());
+    List<String> all =
+        candidates.stream().map(query).flatMap(Optional::stream).map("(%s)"::formatted).toList();
+    return all.size() <= 1
+        ? all.stream().findAny()
+        : Optional.of("(" + String.join(" or on " + on + " ", all) + ")");
+  }
+
+  /** Adds up a query that has a series for each target. */
+  Optional<String> sum(Function<SourceSeries, Optional<String>> ofTargets) {
+    return firstWithData(ofTargets).map(grouping()::sum);
   }
 
   @Override
   public String requestRate(int span) {
-    return sumOfCounters(counter -> PromQl.rate(counter, span, dialect)).orElseThrow();
+    return sumOfCounters(counter -> rates.of(counter, span)).orElseThrow();
   }
 
   @Override
   public String rateOfAll(int span) {
-    return firstWithData(each -> Optional.of(each.sumOfRates(each.requests(), span))).orElseThrow();
+    return sum(each -> Optional.of(each.ofTargets(rates.of(each.requests(), span)))).orElseThrow();
   }
 
   @Override
   public Map<Series.Metric, String> window(int span) {
     Map<Series.Metric, String> queries = new LinkedHashMap<>();
     queries.put(REQUESTS, requestRate(span));
-    firstWithData(each -> each.convention().responseTime().map(time -> seconds(each, time, span)))
+    sum(each -> each.convention().responseTime().map(time -> seconds(each, time, span)))
         .ifPresent(query -> queries.put(RESPONSE_SECONDS, query));
-    firstWithData(each -> each.convention().responseTime().map(time -> answers(each, time, span)))
+    sum(each -> each.convention().responseTime().map(time -> answers(each, time, span)))
         .ifPresent(query -> queries.put(RESPONSES, query));
     return queries;
   }
 
   /** Returns the seconds that are spent on answers, per second. */
-  private static String seconds(SourceSeries each, ResponseTime time, int span) {
+  private String seconds(SourceSeries each, ResponseTime time, int span) {
     List<Selector> series = time.series().stream().map(each::ofLoad).toList();
+    Grouping grouping = each.grouping();
     String spent =
         time.histogram()
-            ? each.sumOfRates(series.get(0).part("_sum"), span)
-            : PromQl.sumOf(
+            ? each.ofTargets(rates.of(series.get(0).part("_sum"), span))
+            : grouping.sumOf(
                     series.stream()
-                        .map(gauge -> "avg(%s > 0)".formatted(PromQl.selector(gauge)))
+                        .map(gauge -> grouping.aggregate("avg", PromQl.selector(gauge) + " > 0"))
                         .toList())
                 + " * "
-                + answers(each, time, span);
+                + grouping.sum(answers(each, time, span));
     return inSeconds(spent, time);
   }
 
-  private static String answers(SourceSeries each, ResponseTime time, int span) {
-    return each.sumOfRates(
-        each.ofLoad(
-            time.histogram() ? time.series().get(0).part("_count") : each.convention().requests()),
-        span);
+  private String answers(SourceSeries each, ResponseTime time, int span) {
+    return each.ofTargets(
+        rates.of(
+            each.ofLoad(
+                time.histogram()
+                    ? time.series().get(0).part("_count")
+                    : each.convention().requests()),
+            span));
   }
 
   private static String inSeconds(String query, ResponseTime time) {
@@ -164,8 +183,7 @@ final class SourceQueries implements LoadQueries {
 
   @Override
   public Optional<String> withoutWork(Function<Selector, String> rate) {
-    return firstWithData(
-        each -> each.sumOf(each.convention().requests(), each.withoutWork(), rate));
+    return sum(each -> each.ofTargets(each.convention().requests(), each.withoutWork(), rate));
   }
 
   @Override
@@ -179,11 +197,12 @@ final class SourceQueries implements LoadQueries {
                             .flatMap(
                                 part ->
                                     each
-                                        .sumOf(
+                                        .ofTargets(
                                             time.series().get(0).part(part),
                                             each.withoutWork(),
-                                            series -> PromQl.rate(series, span, dialect))
+                                            series -> rates.of(series, span))
                                         .stream())
+                            .map(each.grouping()::sum)
                             .reduce("%s / %s"::formatted)
                             .map(mean -> inSeconds(mean, time))));
   }
@@ -191,32 +210,41 @@ final class SourceQueries implements LoadQueries {
   @Override
   public Optional<String> unanswered(Function<Selector, String> rate) {
     return firstWithData(
-        each -> each.unanswered(counter -> each.sum(rate.apply(counter)), List.of()));
+        each -> {
+          Function<Selector, String> total = counter -> each.sum(rate.apply(counter));
+          return Optional.of(each.arrivals(total))
+              .filter(parts -> !parts.isEmpty())
+              .map(
+                  parts ->
+                      "%s - %s > 0"
+                          .formatted(each.grouping().sumOf(parts), total.apply(each.requests())));
+        });
   }
 
   /** A counter of errors appears with the first error, so requests without one mean none. */
   @Override
   public Optional<String> errorRate(int span) {
-    return firstWithData(
+    return sum(
         each ->
-            each.sumOf(each.endings().errors(), series -> PromQl.rate(series, span, dialect))
+            each.ofTargets(each.endings().errors(), series -> rates.of(series, span))
                 .filter(any -> each.countsErrors())
                 .map(
                     errors ->
-                        "%s or 0 * %s".formatted(errors, each.sumOfRates(each.requests(), span))));
+                        "%s or 0 * %s"
+                            .formatted(errors, each.ofTargets(rates.of(each.requests(), span)))));
   }
 
   @Override
   public Optional<String> refusedOrAbandonedRate(int span) {
-    return firstWithData(
+    return sum(
         each ->
-            each.sumOf(
+            each.ofTargets(
                     Stream.concat(
                             each.refused().stream()
                                 .map(status -> each.convention().requests().where(List.of(status))),
                             each.endings().abandoned().stream())
                         .toList(),
-                    series -> PromQl.rate(series, span, dialect))
+                    series -> rates.of(series, span))
                 .filter(any -> each.countsErrors()));
   }
 
@@ -224,7 +252,8 @@ final class SourceQueries implements LoadQueries {
   public Optional<String> latency(int span, double percent) {
     return ofHistogram(
         (series, time) ->
-            inSeconds(PromQl.latency(series.part("_bucket"), percent / 100, span, dialect), time));
+            inSeconds(
+                PromQl.latency(series.part("_bucket"), percent / 100, span, dialect()), time));
   }
 
   @Override
@@ -248,10 +277,8 @@ final class SourceQueries implements LoadQueries {
   }
 
   /** Returns the number of replicas that take their share: half the rate of the busiest one. */
-  Optional<String> serving(RateSpans spans) {
-    return source.perReplica()
-        ? ofCounters(requests -> PromQl.sharing(PromQl.survivingRate(requests, spans, dialect)))
-        : ready("min");
+  Optional<String> serving() {
+    return source.perReplica() ? ofCounters(rates::surviving).map(PromQl::sharing) : ready("min");
   }
 
   @Override
@@ -280,13 +307,15 @@ final class SourceQueries implements LoadQueries {
   @Override
   public Optional<String> ofReporters(Function<Selector, String> expression) {
     return ofCounters(
-        counter -> SeriesSettings.orWithoutNegative(target.identity(), counter, expression));
+        counter -> settings.ofReporters(target().identity(), counter, grouping(), expression));
   }
 
   @Override
   public Optional<String> sumOfCounters(Function<Selector, String> expression) {
-    return firstWithData(
-        each -> Optional.of(each.sum(expression.apply(each.ofLoad(each.convention().requests())))));
+    return sum(
+        each ->
+            Optional.of(
+                each.ofTargets(expression.apply(each.ofLoad(each.convention().requests())))));
   }
 
   @Override
@@ -316,7 +345,7 @@ final class SourceQueries implements LoadQueries {
     List<LabelMatcher> further = all.subList(1, all.size());
     return "looked for %s in the label %s%s; check the load's name and matchers: optimizer doctor lists the loads that Prometheus has"
         .formatted(
-            PromQl.quoted(target.identity().loadOrDefault().name()),
+            PromQl.quoted(target().identity().loadOrDefault().name()),
             String.join(" or ", labels),
             further.isEmpty() ? "" : ", with " + LabelMatcher.text(further));
   }

@@ -11,24 +11,36 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The series of one application in one convention, selected by one name label.
+ * The series of a list of applications in one convention, selected by one name label.
  *
- * @param matchers select the application, that on its name first
+ * @param members their conditions, that on the name first
  * @param refusalsApart whether the load leaves out the refused requests
  */
 record SourceSeries(
     Convention convention,
-    List<LabelMatcher> matchers,
+    Members members,
     ScrapeTargets targets,
-    Dialect dialect,
+    CounterRates rates,
     boolean refusalsApart) {
+
+  List<LabelMatcher> matchers() {
+    return members.matchers();
+  }
+
+  String nameLabel() {
+    return matchers().get(0).label();
+  }
+
+  Grouping grouping() {
+    return members.grouping();
+  }
 
   /**
    * Returns the convention for a load that was found in it. A single name has then passed the other
    * conditions on its label, which the store would try on all names again.
    */
   Convention asFound() {
-    LabelMatcher name = matchers.get(0);
+    LabelMatcher name = matchers().get(0);
     return name.operator().equals("=") ? convention.withoutMatchersOn(name.label()) : convention;
   }
 
@@ -38,11 +50,11 @@ record SourceSeries(
 
   /** Returns the counter of all requests. */
   Selector requests() {
-    return convention.requests().where(matchers);
+    return convention.requests().where(matchers());
   }
 
   Selector presence() {
-    return convention.presence().where(matchers);
+    return convention.presence().where(matchers());
   }
 
   List<String> statusLabels() {
@@ -50,12 +62,12 @@ record SourceSeries(
   }
 
   boolean countsErrors() {
-    return dialect.selectsErrors(convention);
+    return rates.dialect().selectsErrors(convention);
   }
 
   private List<LabelMatcher> readable(List<LabelMatcher> statuses) {
     return statuses.stream()
-        .filter(each -> dialect.dottedLabels() || !each.hasDottedLabel())
+        .filter(each -> rates.dialect().dottedLabels() || !each.hasDottedLabel())
         .toList();
   }
 
@@ -70,34 +82,47 @@ record SourceSeries(
   /** Returns the series of a metric whose requests are surely load. */
   Selector ofLoad(Selector metric) {
     return metric
-        .where(matchers)
+        .where(matchers())
         .where(
             Stream.concat(refused().stream().filter(any -> refusalsApart), withoutWork().stream())
                 .map(LabelMatcher::negated)
                 .toList());
   }
 
-  String sum(String rates) {
-    return targets.sumBy(List.of(), rates);
+  /** Adds up the rates of each target. */
+  String ofTargets(String series) {
+    return targets.ratesBy(grouping().labels(), series);
+  }
+
+  /** Adds up the increases of each target, by some labels. */
+  String increasesBy(List<String> labels, String increases) {
+    return targets.increasesBy(
+        Stream.concat(labels.stream(), grouping().labels().stream()).toList(), increases);
+  }
+
+  String sum(String series) {
+    return grouping().sum(ofTargets(series));
   }
 
   String sumOfRates(Selector counter, int span) {
-    return sum(PromQl.rate(counter, span, dialect));
+    return sum(rates.of(counter, span));
   }
 
-  /** Adds up an expression of the series of a metric that have one of some statuses. */
-  Optional<String> sumOf(
+  /**
+   * Returns for each target an expression of the series of a metric that have one of some statuses.
+   */
+  Optional<String> ofTargets(
       Selector metric, List<LabelMatcher> statuses, Function<Selector, String> expression) {
-    return sumOf(
+    return ofTargets(
         statuses.stream().map(status -> metric.where(List.of(status))).toList(), expression);
   }
 
-  /** Adds up an expression of the series that one of some selectors has. */
-  Optional<String> sumOf(List<Selector> selectors, Function<Selector, String> expression) {
+  /** Returns for each target an expression of the series that one of some selectors has. */
+  Optional<String> ofTargets(List<Selector> selectors, Function<Selector, String> expression) {
     return selectors.stream()
-        .map(each -> expression.apply(each.where(matchers)))
+        .map(each -> expression.apply(each.where(matchers())))
         .reduce("%s or %s"::formatted)
-        .map(this::sum);
+        .map(this::ofTargets);
   }
 
   /** Returns the series that exist if its histograms are native ones. */
@@ -106,7 +131,7 @@ record SourceSeries(
             Stream.concat(Stream.of(convention.requests()), endings().errors().stream())
                 .flatMap(counter -> PromQl.nativeHistogram(counter).stream()),
             histogram().map(time -> time.series().get(0)).stream())
-        .map(series -> new Selector(series.metric(), matchers));
+        .map(series -> new Selector(series.metric(), matchers()));
   }
 
   Optional<ResponseTime> histogram() {
@@ -114,26 +139,22 @@ record SourceSeries(
   }
 
   /**
-   * Returns the arrivals beyond the answers. Arrivals have no status, so there are none if the
-   * policy selects by one.
+   * Returns the queries whose sum is the arrivals, less the retries. Arrivals have no status, so
+   * there are none if the policy selects by one.
    *
    * @param total makes the rate or the increase of a counter
-   * @param further further queries to take away
    */
-  Optional<String> unanswered(Function<Selector, String> total, List<String> further) {
+  List<String> arrivals(Function<Selector, String> total) {
     Endings.Arrivals arrivals = endings().arrivals();
     if (arrivals.counters().isEmpty()
-        || matchers.stream().map(LabelMatcher::label).anyMatch(statusLabels()::contains)) {
-      return Optional.empty();
+        || matchers().stream().map(LabelMatcher::label).anyMatch(statusLabels()::contains)) {
+      return List.of();
     }
     Function<List<Selector>, Stream<String>> totals =
-        counters -> counters.stream().map(each -> total.apply(each.where(matchers)));
-    List<String> parts =
-        Stream.concat(
-                totals.apply(arrivals.counters()),
-                Stream.concat(totals.apply(arrivals.retries()), further.stream())
-                    .map(query -> "-" + query))
-            .toList();
-    return Optional.of("(%s - %s > 0)".formatted(PromQl.sumOf(parts), total.apply(requests())));
+        counters -> counters.stream().map(each -> total.apply(each.where(matchers())));
+    return Stream.concat(
+            totals.apply(arrivals.counters()),
+            totals.apply(arrivals.retries()).map(query -> "-" + query))
+        .toList();
   }
 }

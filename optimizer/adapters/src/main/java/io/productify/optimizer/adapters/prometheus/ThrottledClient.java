@@ -42,7 +42,7 @@ final class ThrottledClient implements QueryApi {
         .item(this::reserve)
         .flatMap(connector::delay)
         .chain(() -> query)
-        .onFailure(failure -> retries > 0 && PrometheusClient.isBusy(failure))
+        .onFailure(failure -> retries > 0 && QueryFailure.isBusy(failure))
         .recoverWithUni(() -> connector.delay(PAUSE).chain(() -> inTurn(query, retries - 1)));
   }
 

@@ -4,6 +4,7 @@ import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
 import org.jboss.logging.Logger;
 
 /**
@@ -26,18 +28,16 @@ final class WindowReader {
   private static final int PART_POINTS = 240;
   private static final int WHOLE_READS_AT_ONCE = 3;
 
-  /**
-   * Enough for those that ask in each step: the first of each batch, and the applications without
-   * one.
-   */
+  /** Enough for the applications without a batch, which ask in each step. */
   private static final int KEPT_QUERIES = 256;
 
   private final QueryApi client;
   private final BackgroundClient background;
 
   private final WindowCache windows;
-  private final Uni<Void> patience;
-  private final Map<List<Object>, String> written =
+  private final Duration patience;
+  private final Scheduler scheduler;
+  private final Map<List<Object>, Map<String, String>> written =
       Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(KEPT_QUERIES));
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
 
@@ -53,8 +53,12 @@ final class WindowReader {
 
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
-    this.patience =
-        connector.delay(Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2));
+    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    this.scheduler = connector.scheduler();
+  }
+
+  QueryApi client() {
+    return client;
   }
 
   /** Returns the part of a window that is not known yet, or may still change. */
@@ -94,9 +98,9 @@ final class WindowReader {
 
   /** Reads the whole window, as when its rates need another range. */
   Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
-    Uni<ScrapedLoad> atOnce = query(load, whole).invoke(read -> windows.keep(load.app(), read));
+    Uni<ScrapedLoad> atOnce = query(load, whole);
     if (whole.length() <= NEWEST_POINTS) {
-      return atOnce;
+      return atOnce.invoke(read -> windows.keep(load.app(), read));
     }
     TimeGrid newest = whole.part(whole.length() - NEWEST_POINTS, whole.length());
     Uni<ScrapedLoad> inParts =
@@ -104,17 +108,19 @@ final class WindowReader {
             .deferred(() -> query(load, newest))
             .map(part -> windows.begin(load.app(), part, whole))
             .invoke(() -> fill(load, whole.part(0, whole.length() - NEWEST_POINTS)));
-    Uni<ScrapedLoad> whicheverIsFirst =
-        Uni.combine()
-            .any()
-            .of(
-                atOnce.onFailure(PrometheusClient::isTooMuch).recoverWithUni(inParts),
-                patience.replaceWith(inParts));
+    Uni<ScrapedLoad> atOnceOrInParts =
+        Uni.createFrom()
+            .completionStage(
+                () -> scheduler.within(patience, atOnce.subscribeAsCompletionStage().copy()))
+            .invoke(read -> windows.keep(load.app(), read))
+            .onFailure(
+                failure -> failure instanceof TimeoutException || QueryFailure.isTooMuch(failure))
+            .recoverWithUni(inParts);
     return Uni.createFrom()
         .deferred(
             () ->
                 !background.hasBacklog() && wholeReads.tryAcquire()
-                    ? whicheverIsFirst.onTermination().invoke(() -> wholeReads.release())
+                    ? atOnceOrInParts.onTermination().invoke(() -> wholeReads.release())
                     : inParts);
   }
 
@@ -156,25 +162,20 @@ final class WindowReader {
         ofLoad instanceof DefaultSeriesQueries
             ? Series.allMetrics().map(load.series()::nameOf).distinct().toList()
             : ofLoad.counterNames();
-    Uni<PrometheusAnswer> sent = by.range(asked, queryOf(load, ofLoad), grid);
-    // Mutiny would log the failure of a read that another has overtaken; an emitter ignores it.
-    return Uni.createFrom()
-        .<PrometheusAnswer>emitter(read -> sent.subscribe().with(read::complete, read::fail))
-        .map(answer -> scraped(load, grid, answer));
+    Map<String, String> named =
+        written.computeIfAbsent(
+            List.of(load, ofLoad.dialect()), any -> queries(load.series(), ofLoad));
+    return by.range(asked, named, grid).map(answer -> scraped(load, grid, answer));
   }
 
-  /** Returns the query of all series of a window. */
-  String queryOf(Load load, LoadQueries ofLoad) {
-    return written.computeIfAbsent(List.of(load, ofLoad.dialect()), any -> write(load, ofLoad));
-  }
-
-  private static String write(Load load, LoadQueries ofLoad) {
+  /** Returns the queries of all series of a window, by their names. */
+  static Map<String, String> queries(SeriesSettings names, LoadQueries ofLoad) {
     Map<String, String> queries = new LinkedHashMap<>();
     ofLoad
-        .window(load.spans().seconds())
-        .forEach((metric, text) -> queries.put(load.series().nameOf(metric), text));
-    queries.putAll(ScrapedLoad.queries(ofLoad, load.spans()));
-    return PromQl.together(queries);
+        .window(ofLoad.rates().spans().seconds())
+        .forEach((metric, text) -> queries.put(names.nameOf(metric), text));
+    queries.putAll(ScrapedLoad.queries(ofLoad));
+    return queries;
   }
 
   private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {

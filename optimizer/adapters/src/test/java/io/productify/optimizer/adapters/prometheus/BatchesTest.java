@@ -20,11 +20,7 @@ class BatchesTest implements Batches.Reader<String, String> {
   private final Batches<String, String> batches = new Batches<>(200, this);
 
   private int refusedFrom = Integer.MAX_VALUE;
-
-  @Override
-  public boolean isRefusal(Throwable failure) {
-    return failing.isEmpty();
-  }
+  private boolean overloaded;
 
   @Override
   public Object kind(String question) {
@@ -37,22 +33,33 @@ class BatchesTest implements Batches.Reader<String, String> {
   }
 
   @Override
-  public CompletionStage<List<Optional<String>>> read(List<String> batch) {
+  public CompletionStage<Batches.Read<String>> read(List<String> batch) {
     reads.add(batch);
-    return Collections.disjoint(batch, failing) && batch.size() < refusedFrom
-        ? CompletableFuture.completedStage(batch.stream().map(Optional::of).toList())
-        : CompletableFuture.failedStage(new IllegalStateException("too large"));
+    if (overloaded || !Collections.disjoint(batch, failing)) {
+      return CompletableFuture.completedStage(
+          new Batches.Read.Failed<>(new IllegalStateException("too slow"), !overloaded));
+    }
+    return CompletableFuture.completedStage(
+        batch.size() < refusedFrom
+            ? new Batches.Read.Answered<>(batch.stream().map(Optional::of).toList())
+            : new Batches.Read.Refused<>());
   }
 
   private static List<String> fleet(int size) {
     return IntStream.range(0, size).mapToObj(i -> "a" + i).toList();
   }
 
-  /** Returns those that must ask alone. */
+  /** Returns those that get no result. */
   private List<String> ask(int step, List<String> apps) {
     reads.clear();
     return apps.stream()
-        .filter(app -> !batches.read(app, step, app).join().equals(Optional.of(app)))
+        .filter(
+            app ->
+                !batches
+                    .read(app, step, app)
+                    .exceptionally(failure -> Optional.empty())
+                    .join()
+                    .equals(Optional.of(app)))
         .toList();
   }
 
@@ -104,8 +111,20 @@ class BatchesTest implements Batches.Reader<String, String> {
         .containsExactly(64, 32, 16, 8, 4, 2, 2);
 
     failing.clear();
-    IntStream.rangeClosed(8, 14).forEach(step -> ask(step, fleet(64)));
+    IntStream.rangeClosed(8, 50).forEach(step -> ask(step, fleet(64)));
     assertThat(reads).hasSize(1);
+  }
+
+  @Test
+  void anOverloadedStoreGetsNeitherSmallerBatchesNorTheQueriesOfTheirMembers() {
+    ask(0, fleet(64));
+    overloaded = true;
+
+    for (int step = 1; step <= 4; step++) {
+      ask(step, fleet(64));
+      assertThat(reads).extracting(List::size).containsExactly(64);
+      assertThat(batches.read("a7", step, "a7")).isCompletedExceptionally();
+    }
   }
 
   @Test

@@ -39,8 +39,8 @@ class LoadSourceFileTest {
     LoadQueries queries =
         LoadQueries.of(
             new SeriesSettings("app", List.of(), Map.of(), Map.of(), sources),
-            ScalingTarget.of("", shop, ""),
-            Dialect.NEWEST);
+            List.of(ScalingTarget.of("", shop, "")),
+            new CounterRates(Dialect.NEWEST, new RateSpans(15)));
 
     assertThat(queries.requestRate(30)).contains("rate(apisix_http_status{route=\"shop\"}[30s])");
     assertThat(queries.errorRate(30).orElseThrow()).contains("code=~\"5..\"");

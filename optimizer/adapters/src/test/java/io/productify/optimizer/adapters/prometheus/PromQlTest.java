@@ -2,7 +2,6 @@ package io.productify.optimizer.adapters.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
@@ -16,7 +15,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PromQlTest {
 
   private static DefaultSeriesQueries of(SeriesSettings settings, String app) {
-    return new DefaultSeriesQueries(settings, Identity.named(app), Dialect.NEWEST);
+    return DefaultSeriesQueries.of(
+        settings,
+        List.of(ScalingTarget.of("web", app, "")),
+        new CounterRates(Dialect.NEWEST, new RateSpans(15)));
   }
 
   @Test
@@ -33,6 +35,25 @@ class PromQlTest {
         .isEqualTo(
             "label_replace(sum(one),\"series\",\"a\",\"\",\"\")"
                 + " or label_replace(two,\"series\",\"b\",\"\",\"\")");
+  }
+
+  @Test
+  void joinsOnlyAsManyQueriesAsTheStoresAccept() {
+    Map<String, String> queries =
+        new TreeMap<>(
+            Map.of(
+                "a",
+                "x".repeat(8000),
+                "b",
+                "y".repeat(8000),
+                "c",
+                "\u00e4".repeat(4200),
+                "d",
+                "\u00f6".repeat(4200)));
+
+    assertThat(PromQl.packed(queries))
+        .extracting(text -> text.split(" or ", -1).length)
+        .containsExactly(2, 1, 1);
   }
 
   @Test

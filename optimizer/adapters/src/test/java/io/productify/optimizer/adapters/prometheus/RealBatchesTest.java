@@ -237,14 +237,11 @@ class RealBatchesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"traefik, 2", "micrometer, 2", "otel, 2", "envoy, 2", "haproxy, 2", "istio, 4"})
+  @CsvSource({"traefik, 2", "micrometer, 2", "otel, 2", "envoy, 3", "haproxy, 2", "istio, 4"})
   void theQueriesOfOneApplicationServeAll(String source, int expected) {
     assertThat(assertAsAlone(fleet(source), query -> query))
         .allMatch(reading -> reading.orElseThrow().outcomes().isPresent());
-    // Even that of one application behind Envoy is near the 16 kB that VictoriaMetrics accepts.
-    if (store != Store.VICTORIA_METRICS || !source.equals("envoy")) {
-      assertThat(queries).hasSize(expected);
-    }
+    assertThat(queries).hasSize(expected);
   }
 
   @Test

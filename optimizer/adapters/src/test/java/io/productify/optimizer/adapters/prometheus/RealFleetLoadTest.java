@@ -21,12 +21,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,7 +105,7 @@ class RealFleetLoadTest {
           .item(
               () -> {
                 queries.add(query);
-                if (onlyBatches && !query.contains("|app")) {
+                if (onlyBatches && (!query.contains("|app") || query.contains("convention 0"))) {
                   throw new MetricsUnavailableException("too slow", List.of("all series"));
                 }
                 return answer.await().atMost(Await.LIMIT);
@@ -192,32 +190,33 @@ class RealFleetLoadTest {
   }
 
   @Test
-  void atMostTenBatchesAreUnderWay() {
+  void batchesBeyondTenWaitForTheirTurn() {
     kinds = APPLICATIONS / 2;
     step(app -> 15);
+    batchMillis = TIMEOUT_MS / 10;
+    long begin = time.millis();
 
-    assertThat(step(app -> 15)).filteredOn(query -> query.contains("|app")).hasSize(10 * 2);
+    assertThat(step(app -> 15)).hasSize(2 * kinds).allMatch(query -> query.contains("|app"));
+    assertThat(time.millis() - begin).isEqualTo(2L * batchMillis);
   }
 
   @Test
-  void aLateBatchServesAllButTheEightReadingsThatHaveBegunAlone() {
+  void nobodyAsksAloneWhileABatchIsLate() {
     batchMillis = TIMEOUT_MS * 4 / 5;
 
-    assertThat(step(app -> 15)).hasSize(2 + 8 * 2);
+    assertThat(step(app -> 15)).hasSize(2);
   }
 
   @Test
-  void applicationsThatBeganTogetherLookForTheirSeriesAgainAtDifferentTimes() {
-    LongSummaryStatistics searches =
-        LongStream.generate(
-                () ->
-                    step(app -> 15).stream()
-                        .filter(query -> query.contains("convention 0"))
-                        .count())
-            .limit(40)
-            .summaryStatistics();
+  void aBatchLooksForItsSeriesAndItsRhythmTogether() {
+    List<String> all =
+        IntStream.range(0, 40).mapToObj(i -> step(app -> 15)).flatMap(List::stream).toList();
 
-    assertThat(searches.getSum()).isGreaterThanOrEqualTo(APPLICATIONS);
-    assertThat(searches.getMax()).isLessThan(APPLICATIONS / 4);
+    for (String name : List.of("convention 0", "scrape_interval")) {
+      assertThat(all)
+          .filteredOn(query -> query.contains(name))
+          .hasSizeBetween(1, 2)
+          .allMatch(query -> query.contains("|app"));
+    }
   }
 }

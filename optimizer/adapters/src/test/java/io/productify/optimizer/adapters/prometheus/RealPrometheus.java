@@ -9,6 +9,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -20,7 +22,8 @@ public final class RealPrometheus implements AutoCloseable {
   static final HttpClient HTTP = HttpClient.newHttpClient();
 
   private final int port = FreePorts.next();
-  private final Process process;
+  private final int frontEndPort;
+  private final List<Process> processes = new ArrayList<>();
   private final Store store;
 
   /** Starts one that scrapes an exporter every second. */
@@ -42,11 +45,21 @@ public final class RealPrometheus implements AutoCloseable {
     this.store = store;
     Path config = directory.resolve("prometheus.yml");
     Files.writeString(config, configuration);
-    process =
-        new ProcessBuilder(store.command(config, directory.resolve("data"), port))
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("prometheus.log").toFile())
-            .start();
+    start(
+        store.command(config, directory.resolve("data"), port),
+        directory.resolve("prometheus.log"));
+    frontEndPort = store == Store.THANOS ? FreePorts.next() : port;
+    start(store.frontEnd(port, frontEndPort), directory.resolve("front-end.log"));
+  }
+
+  private void start(List<String> command, Path log) throws IOException {
+    if (!command.isEmpty()) {
+      processes.add(
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(log.toFile())
+              .start());
+    }
   }
 
   /**
@@ -114,7 +127,7 @@ public final class RealPrometheus implements AutoCloseable {
   }
 
   public String url() {
-    return "http://127.0.0.1:" + port + "/prom";
+    return "http://127.0.0.1:" + frontEndPort + "/prom";
   }
 
   /** Asks again and again until the condition holds; fails after three minutes. */
@@ -129,11 +142,17 @@ public final class RealPrometheus implements AutoCloseable {
   }
 
   void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor();
+    for (Process process : processes) {
+      process.destroyForcibly().waitFor();
+    }
   }
 
   @Override
   public void close() {
+    processes.forEach(RealPrometheus::end);
+  }
+
+  private static void end(Process process) {
     process.destroy();
     try {
       if (!process.waitFor(Await.LIMIT_SECONDS, TimeUnit.SECONDS)) {

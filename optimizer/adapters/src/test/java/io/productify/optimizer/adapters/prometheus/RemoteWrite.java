@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import java.util.function.LongToDoubleFunction;
 
 /** Half an hour of series with constant rates, for Prometheus' remote write protocol. */
 public final class RemoteWrite {
@@ -96,6 +97,22 @@ public final class RemoteWrite {
         .computeIfAbsent(series, RemoteWrite::labelled)
         .mergeField(
             2, nested(message().mergeField(1, real(value)).mergeField(2, time(SECONDS + second))));
+    return this;
+  }
+
+  /**
+   * Adds a sample for each scrape of the last half hour, by its seconds before the end. After the
+   * last one that is a number, a {@code NaN} is the stale marker.
+   */
+  public RemoteWrite series(String series, LongToDoubleFunction value) {
+    boolean present = false;
+    for (long ago = SECONDS; ago >= 0; ago -= scrapeSeconds) {
+      double next = value.applyAsDouble(ago);
+      if ((present || !Double.isNaN(next)) && !lost.test(ago)) {
+        scraped(series, end.getEpochSecond() - ago - 1, next);
+      }
+      present = !Double.isNaN(next);
+    }
     return this;
   }
 

@@ -7,7 +7,9 @@ import java.util.List;
 public enum Store {
   PROMETHEUS_2("/usr/bin/prometheus"),
   PROMETHEUS_3("../../e2e/.parts/prometheus3"),
-  VICTORIA_METRICS("/usr/bin/victoria-metrics");
+  VICTORIA_METRICS("/usr/bin/victoria-metrics"),
+  /** Its query front end, which aligns, splits and caches ranges, before Prometheus 2. */
+  THANOS("/usr/bin/prometheus");
 
   /** For {@code MethodSource}. */
   public static final String TESTED = "io.productify.optimizer.adapters.prometheus.Store#tested";
@@ -21,6 +23,20 @@ public enum Store {
   /** Returns all with {@code -Dstores}, after {@code e2e/parts stores}; else Prometheus 2. */
   public static List<Store> tested() {
     return System.getProperty("stores") == null ? List.of(PROMETHEUS_2) : List.of(values());
+  }
+
+  /** Returns the command of a program that stands before the store; none for most. */
+  List<String> frontEnd(int storePort, int port) {
+    return this != THANOS
+        ? List.of()
+        : List.of(
+            "../../e2e/.parts/thanos",
+            "query-frontend",
+            "--http-address=127.0.0.1:" + port,
+            "--http-grace-period=0s",
+            "--query-frontend.downstream-url=http://127.0.0.1:" + storePort,
+            "--query-range.response-cache-config={type: IN-MEMORY, config: {max_size: 16MB}}",
+            "--log.level=error");
   }
 
   /**

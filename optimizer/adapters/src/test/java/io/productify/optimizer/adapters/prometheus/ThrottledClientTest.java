@@ -18,14 +18,16 @@ class ThrottledClientTest {
   private final List<Long> sentMillis = new ArrayList<>();
 
   /** Returns a client of four queries a second, whose store fails for some seconds. */
-  private QueryApi client(String failure, int seconds) {
+  private QueryApi client(int status, int seconds) {
     Uni<PrometheusAnswer> answer =
         Uni.createFrom()
             .item(
                 () -> {
                   sentMillis.add(scheduler.millis());
                   if (scheduler.instant().getEpochSecond() < seconds) {
-                    throw PrometheusClient.unusable(List.of("up"), failure);
+                    throw QueryFailure.ofStatus(status)
+                        .map(kind -> PrometheusClient.unusable(List.of("up"), "", kind))
+                        .orElseGet(() -> PrometheusClient.unusable(List.of("up"), ""));
                   }
                   return PrometheusAnswer.NONE;
                 });
@@ -51,7 +53,7 @@ class ThrottledClientTest {
 
   @Test
   void queriesAreSpacedEvenAfterAnIdleTime() {
-    QueryApi client = client("", 0);
+    QueryApi client = client(200, 0);
     scheduler.advanceTo(Instant.ofEpochSecond(10));
 
     scheduler.await(CompletableFuture.allOf(ask(client), ask(client), ask(client)));
@@ -60,15 +62,10 @@ class ThrottledClientTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "status 429, 15, 3, false",
-    "it has asked us to wait (Retry-After), 60, 7, false",
-    "status 429, 999, 8, true",
-    "status 500, 999, 1, true"
-  })
+  @CsvSource({"429, 15, 3, false", "429, 60, 7, false", "429, 999, 8, true", "500, 999, 1, true"})
   void onlyABusyStoreIsAskedAgainAndNotForEver(
-      String failure, int seconds, int queries, boolean fails) {
-    CompletableFuture<PrometheusAnswer> answer = ask(client(failure, seconds));
+      int status, int seconds, int queries, boolean fails) {
+    CompletableFuture<PrometheusAnswer> answer = ask(client(status, seconds));
     scheduler.advanceTo(Instant.ofEpochSecond(600));
 
     assertThat(sentMillis).hasSize(queries);

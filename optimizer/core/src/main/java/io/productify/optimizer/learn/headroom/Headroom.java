@@ -44,6 +44,22 @@ public record Headroom(
         loads, slo, Collections.nCopies(loads.length, why), budgetRemark, unservedByDay, leastRoom);
   }
 
+  /**
+   * Returns this headroom without an estimate of the served share, which a guessed capacity cannot
+   * give.
+   */
+  public Headroom withoutEstimate() {
+    return slo.measured().isPresent()
+        ? this
+        : new Headroom(
+            requestsPerSecond,
+            slo.unknown(),
+            grounds,
+            "",
+            Arrays.stream(unservedByDay).map(any -> Double.NaN).toArray(),
+            leastRoom);
+  }
+
   /** Returns this load as a forecast without any doubt. */
   public Forecast forecast() {
     double[][] scenarios =

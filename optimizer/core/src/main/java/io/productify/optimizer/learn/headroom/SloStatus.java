@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param serviceLevel share of the load that must be served, percent, above 0 and below 100
  * @param windowDays days over which the share is measured
- * @param served share of the load of these days that was served, percent; 100 if there was none
+ * @param served share of the load of these days that was served, percent; 100 if there was none,
+ *     and {@code NaN} while it is not {@link #isKnown known}
  * @param budgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less if it
  *     was overspent
  * @param learning whether less than two days of load are known, so that the headroom is a guess
@@ -56,6 +57,16 @@ public record SloStatus(
         unservedRequests,
         windowRequests,
         measured);
+  }
+
+  /** Returns this promise without a served share and an error budget. */
+  SloStatus unknown() {
+    return new SloStatus(serviceLevel, windowDays, Double.NaN, Double.NaN, learning);
+  }
+
+  /** Tells whether there is a served share. With a guessed capacity there is none. */
+  public boolean isKnown() {
+    return !Double.isNaN(served);
   }
 
   /** Returns this promise as a measured one. */

@@ -123,8 +123,7 @@ public final class ObjectivesCache implements Objectives.Source {
   }
 
   private static TimeGrid lastDays(Instant now) {
-    int step = LatencyCapacity.STEP_SECONDS;
-    return new TimeGrid(now.getEpochSecond() - (POINTS - 1L) * step, step, POINTS);
+    return TimeGrid.endingAt(now, LatencyCapacity.STEP_SECONDS, POINTS);
   }
 
   private CompletionStage<Optional<Estimated>> estimated(

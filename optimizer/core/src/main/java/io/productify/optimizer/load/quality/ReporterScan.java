@@ -36,7 +36,10 @@ final class ReporterScan {
   /** Fewer reporters may be collectors, whose number equals that of the replicas by chance. */
   private static final int MIN_TO_PROVE_ONE_EACH = 3;
 
-  /** Time after which a loss is taken for a removal. No request tells that of a proxy. */
+  /**
+   * Time after which a loss is taken for a removal. A store without stale markers does not tell
+   * that of a proxy.
+   */
   private static final int PROXY_SECONDS = 600;
 
   private static final int LONG_SECONDS = 4 * 3600;
@@ -117,6 +120,7 @@ final class ReporterScan {
         next++;
       }
       recount(counts.get(next), at);
+      forget(i);
       if (rates[i] >= 0) {
         newest = i;
         newestSum = rates[i];
@@ -169,6 +173,14 @@ final class ReporterScan {
         at < now.removedEpochSecond + memorySeconds()
             ? Math.max(now.sharing, now.running)
             : now.running;
+  }
+
+  /** A proxy that has ended is no longer expected. */
+  private void forget(int point) {
+    int ended =
+        Math.min(reporters.ended()[point], Math.max(0, now.expected - reporters.counts()[point]));
+    now.expected -= ended;
+    now.measured = Math.min(now.measured, now.expected);
   }
 
   private double load(int point, int measured) {

@@ -9,15 +9,21 @@ import java.util.function.UnaryOperator;
  *
  * @param name as before the colon of {@code load}
  * @param perReplica whether each replica counts its own requests; else a proxy counts for all
- * @param conventions the ways in which it names its series, at least 1; the first with data is read
+ * @param conventions the ways in which it names its series, at least 1
  * @param nativeHistograms whether its histograms may be native ones
+ * @param namesAddUp whether each replica or proxy counts with the first convention that it has;
+ *     else only the first with any data is read
  */
 public record LoadSource(
-    String name, boolean perReplica, List<Convention> conventions, boolean nativeHistograms) {
+    String name,
+    boolean perReplica,
+    List<Convention> conventions,
+    boolean nativeHistograms,
+    boolean namesAddUp) {
 
   /** Creates a source with histograms of either kind. */
   public LoadSource(String name, boolean perReplica, List<Convention> conventions) {
-    this(name, perReplica, conventions, true);
+    this(name, perReplica, conventions, true, false);
   }
 
   public LoadSource {

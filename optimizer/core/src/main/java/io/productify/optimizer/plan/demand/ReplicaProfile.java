@@ -10,8 +10,16 @@ import java.util.OptionalDouble;
  * @param costPerHour cost units for one replica running one hour, at least 0 and finite
  * @param requestsPerSecond requests served by one replica at the usual response time; {@code NaN}
  *     where no load was read
+ * @param guessed whether only its size tells them: nothing is typed or learned, and no response
+ *     time is measured
  */
-public record ReplicaProfile(double capacity, double costPerHour, double requestsPerSecond) {
+public record ReplicaProfile(
+    double capacity, double costPerHour, double requestsPerSecond, boolean guessed) {
+
+  /** A replica whose capacity is known. */
+  public ReplicaProfile(double capacity, double costPerHour, double requestsPerSecond) {
+    this(capacity, costPerHour, requestsPerSecond, false);
+  }
 
   /** A replica of which only capacity and cost are known. */
   public ReplicaProfile(double capacity, double costPerHour) {
@@ -32,6 +40,10 @@ public record ReplicaProfile(double capacity, double costPerHour, double request
   /** Returns the same replica with its request rate. */
   public ReplicaProfile serving(double rate) {
     return new ReplicaProfile(capacity, costPerHour, rate);
+  }
+
+  public ReplicaProfile asGuess() {
+    return new ReplicaProfile(capacity, costPerHour, requestsPerSecond, true);
   }
 
   /**

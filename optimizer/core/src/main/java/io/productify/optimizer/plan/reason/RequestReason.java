@@ -29,6 +29,9 @@ public final class RequestReason {
   /** Other work below this share of the demand is not mentioned. */
   private static final double NOTABLE_WORK = 0.01;
 
+  private static final String GUESS =
+      " (a guess from the replica's size: set requests_per_second_per_replica)";
+
   private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
   private static final DateTimeFormatter DAY_AND_CLOCK =
       DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH);
@@ -51,6 +54,7 @@ public final class RequestReason {
             .orElse("")
         + replicas(plan.count(), capacity(problem))
         + capacity.map(learned -> learned(learned, load)).orElse("")
+        + (problem.replica().guessed() ? GUESS : "")
         + (plan.withinLatency() ? " within latency_ms" : "")
         + problem
             .terms()

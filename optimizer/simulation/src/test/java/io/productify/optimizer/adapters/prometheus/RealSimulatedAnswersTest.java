@@ -93,6 +93,8 @@ class RealSimulatedAnswersTest {
                 Endpoint.of(prometheus.url()).at(prometheus.url(), Await.LIMIT_MILLIS),
                 () -> {})) {
       written.to(prometheus);
+      // The simulated store has one service, and so no names to propose.
+      asked.removeIf(query -> query.promQl().contains("\"names 0\""));
       for (Asked query : asked) {
         Map<String, Double> expected = samples(real, query);
         Map<String, Double> actual = samples(simulated, query);
@@ -188,6 +190,7 @@ class RealSimulatedAnswersTest {
     for (int proxy = 0; proxy < PROXIES; proxy++) {
       double up = proxy < events.amount(Fault.LOST_SCRAPES, now).orElse(0) ? Double.NaN : 1;
       String labels = "service=shop,instance=p" + proxy + "}";
+      written.scraped("up{instance=p" + proxy + "}", now, up == 1 ? 1 : 0);
       totals.forEach((series, total) -> written.scraped(series + labels, now, up * total));
       for (int replica = 0; replica < 10; replica++) {
         written.scraped(
@@ -258,7 +261,8 @@ class RealSimulatedAnswersTest {
   }
 
   /**
-   * Returns the values by query, bucket or status, and second. The buckets of all proxies add up.
+   * Returns the values by query, bucket or status, and second. The buckets and the series of all
+   * proxies add up.
    */
   private static Map<String, Double> samples(QueryApi store, Asked query) {
     Map<String, Double> samples = new TreeMap<>();
@@ -275,7 +279,7 @@ class RealSimulatedAnswersTest {
           samples.merge(
               name + ((long) series.epochSeconds()[i] - BEGIN),
               series.values()[i],
-              name.contains("buckets") ? Double::sum : Math::max);
+              name.contains("buckets") || name.startsWith("convention") ? Double::sum : Math::max);
         }
       }
     }

@@ -152,7 +152,12 @@ final class DecisionText {
   }
 
   private void promise(@Nullable ServiceLevelBody promise) {
-    if (promise != null) {
+    if (promise != null && (promise.served() == null || promise.errorBudgetLeft() == null)) {
+      line(
+          "promise",
+          promise.promised()
+              + " %; the served share is not known, because the capacity is a guess");
+    } else if (promise != null) {
       line(
           "promise",
           String.format(

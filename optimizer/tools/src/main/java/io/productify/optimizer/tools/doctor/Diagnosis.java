@@ -89,10 +89,14 @@ record Diagnosis(
       findings.addAll(ofQueue(PrometheusReader.queue(settings, target, now)));
     } else if (rate.isPresent()) {
       findings.add(responseTime(reading.window()));
-      int step = LatencyCapacity.STEP_SECONDS;
+      guessedCapacity(reading.window()).ifPresent(findings::add);
+      int step = settings.window().stepSeconds();
       UsageHistory newest =
           PrometheusReader.latencies(
-              settings, signals, target, new TimeGrid(now.getEpochSecond() - step, step, 2));
+              settings,
+              signals,
+              target,
+              TimeGrid.endingAt(now, step, 1 + LatencyCapacity.STEP_SECONDS / step));
       findings.add(histogram(newest));
       findings.add(pastCounts(newest));
     }
@@ -101,7 +105,7 @@ record Diagnosis(
           .blindSpots()
           .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
     }
-    if (platform == Platform.NOMAD && !isQueue()) {
+    if (platform == Platform.NOMAD && !isQueue() && (rate.isPresent() || !own.isEmpty())) {
       findings.add(allocations(reading));
     }
     return findings;
@@ -149,14 +153,8 @@ record Diagnosis(
   }
 
   private Finding noLoad(MetricsReading reading, List<FoundLoad> others) {
-    String name = target.identity().loadOrDefault().name().toLowerCase(Locale.ROOT);
     String similar =
-        others.stream()
-            .filter(
-                each -> {
-                  String other = each.load().name().toLowerCase(Locale.ROOT);
-                  return other.contains(name) || name.contains(other);
-                })
+        PrometheusReader.similar(target, others).stream()
             .map(each -> platform.setting("load", each.load().text()))
             .distinct()
             .limit(MAX_SUGGESTIONS)
@@ -179,11 +177,11 @@ record Diagnosis(
         .map(
             seconds ->
                 seconds <= SLOWEST_SCRAPE_SECONDS
-                    ? new Finding(State.OK, "scrape interval", seconds + " s")
+                    ? new Finding(State.OK, "interval", seconds + " s")
                     : new Finding(
                         State.NOTE,
-                        "scrape interval",
-                        "%d s, so a surge is seen minutes late: scrape it at least once a minute"
+                        "interval",
+                        "%d s, so a surge is seen minutes late: export and scrape it at least once a minute"
                             .formatted(seconds)));
   }
 
@@ -215,8 +213,17 @@ record Diagnosis(
             new Finding(
                 State.NOTE,
                 "response time",
-                "not measured, so requests that wait are not noticed: set %s, or name a load that has a histogram"
-                    .formatted(platform.key("requests_per_second_per_replica"))));
+                "not measured, so requests that wait are not noticed: name a load that has a histogram"));
+  }
+
+  private Optional<Finding> guessedCapacity(MetricsWindow window) {
+    return Optional.of(
+            new Finding(
+                State.NOTE,
+                "capacity",
+                "a guess from the replica's size, so no served share is reported: set %s to what one replica serves, in the unit of the load"
+                    .formatted(platform.key("requests_per_second_per_replica"))))
+        .filter(any -> !window.present().contains(Series.RESPONSE_TIME));
   }
 
   private Finding pastCounts(UsageHistory newest) {

@@ -97,7 +97,7 @@ public final class Doctor extends Tool {
           .map(one -> report(new Diagnosis(settings, signals, one, now, platform), loads))
           .orElseGet(() -> list(loads, settings, platform));
     } catch (IllegalArgumentException e) {
-      return failed(e.getMessage() + "; OPTIMIZER_PROMETHEUS_URL or --prometheus names Prometheus");
+      return failed(String.valueOf(e.getMessage()));
     }
   }
 
@@ -132,7 +132,7 @@ public final class Doctor extends Tool {
         "load",
         narrowed ? platform.key("load_matchers") : "",
         loads.stream().anyMatch(FoundLoad::isQueue) ? "requests or items/s" : "requests/s",
-        "scraped every");
+        "updated every");
     for (FoundLoad each : loads) {
       table.row(
           Excerpt.line(each.load().text()),

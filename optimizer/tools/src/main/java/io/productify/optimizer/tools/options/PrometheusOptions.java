@@ -47,11 +47,13 @@ public final class PrometheusOptions extends ApplicationOptions {
   }
 
   static TimeGrid steps(Instant from, Instant to, int stepSeconds) {
+    // The front ends of Thanos and Mimir would move other steps to such multiples.
+    long begin = TimeGrid.endingAt(from, stepSeconds, 1).startEpochSecond();
     long points = (to.getEpochSecond() - from.getEpochSecond()) / stepSeconds;
     Tool.require(
         points >= 2 && points <= MOST_POINTS,
         "from %s to %s there must be 2 to %d steps of %d s, were %d"
             .formatted(from, to, MOST_POINTS, stepSeconds, points));
-    return new TimeGrid(from.getEpochSecond(), stepSeconds, (int) points);
+    return new TimeGrid(begin, stepSeconds, (int) points);
   }
 }

@@ -18,17 +18,19 @@ import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.simulation.service.Trace;
-import io.productify.optimizer.tools.Tool;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
 /**
@@ -51,25 +53,33 @@ public final class PrometheusReader {
         vertx -> {
           try (PrometheusMetricsSource source =
               new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            return load(source, target, steps);
+            return load(source, target, steps, () -> hint(settings, target, steps));
           }
         });
   }
 
-  /** Prometheus dates a rate at the end of its interval, a trace at the beginning. */
+  /** Does the same with any source. */
   public static Trace load(HistorySource source, ScalingTarget target, TimeGrid steps) {
+    return load(source, target, steps, () -> "");
+  }
+
+  /** Prometheus dates a rate at the end of its interval, a trace at the beginning. */
+  private static Trace load(
+      HistorySource source, ScalingTarget target, TimeGrid steps, Supplier<String> hint) {
     TimeGrid ends = new TimeGrid(steps.epochSecondAt(1), steps.stepSeconds(), steps.length());
     double[] rates =
         parts(ends, part -> source.history(target, part)).stream()
             .flatMapToDouble(part -> points(part.column(Series.REQUEST_RATE), part.grid()))
             .toArray();
-    Tool.require(
-        Arrays.stream(rates).anyMatch(Double::isFinite),
-        "Prometheus has no load of %s from %s to %s"
-            .formatted(
-                described(target),
-                Instant.ofEpochSecond(steps.startEpochSecond()),
-                Instant.ofEpochSecond(ends.endEpochSecond())));
+    if (Arrays.stream(rates).noneMatch(Double::isFinite)) {
+      throw new IllegalArgumentException(
+          "Prometheus has no load of %s from %s to %s%s"
+              .formatted(
+                  described(target),
+                  Instant.ofEpochSecond(steps.startEpochSecond()),
+                  Instant.ofEpochSecond(ends.endEpochSecond()),
+                  hint.get()));
+    }
     return new Trace(steps, rates);
   }
 
@@ -85,17 +95,19 @@ public final class PrometheusReader {
             parts = parts(grid, part -> source.usage(target, part));
           }
           UsageHistory history = UsageHistory.joined(grid, parts);
-          Tool.require(
-              history.has(Usage.REQUEST_RATE),
-              target.identity().load().isPresent()
-                  ? "Prometheus has no requests of %s in this time: check --from and --to; optimizer doctor lists the loads"
-                      .formatted(described(target))
-                  : "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
-                      .formatted(
-                          target.name(),
-                          settings.series().requestCounter(),
-                          settings.series().appLabel()));
-          return history;
+          if (history.has(Usage.REQUEST_RATE)) {
+            return history;
+          }
+          throw new IllegalArgumentException(
+              (target.identity().load().isPresent()
+                      ? "Prometheus has no requests of %s in this time: check --from and --to; optimizer doctor lists the loads"
+                          .formatted(described(target))
+                      : "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
+                          .formatted(
+                              target.name(),
+                              settings.series().requestCounter(),
+                              settings.series().appLabel()))
+                  + hint(settings, target, grid));
         });
   }
 
@@ -151,6 +163,34 @@ public final class PrometheusReader {
                     .thenCompose(window -> source.readQueue(target, 3600, now)));
           }
         });
+  }
+
+  /**
+   * Returns the loads whose names contain that of an application or are a part of it; and the one
+   * with the nearest name.
+   */
+  public static List<FoundLoad> similar(ScalingTarget target, List<FoundLoad> loads) {
+    String typed = target.identity().loadOrDefault().name().toLowerCase(Locale.ROOT);
+    Function<FoundLoad, String> name = each -> each.load().name().toLowerCase(Locale.ROOT);
+    List<FoundLoad> containing =
+        loads.stream()
+            .filter(each -> name.apply(each).contains(typed) || typed.contains(name.apply(each)))
+            .toList();
+    Optional<String> nearest = NearestName.of(typed, loads.stream().map(name).toList());
+    return loads.stream()
+        .filter(each -> containing.contains(each) || nearest.equals(Optional.of(name.apply(each))))
+        .toList();
+  }
+
+  /** Returns the end of the message of a missing load, which proposes a similar one. */
+  private static String hint(PrometheusSettings settings, ScalingTarget target, TimeGrid grid) {
+    List<FoundLoad> loads = loads(settings, Instant.ofEpochSecond(grid.endEpochSecond()));
+    return loads.stream().anyMatch(each -> each.load().equals(target.identity().loadOrDefault()))
+        ? ""
+        : similar(target, loads).stream()
+            .findFirst()
+            .map(each -> "; did you mean %s?".formatted(each.load().text()))
+            .orElse("");
   }
 
   private static String described(ScalingTarget target) {

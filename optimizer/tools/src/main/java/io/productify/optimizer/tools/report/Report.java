@@ -106,8 +106,7 @@ public final class Report extends Tool {
         new PrometheusFleet(QueryApi.Connector.http(vertx, () -> {}), settings, queriesPerSecond)) {
       return survey(new FleetSurvey(fleet, options), Optional.of(address));
     } catch (MetricsUnavailableException e) {
-      return failed(
-          e.getMessage() + "; check --prometheus, and the credentials in OPTIMIZER_PROMETHEUS_*");
+      return failed("%s (asked at %s)".formatted(e.getMessage(), address));
     } finally {
       vertx.closeAndAwait();
     }

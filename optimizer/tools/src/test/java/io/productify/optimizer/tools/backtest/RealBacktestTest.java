@@ -169,8 +169,9 @@ class RealBacktestTest {
         backtest("--trace prometheus --prometheus http://127.0.0.1:" + nobody + SPAN + QUICK);
     assertThat(outcome.code()).isEqualTo(1);
     assertThat(outcome.problems())
-        .isEqualTo(
-            "optimizer backtest: Prometheus cannot be reached, asked for pfy_total_requests"
-                + " (asked at http://127.0.0.1:%d)\n".formatted(nobody));
+        .hasLineCount(1)
+        .startsWith("optimizer backtest: Prometheus cannot be reached")
+        .contains("--prometheus")
+        .endsWith(" (asked at http://127.0.0.1:%d)\n".formatted(nobody));
   }
 }

@@ -99,7 +99,7 @@ class RealCalibrateTest {
     assertThat(outcome.err())
         .isEqualTo(
             "optimizer calibrate: Prometheus has no requests of shpo in this time: check --app,"
-                + " --from and --to, and that it has pfy_total_requests with the label app (asked"
+                + " --from and --to, and that it has pfy_total_requests with the label app; did you mean default:shop? (asked"
                 + " at "
                 + prometheus.url()
                 + ")\n");

@@ -126,6 +126,8 @@ class RealDoctorTest {
         "--platform kubernetes http:cart;0;set load.matchers to namespace=prod",
         "--platform swarm http:cart;0;set swarmctl.load_matchers to namespace=prod",
         "--load otel:pushed;0;7.0 requests/s",
+        "--load otel:pushed;0;a guess from the replica's size, so no served share is reported: set requests_per_second_per_replica",
+        "http:catr;1;load = \"http:cart\"",
         "--load http:cart --load-matchers env=prod;1;with env=prod",
         "--load http:cart;0;set load_matchers to namespace=prod or namespace=staging"
       })
@@ -175,6 +177,20 @@ class RealDoctorTest {
     assertThat(outcome.out().replaceAll(" +", " "))
         .as(outcome.err())
         .contains(printed.replaceAll(" +", " "));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"otel:pushed, 0, ''", "otel:pushde, 1, did you mean otel:pushed?"})
+  void backtestFindsALoadThatIsScrapedOnceAMinuteOrProposesItsName(
+      String load, int code, String message) {
+    String line =
+        "backtest --trace prometheus --step-seconds 15 --capacity 100 --engine exact --load %s --prometheus %s --from %s --to %s"
+            .formatted(load, prometheus.url(), NOW.minusSeconds(1500), NOW);
+
+    Outcome outcome = Outcome.of(List.of(line.split(" ", -1)));
+
+    assertThat(outcome.err()).contains(message);
+    assertThat(outcome.code()).isEqualTo(code);
   }
 
   private static JsonNode printed(String arguments, String firstKey) throws IOException {

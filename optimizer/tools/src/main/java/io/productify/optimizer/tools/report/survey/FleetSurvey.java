@@ -31,7 +31,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     List<FoundLoad> loads = source.loads(end());
     if (loads.isEmpty()) {
       throw new IllegalArgumentException(
-          "Prometheus has no counter of requests at %s: check --to; optimizer doctor names the sources that it looks for"
+          "Prometheus has no counter of requests at %s, the end of the report. Let it scrape your proxy or service, and send a request; optimizer doctor names the sources that it looks for"
               .formatted(end()));
     }
     List<Workload> workloads = source.workloads(end());

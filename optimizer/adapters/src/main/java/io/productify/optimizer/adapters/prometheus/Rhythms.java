@@ -1,0 +1,147 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.TimeGrid;
+import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The rhythm of each application's load, as its samples show it: the time between its scrapes, and
+ * between its changes. Until they do, it is the configured scrape interval. Bounded and
+ * thread-safe.
+ */
+final class Rhythms {
+
+  private record Found(RateSpans spans, Expiry expiry) {}
+
+  private final RateSpans assumed;
+  private final Map<String, Found> found;
+
+  Rhythms(PrometheusSettings settings) {
+    this.assumed = settings.assumedSpans();
+    this.found =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+  }
+
+  RateSpans spans(String app) {
+    Found known = found.get(app);
+    return known == null ? assumed : known.spans();
+  }
+
+  /** Tells whether the rhythm of an application is to be read. */
+  boolean isDue(String app, Instant now) {
+    Found known = found.get(app);
+    return known == null || known.expiry().isPast(now);
+  }
+
+  /** Has the rhythm read again soon, because the rate of an application is missing or odd. */
+  void doubt(String app) {
+    found.computeIfPresent(app, (key, old) -> new Found(old.spans(), old.expiry().soon()));
+  }
+
+  /** Reads the rhythms of a batch again if one of them is due. */
+  Uni<Void> refresh(QueryApi client, List<Load> batch, Instant now) {
+    if (batch.stream().noneMatch(load -> isDue(load.app(), now))) {
+      return Uni.createFrom().voidItem();
+    }
+    return read(
+        client,
+        batch.stream()
+            .filter(
+                load ->
+                    Optional.ofNullable(found.get(load.app()))
+                        .map(known -> known.expiry().isNear(now))
+                        .orElse(true))
+            .toList(),
+        now);
+  }
+
+  /**
+   * Returns a load with its rhythm. An unknown one is read at the end of a history or, if the load
+   * has no samples there, in its middle.
+   */
+  Uni<Load> within(QueryApi client, Load load, TimeGrid history) {
+    if (found.containsKey(load.app())) {
+      return Uni.createFrom().item(load.with(load.series(), spans(load.app())));
+    }
+    List<Load> one = List.of(load);
+    Instant end = Instant.ofEpochSecond(history.endEpochSecond());
+    Instant middle = Instant.ofEpochSecond(history.epochSecondAt(history.length() / 2));
+    return first(client, one, end)
+        .flatMap(
+            answers ->
+                RhythmQueries.scrapeSeconds(answers.get(0)).isPresent()
+                    ? learn(client, one, answers, end)
+                    : read(client, one, middle))
+        .onFailure()
+        .recoverWithNull()
+        .map(done -> load.with(load.series(), spans(load.app())));
+  }
+
+  private Uni<Void> read(QueryApi client, List<Load> loads, Instant now) {
+    return first(client, loads, now).flatMap(answers -> learn(client, loads, answers, now));
+  }
+
+  private static Uni<List<PrometheusAnswer>> first(QueryApi client, List<Load> loads, Instant now) {
+    return Load.ask(
+        loads,
+        client.dialect(),
+        RhythmQueries::first,
+        (asked, named) -> client.instant(asked, named, now));
+  }
+
+  /**
+   * Takes the rhythms from the answers to {@link RhythmQueries#first}. Whatever they do not tell
+   * stays. Never fails.
+   */
+  Uni<Void> learn(QueryApi client, List<Load> loads, List<PrometheusAnswer> answers, Instant now) {
+    List<Load> resting = new ArrayList<>();
+    for (int i = 0; i < loads.size(); i++) {
+      String app = loads.get(i).app();
+      RateSpans before = spans(app);
+      int seconds = RhythmQueries.scrapeSeconds(answers.get(i)).orElse(0);
+      // An application without samples may begin at any time, and few samples give a rough value.
+      Expiry expiry =
+          seconds == before.scrapeSeconds()
+              ? Expiry.usual(app, now)
+              : Expiry.usual(app, now).soon();
+      found.put(app, new Found(seconds == 0 ? before : before.scrapedEvery(seconds), expiry));
+      if (RhythmQueries.rests(answers.get(i)) || before.isFlushed()) {
+        resting.add(loads.get(i));
+      }
+    }
+    return resting.isEmpty() ? Uni.createFrom().voidItem() : learnFlushes(client, resting, now);
+  }
+
+  private Uni<Void> learnFlushes(QueryApi client, List<Load> loads, Instant now) {
+    TimeGrid grid = RhythmQueries.secondGrid(spans(loads.get(0).app()), now);
+    return Load.ask(
+            loads,
+            client.dialect(),
+            load -> RhythmQueries.of(load).second(),
+            (asked, named) -> client.range(asked, named, grid))
+        .invoke(
+            answers -> {
+              for (int i = 0; i < loads.size(); i++) {
+                String app = loads.get(i).app();
+                FlushPeriod.of(answers.get(i).series(), grid)
+                    .ifPresent(
+                        seconds ->
+                            found.computeIfPresent(
+                                app,
+                                (key, old) ->
+                                    new Found(old.spans().flushedEvery(seconds), old.expiry())));
+              }
+            })
+        .replaceWithVoid()
+        .onFailure()
+        .invoke(() -> loads.forEach(load -> doubt(load.app())))
+        .onFailure()
+        .recoverWithNull();
+  }
+}

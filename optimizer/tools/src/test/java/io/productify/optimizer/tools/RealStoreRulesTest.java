@@ -1,0 +1,385 @@
+package io.productify.optimizer.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.adapters.prometheus.Access;
+import io.productify.optimizer.adapters.prometheus.Endpoint;
+import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
+import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
+import io.productify.optimizer.adapters.prometheus.PrometheusObjectives;
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
+import io.productify.optimizer.adapters.prometheus.RealPrometheus;
+import io.productify.optimizer.adapters.prometheus.RemoteWrite;
+import io.productify.optimizer.adapters.prometheus.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.Store;
+import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.learn.objectives.ObjectivesCache;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.MetricsSource;
+import io.productify.optimizer.load.MetricsSource.MetricsQuery;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.LoadSource;
+import io.productify.optimizer.load.source.LoadSource.Convention;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.testing.Await;
+import io.productify.optimizer.tools.doctor.Doctor;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.mutiny.core.Vertx;
+import io.vertx.mutiny.core.http.HttpServerRequest;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/**
+ * Every query of every source, command and report keeps the rules of the usual stores. A proxy
+ * notes them on their way to a real Prometheus 2.42.
+ */
+@Tag("real-prometheus")
+class RealStoreRulesTest {
+
+  private static final Instant NOW = Instant.parse("2026-01-05T12:07:11Z");
+
+  /**
+   * The members of a batch have names of Kubernetes' greatest length, which no single query can
+   * list.
+   */
+  private static final int BATCH = 24;
+
+  private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
+  private static final Pattern NAMELESS =
+      Pattern.compile("(?<![\\w:])\\{(?!__name__=\")|__name__(=~|!)");
+  private static final Pattern DAYS_BACK = Pattern.compile("(?:\\[|offset )(\\d+)([smhd])\\b");
+
+  private record Sent(
+      Map<String, String> parameters, int addressLength, String cacheControl, int status) {
+
+    String query() {
+      return parameters.get("query");
+    }
+
+    String withoutStrings() {
+      return STRING.matcher(query()).replaceAll("\"\"");
+    }
+
+    long number(String name) {
+      return Long.parseLong(parameters.getOrDefault(name, "1"));
+    }
+
+    long secondsBack() {
+      return DAYS_BACK
+          .matcher(withoutStrings())
+          .results()
+          .mapToLong(
+              time ->
+                  Long.parseLong(time.group(1))
+                      * Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400).get(time.group(2)))
+          .max()
+          .orElse(0);
+    }
+  }
+
+  private record Rule(String text, String reference, Predicate<Sent> holds) {}
+
+  private static final List<Rule> RULES =
+      List.of(
+          new Rule(
+              "each selector has one exact metric name",
+              "Google, PromQL compatibility: Matching on metric names; Azure, Query Prometheus metrics: API limitations",
+              sent -> !NAMELESS.matcher(sent.withoutStrings()).find()),
+          new Rule(
+              "Prometheus 2.42 evaluates it, unless it tries quoted labels",
+              "Google, PromQL compatibility: at parity with Prometheus 2.44",
+              sent ->
+                  sent.status() == 200
+                      || Pattern.compile("[{,(]\"\"[=!,)]")
+                          .matcher(sent.withoutStrings().replace(",\"\",\"\",\"\",\"\")", ")"))
+                          .find()),
+          new Rule(
+              "it has no @ and no negative offset",
+              "Thanos, query: --enable-feature; Prometheus before 2.33, Feature flags",
+              sent -> !Pattern.compile("@|offset -").matcher(sent.withoutStrings()).find()),
+          new Rule(
+              "it has at most 16,384 bytes",
+              "VictoriaMetrics, -search.maxQueryLen",
+              sent -> sent.query().getBytes(UTF_8).length <= 16_384),
+          new Rule(
+              "its address has at most 8 kB",
+              "nginx, large_client_header_buffers",
+              sent -> sent.addressLength() < 8192),
+          new Rule(
+              "it covers at most 32 days",
+              "Azure, Azure Monitor service limits: Prometheus queries; Amazon, Managed Service for Prometheus service quotas",
+              sent ->
+                  sent.number("end") - sent.number("start") + sent.secondsBack() <= 32 * 86_400),
+          new Rule(
+              "it has at most 11,000 points",
+              "Prometheus, web/api/v1; the query front ends of Thanos and Mimir",
+              sent -> (sent.number("end") - sent.number("start")) / sent.number("step") < 11_000),
+          new Rule(
+              "its range begins and ends at multiples of its step",
+              "Thanos, --query-range.align-range-with-step; Mimir, -query-frontend.align-queries-with-step",
+              sent ->
+                  sent.number("start") % sent.number("step") == 0
+                      && sent.number("end") % sent.number("step") == 0),
+          new Rule(
+              "its result is not cached",
+              "Thanos, Query Frontend: Excluded from caching; Mimir, Results cache",
+              sent -> sent.cacheControl().equals("no-store")));
+
+  private final List<Sent> sent = Collections.synchronizedList(new ArrayList<>());
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  @Test
+  void everyQueryKeepsEveryRule(@TempDir Path folder) throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (RealPrometheus prometheus = RealPrometheus.receiving(Store.PROMETHEUS_2, folder)) {
+      List<List<String>> fleets = write(prometheus);
+      int port =
+          vertx
+              .createHttpServer(new HttpServerOptions().setMaxInitialLineLength(1 << 20))
+              .requestHandler(
+                  request ->
+                      request
+                          .body()
+                          .subscribe()
+                          .with(body -> pass(request, body.toString(), prometheus)))
+              .listenAndAwait(0, "127.0.0.1")
+              .actualPort();
+      String url = "http://127.0.0.1:" + port;
+      for (List<String> fleet : fleets) {
+        plan(vertx, url, fleet);
+      }
+      commands(url, folder);
+    } finally {
+      vertx.closeAndAwait();
+    }
+
+    for (Rule rule : RULES) {
+      assertThat(sent.stream().filter(rule.holds().negate()).limit(1))
+          .as("%s (%s)", rule.text(), rule.reference())
+          .isEmpty();
+    }
+    LoadSourceFile.SHIPPED.stream()
+        .flatMap(source -> source.conventions().stream())
+        .forEach(
+            convention ->
+                assertThat(
+                        sent.stream()
+                            .anyMatch(
+                                one ->
+                                    one.query().contains(convention.presence().metric())
+                                        && one.query().contains("last_over_time")))
+                    .as("%s is read", convention.presence().metric())
+                    .isTrue());
+  }
+
+  /** Writes a fleet for each convention, and returns their loads. */
+  private static List<List<String>> write(RealPrometheus prometheus)
+      throws IOException, InterruptedException {
+    RemoteWrite series =
+        new RemoteWrite(NOW.plusSeconds(900))
+            .counter("pfy_total_requests{app=shop}", 5)
+            .counter("traefik_router_requests_total{service=shop}", 5)
+            .gauge("kube_deployment_status_replicas_available{namespace=prod,deployment=shop}", 3)
+            .gauge("kube_statefulset_status_replicas_ready{namespace=prod,statefulset=cart}", 3)
+            .counter("traefik_router_requests_total{service=cart}", 5)
+            .counter("traefik_router_requests_total{service=till@nomad}", 5)
+            .gauge(
+                "nomad_client_allocs_cpu_allocated{namespace=prod,exported_job=till,task_group=web,task=server,alloc_id=a}",
+                500);
+    List<List<String>> fleets =
+        new ArrayList<>(
+            List.of(List.of("default:shop", "default:missing", "otel:missing", "query")));
+    for (LoadSource source : LoadSourceFile.SHIPPED) {
+      for (Convention convention : source.conventions()) {
+        int size = convention.equals(source.conventions().get(0)) && !source.isQueue() ? BATCH : 1;
+        List<String> names =
+            IntStream.range(0, size)
+                .mapToObj(i -> "%d-%d-%s".formatted(fleets.size(), i, "x".repeat(57)))
+                .toList();
+        for (String name : names) {
+          String value =
+              convention
+                  .naming()
+                  .pattern()
+                  .replace("(?:http|grpc)", "http")
+                  .replace(".+", "0")
+                  .replace("NAME", name);
+          String fixed =
+              convention.presence().matchers().stream()
+                  .filter(each -> each.operator().equals("="))
+                  .map(each -> "," + each)
+                  .collect(Collectors.joining());
+          series.counter(
+              "%s{%s=%s%s}"
+                  .formatted(
+                      convention.presence().metric(),
+                      convention.naming().labels().get(0),
+                      value,
+                      fixed),
+              5);
+        }
+        fleets.add(names.stream().map(name -> source.name() + ":" + name).toList());
+      }
+    }
+    series.to(prometheus);
+    return fleets;
+  }
+
+  /**
+   * Reads all that plans read: first alone, then in a batch, and then when names and intervals are
+   * due again.
+   */
+  private static void plan(Vertx vertx, String url, List<String> fleet) {
+    PrometheusSettings settings =
+        new PrometheusSettings(
+            new Endpoint(url, Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
+            new WindowSettings(15, 10, 3600),
+            new SeriesSettings("app", List.of("path!=/health"), Map.of(), Map.of()));
+    List<ScalingTarget> targets =
+        fleet.stream()
+            .map(
+                load ->
+                    ScalingTarget.of(
+                            "web",
+                            new Identity(
+                                "app",
+                                "prod",
+                                "job",
+                                Optional.of(
+                                    NamedLoad.parse(load, "sum(rate(pfy_total_requests[1m]))")),
+                                List.of()),
+                            "")
+                        .withRefusalsApart())
+            .toList();
+    ScalingTarget first = targets.get(0);
+    try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {});
+        PrometheusSignals signals =
+            new PrometheusSignals(vertx, settings, SignalSettings.defaults(), () -> {})) {
+      Outcomes.Query newest =
+          new Outcomes.Query(15, OptionalDouble.of(1), 0, 0, 0, Optional.empty());
+      for (int second : List.of(0, 15, 330)) {
+        targets.forEach(
+            target ->
+                awaited(
+                    source.read(
+                        new MetricsQuery(
+                            target,
+                            2,
+                            NOW.plusSeconds(second),
+                            MetricsSource.Size.REPORTED,
+                            false,
+                            Optional.of(newest)))));
+      }
+      Outcomes.Query all =
+          new Outcomes.Query(
+              45, OptionalDouble.of(1), 3, 45, 120, Optional.of(new Outcomes.Span(200, 100)));
+      awaited(
+          source.read(
+              new MetricsQuery(
+                  first,
+                  2,
+                  NOW.plusSeconds(345),
+                  MetricsSource.Size.REQUIRED,
+                  true,
+                  Optional.of(all))));
+      awaited(source.history(first, TimeGrid.endingAt(NOW, 3600, 24 * 60)));
+      if (source.isQueue(first)) {
+        awaited(source.readQueue(first, 3600, NOW));
+      }
+      awaited(
+          new ObjectivesCache(new PrometheusObjectives(signals, SignalSettings.defaults()), 1)
+              .earlier(first, 99.9, Optional.of(new LatencyObjective(0.5, 95)), NOW));
+      // Their queries are sent although there are no nodes.
+      awaited(signals.nodes(NOW).exceptionally(none -> List.of()));
+      awaited(signals.usage("default", NOW).exceptionally(none -> Map.of()));
+    }
+  }
+
+  private void commands(String url, Path folder) {
+    String span = " --from %s --to %s".formatted(NOW.minus(Duration.ofDays(40)), NOW);
+    for (String command :
+        List.of(
+            "backtest --trace prometheus --load traefik:shop --step-seconds 900 --capacity 100 --engine exact"
+                + span,
+            "calibrate --group web --load traefik:shop" + span,
+            "report --name shop,cart,till --queries-per-second 100 --out "
+                + folder.resolve("report")
+                + span)) {
+      int before = sent.size();
+      Outcome outcome = Outcome.of(List.of((command + " --prometheus " + url).split(" ", -1)));
+      assertThat(sent.size()).as(outcome.err()).isGreaterThan(before);
+    }
+    for (String load : List.of("traefik:shop", "traefik:shpo")) {
+      new CommandLine(new Doctor(Clock.fixed(NOW, ZoneOffset.UTC)))
+          .setOut(new PrintWriter(new StringWriter()))
+          .setErr(new PrintWriter(new StringWriter()))
+          .execute("--prometheus", url, load);
+    }
+  }
+
+  private static void awaited(CompletionStage<?> stage) {
+    stage.toCompletableFuture().join();
+  }
+
+  private void pass(HttpServerRequest request, String body, RealPrometheus prometheus) {
+    String form = body.isEmpty() ? request.query() : body;
+    Map<String, String> parameters =
+        Stream.of(form.split("&", -1))
+            .map(pair -> pair.split("=", 2))
+            .collect(Collectors.toMap(pair -> pair[0], pair -> URLDecoder.decode(pair[1], UTF_8)));
+    HttpRequest passed =
+        HttpRequest.newBuilder(URI.create(prometheus.url() + request.path()))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(form))
+            .build();
+    var unused =
+        http.sendAsync(passed, HttpResponse.BodyHandlers.ofString())
+            .thenAccept(
+                response -> {
+                  sent.add(
+                      new Sent(
+                          parameters,
+                          request.uri().length(),
+                          String.valueOf(request.getHeader("Cache-Control")),
+                          response.statusCode()));
+                  request
+                      .response()
+                      .setStatusCode(response.statusCode())
+                      .endAndForget(response.body());
+                });
+  }
+}
