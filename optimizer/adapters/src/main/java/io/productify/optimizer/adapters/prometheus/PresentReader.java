@@ -22,7 +22,7 @@ final class PresentReader {
 
   private static final String JUMPING = "jumping";
 
-  /** A size that only prices a replica is worth a query of its own so seldom. */
+  /** A size that only prices a replica is worth reading so seldom. */
   private static final int PRICED_SIZE_SECONDS = 600;
 
   private final QueryApi client;
@@ -60,7 +60,7 @@ final class PresentReader {
   Uni<Present> read(
       MetricsQuery query, Load load, Optional<FleetReader.Result> batched, boolean jumps) {
     Optional<PrometheusAnswer> outcomes = batched.flatMap(result -> result.outcomesOf(query));
-    Optional<ReplicaSizes> known = batched.flatMap(any -> pricedSizes(query));
+    Optional<ReplicaSizes> known = pricedSizes(query);
     Wanted wanted =
         new Wanted(
             query.size() != Size.REPORTED && known.isEmpty(),
