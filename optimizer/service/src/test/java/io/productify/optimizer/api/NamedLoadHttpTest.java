@@ -150,6 +150,7 @@ class NamedLoadHttpTest {
 
   @Test
   void namesakesAreApplicationsOfTheirOwn() {
+    answer("/api/v1/query", "vector", "");
     post(request(3, Map.of("load", "haproxy:twin", "group", "twins", "namespace", "prod")))
         .statusCode(200);
     get("/serving/twins/twin").statusCode(200).body("identity.namespace", equalTo("prod"));

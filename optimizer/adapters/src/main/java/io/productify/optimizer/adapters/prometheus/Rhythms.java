@@ -23,9 +23,12 @@ final class Rhythms {
   private final Map<String, Found> found;
 
   Rhythms(PrometheusSettings settings) {
-    this.assumed = settings.assumedSpans();
-    this.found =
-        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+    this(settings.assumedSpans(), settings.limits().applications());
+  }
+
+  private Rhythms(RateSpans assumed, int applications) {
+    this.assumed = assumed;
+    this.found = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(applications));
   }
 
   RateSpans spans(String app) {
@@ -62,14 +65,20 @@ final class Rhythms {
   }
 
   /**
-   * Returns a load with its rhythm. An unknown one is read at the end of a history or, if the load
-   * has no samples there, in its middle.
+   * Returns a load with its rhythm. Unless plans have found that, it is read at the end of a
+   * history or, if the load has no samples there, in its middle.
    */
   Uni<Load> within(QueryApi client, Load load, TimeGrid history) {
-    if (found.containsKey(load.app())) {
-      return Uni.createFrom().item(load.with(load.series(), spans(load.app())));
-    }
-    List<Load> one = List.of(load);
+    Rhythms known = found.containsKey(load.app()) ? this : new Rhythms(assumed, 1);
+    return (known == this
+            ? Uni.createFrom().voidItem()
+            : known.readWithin(client, List.of(load), history))
+        .onFailure()
+        .recoverWithNull()
+        .map(done -> load.with(load.series(), known.spans(load.app())));
+  }
+
+  private Uni<Void> readWithin(QueryApi client, List<Load> one, TimeGrid history) {
     Instant end = Instant.ofEpochSecond(history.endEpochSecond());
     Instant middle = Instant.ofEpochSecond(history.epochSecondAt(history.length() / 2));
     return first(client, one, end)
@@ -77,10 +86,7 @@ final class Rhythms {
             answers ->
                 RhythmQueries.scrapeSeconds(answers.get(0)).isPresent()
                     ? learn(client, one, answers, end)
-                    : read(client, one, middle))
-        .onFailure()
-        .recoverWithNull()
-        .map(done -> load.with(load.series(), spans(load.app())));
+                    : read(client, one, middle));
   }
 
   private Uni<Void> read(QueryApi client, List<Load> loads, Instant now) {

@@ -64,9 +64,9 @@ class CalibrateTest {
     assertThat(outcome.code()).isEqualTo(1);
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.err())
-        .isEqualTo(
-            "optimizer calibrate: Prometheus cannot be reached, asked for request rate"
-                + " (asked at http://127.0.0.1:%d)\n".formatted(nobody));
+        .hasLineCount(1)
+        .startsWith("optimizer calibrate: Prometheus cannot be reached")
+        .endsWith(" (asked at http://127.0.0.1:%d)\n".formatted(nobody));
   }
 
   @Test

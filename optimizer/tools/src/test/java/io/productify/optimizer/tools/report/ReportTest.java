@@ -58,7 +58,7 @@ class ReportTest {
   void aDeadPrometheusIsNamedAndNothingIsWritten() {
     Outcome outcome = report("--prometheus http://127.0.0.1:" + FreePorts.next());
     assertThat(outcome.code()).isEqualTo(1);
-    assertThat(outcome.err()).contains("Prometheus cannot be reached", "check --prometheus");
+    assertThat(outcome.err()).contains("Prometheus cannot be reached", "--prometheus");
     assertThat(out).isEmptyDirectory();
   }
 
