@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.util.function.BiFunction;
 
@@ -31,6 +32,10 @@ final class BackgroundClient implements AutoCloseable {
   /** Runs queries in the dialect of the store, as soon as it is their turn. */
   <T> Uni<T> run(BiFunction<QueryApi, Dialect, Uni<T>> queries) {
     return queue.run(() -> client.inDialect(dialect -> queries.apply(client, dialect)));
+  }
+
+  Scheduler scheduler() {
+    return queue.scheduler();
   }
 
   boolean hasBacklog() {

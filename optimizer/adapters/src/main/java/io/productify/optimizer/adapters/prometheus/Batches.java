@@ -55,9 +55,7 @@ final class Batches<Q, R> {
   /** The ways in which the read of a batch ends. */
   sealed interface Read<R> {
 
-    /**
-     * @param results one for each question; empty for one that must be asked alone
-     */
+    /** Has a result for each question; empty for one that must be asked alone. */
     record Answered<R>(List<Optional<R>> results) implements Read<R> {}
 
     /** The store has turned down the query, so the members ask alone. */

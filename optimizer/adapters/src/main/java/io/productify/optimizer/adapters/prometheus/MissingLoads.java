@@ -44,10 +44,10 @@ final class MissingLoads {
   private final Scheduler scheduler;
   private final Map<String, Found> found;
 
-  MissingLoads(PrometheusSettings settings, BackgroundClient background, Scheduler scheduler) {
+  MissingLoads(PrometheusSettings settings, BackgroundClient background) {
     this.settings = settings;
     this.background = background;
-    this.scheduler = scheduler;
+    this.scheduler = background.scheduler();
     this.found =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
   }

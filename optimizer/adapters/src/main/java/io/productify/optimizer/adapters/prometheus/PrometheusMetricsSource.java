@@ -1,29 +1,20 @@
 package io.productify.optimizer.adapters.prometheus;
 
-import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
-import io.productify.optimizer.load.MetricsSource.Search;
-import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
-import io.productify.optimizer.load.Reporters;
 import io.productify.optimizer.load.ScalingTarget;
-import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
@@ -40,25 +31,12 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   /** With two queries each they use the 20 queries that Prometheus runs at once. */
   static final int READINGS_AT_ONCE = 10;
 
-  private static final String JUMPING_REMEDY =
-      "its counters keep going back, as if each scrape reached another worker: export their sum (in Python, with PROMETHEUS_MULTIPROC_DIR), or name the load of a proxy";
-
   private final PrometheusSettings settings;
   private final QueryApi client;
   private final BackgroundClient background;
-  private final ReadingQueue queue;
-  private final Rhythms rhythms;
-  private final MissingLoads missing;
-  private final EndedProxies endedProxies;
-  private final ConventionFinder conventions;
-  private final WindowReader windows;
-  private final FleetReader fleet;
-  private final SignalReader signals;
-  private final PresentReader presents;
+  private final ApplicationReader applications;
   private final HistoryReader histories;
   private final DoubleScrapes doubleScrapes;
-  private final Map<ScalingTarget, Load> loads;
-  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
   /** Creates a source for signals with their default names. */
   public PrometheusMetricsSource(Vertx vertx, PrometheusSettings settings, Runnable onAnswer) {
@@ -81,27 +59,15 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     this.settings = settings;
     this.client = connector.open(settings.endpoint());
     this.background = new BackgroundClient(connector, settings);
-    this.queue =
-        new ReadingQueue(READINGS_AT_ONCE, settings.endpoint().timeoutMs(), connector.scheduler());
-    this.rhythms = new Rhythms(settings);
-    this.missing = new MissingLoads(settings, background, connector.scheduler());
-    this.endedProxies = new EndedProxies(client, settings.limits().applications());
-    this.conventions = new ConventionFinder(settings, missing::series);
-    this.windows = new WindowReader(client, background, settings, connector);
-    this.signals = new SignalReader(settings, signalNames);
-    this.fleet = new FleetReader(windows, settings, queue, this::refresh);
-    this.presents = new PresentReader(client, settings, signals, rhythms);
-    this.histories = new HistoryReader(background, rhythms);
-
-    this.loads =
-        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+    this.applications = new ApplicationReader(client, background, settings, signalNames);
+    this.histories = new HistoryReader(background, applications.rhythms());
     this.doubleScrapes = new DoubleScrapes(client, settings, connector.scheduler());
   }
 
   @Override
   public CompletionStage<MetricsReading> read(MetricsQuery query) {
     return Uni.createFrom()
-        .deferred(() -> reading(query))
+        .deferred(() -> applications.read(query))
         .onFailure()
         .transform(PrometheusClient::joined)
         .subscribeAsCompletionStage();
@@ -110,7 +76,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   /** Any convention of the source will do until those of the load are found; then all must. */
   @Override
   public boolean countsErrors(ScalingTarget target) {
-    Optional<SeriesSettings> found = conventions.last(target.app());
+    Optional<SeriesSettings> found = applications.found(target.app());
     List<Boolean> counting =
         target
             .identity()
@@ -130,214 +96,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   @Override
   public CompletionStage<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
-    Load load = load(target, conventions.known(target.app()));
-    QueueQueries queries = (QueueQueries) load.queries(client.dialect());
-    int step = Math.max(settings.window().stepSeconds(), load.spans().scrapeSeconds());
-    TimeGrid grid =
-        TimeGrid.endingAt(
-            now.minusSeconds(settings.limits().offsetSeconds()), step, seconds / step + 2);
-    return queue
-        .run(() -> client.range(queries.counterNames(), queries.steps(step), grid))
-        .map(answer -> queries.read(answer, grid))
-        .subscribeAsCompletionStage();
-  }
-
-  /**
-   * A reading that its batch serves does not wait in the queue, so those that ask alone cannot hold
-   * it up.
-   */
-  private Uni<MetricsReading> reading(MetricsQuery query) {
-    ScalingTarget target = query.target();
-    if (conventions.last(target.app()).isEmpty()
-        && settings
-            .series()
-            .sources()
-            .named(target.identity().loadOrDefault().source())
-            .isPresent()) {
-      return queue.run(() -> alone(query));
-    }
-    Load load = load(target, conventions.known(target.app()));
-    return fleet
-        .resultOf(question(query, load))
-        .flatMap(
-            batched ->
-                batched
-                    .map(result -> withBatch(query, load, result))
-                    .orElseGet(() -> queue.run(() -> alone(query))));
-  }
-
-  private FleetReader.Question question(MetricsQuery query, Load load) {
-    return new FleetReader.Question(load, settings.windowAt(query.now()), query.outcomes());
-  }
-
-  /** A missing load is read again if its cause shows that it is only idle. */
-  private Uni<MetricsReading> alone(MetricsQuery query) {
-    ScalingTarget target = query.target();
-    SeriesSettings before = missing.series(target.app());
-    boolean searches = conventions.isDue(target, query.now());
-    return conventions
-        .current(client, target, query.now())
-        .flatMap(series -> read(query, load(target, series), Optional.empty(), searches))
-        .invoke(read -> fleet.enlist(question(query, read.load())))
-        .call(
-            read ->
-                read.hasRate() ? Uni.createFrom().voidItem() : missing.examine(target, query.now()))
-        .flatMap(
-            read -> {
-              if (missing.series(target.app()).equals(before)) {
-                return reading(query, read);
-              }
-              conventions.doubt(target.app());
-              return alone(query);
-            });
-  }
-
-  /** If its own queries fail, the plan has what the batch has brought, unless it needs more. */
-  private Uni<MetricsReading> withBatch(MetricsQuery query, Load load, FleetReader.Result batched) {
-    TimeGrid grid = settings.windowAt(query.now());
-    Supplier<Uni<Read>> rest = () -> read(query, load, Optional.of(batched), false);
-    return (batched.serves(query) ? rest.get() : queue.run(rest))
-        .onFailure(
-            any ->
-                query.size() != Size.REQUIRED
-                    && windows.toRead(load, grid).length() <= batched.tail().length())
-        .recoverWithUni(
-            failure ->
-                windows
-                    .read(load, grid, Optional.of(batched))
-                    .map(scraped -> new Read(load, scraped, presents.ofBatch(query, batched)))
-                    .invoke(() -> warnOfOwnQueries(failure)))
-        .flatMap(read -> reading(query, read));
-  }
-
-  /**
-   * Looks at the conventions and rhythms of a batch again when they are due. No plan waits for
-   * that.
-   */
-  private void refresh(List<Load> batch, Instant windowEnd) {
-    Instant now = windowEnd.plusSeconds(settings.limits().offsetSeconds());
-    conventions
-        .refresh(client, batch.stream().map(Load::target).toList(), now)
-        .chain(() -> rhythms.refresh(client, batch, now))
-        .subscribe()
-        .with(
-            done -> {},
-            failure ->
-                log.warn(
-                    "refresh " + failure.getMessage(),
-                    "The names and intervals of some loads cannot be read, the last ones stay in use: "
-                        + failure.getMessage()));
-  }
-
-  private void warnOfOwnQueries(Throwable failure) {
-    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
-    log.warn(
-        "own " + why,
-        "A query for one application failed, so its plan has only what was read for many at once: "
-            + why);
-  }
-
-  private Load load(ScalingTarget target, SeriesSettings series) {
-    RateSpans spans = rhythms.spans(target.app());
-    Load known = loads.get(target);
-    Load load =
-        known == null || known.target().refusalsApart() != target.refusalsApart()
-            ? new Load(target, series, spans)
-            : known.with(series, spans);
-    loads.put(target, load);
-    return load;
-  }
-
-  /** The answers of one reading. */
-  private record Read(Load load, ScrapedLoad scraped, PresentReader.Present present) {
-
-    boolean hasRate() {
-      return scraped.window().median(Series.REQUEST_RATE, 1).isPresent();
-    }
-  }
-
-  /**
-   * Window and outcomes are read again if the rhythm is not the assumed one.
-   *
-   * @param jumps whether to look for counters that keep going back
-   */
-  private Uni<Read> read(
-      MetricsQuery query, Load assumed, Optional<FleetReader.Result> batched, boolean jumps) {
-    TimeGrid grid = settings.windowAt(query.now());
-    return Uni.combine()
-        .all()
-        .unis(windows.read(assumed, grid, batched), presents.read(query, assumed, batched, jumps))
-        .collectFailures()
-        .withUni(
-            (scraped, present) -> {
-              Load load = batched.isPresent() ? assumed : load(query.target(), assumed.series());
-              return Uni.combine()
-                  .all()
-                  .unis(
-                      load.spans().seconds() == assumed.spans().seconds()
-                          ? Uni.createFrom().item(scraped)
-                          : windows.readWhole(load, grid),
-                      load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
-                          ? Uni.createFrom().item(present)
-                          : presents.read(query, load, Optional.empty(), jumps))
-                  .collectFailures()
-                  .with((window, answer) -> new Read(load, window, answer));
-            });
-  }
-
-  private Uni<MetricsReading> reading(MetricsQuery query, Read read) {
-    LoadQueries load = read.load().queries(client.dialect());
-    raiseDoubts(query, read, load);
-    return load.isCountedByProxy() && load instanceof SourceQueries
-        ? endedProxies.of(read.load(), read.scraped()).map(ended -> reading(query, read, ended))
-        : Uni.createFrom().item(reading(query, read, new int[read.scraped().reporters().length]));
-  }
-
-  /** Has conventions and rhythm read again if the load suggests that they have changed. */
-  private void raiseDoubts(MetricsQuery query, Read read, LoadQueries load) {
-    String app = query.target().app();
-    ScrapedLoad scraped = read.scraped();
-    if (!read.hasRate() || (!read.load().spans().isFlushed() && scraped.restsAndJumps())) {
-      rhythms.doubt(app);
-    }
-    // The successors of lost reporters may have other names, or another kind of histogram.
-    if (!read.hasRate() || scraped.hasLostReporters()) {
-      conventions.doubt(app);
-    } else if (!load.isCountedByProxy() && scraped.newestReporters() < query.currentReplicas()) {
-      conventions.suspect(app);
-    }
-  }
-
-  private MetricsReading reading(MetricsQuery query, Read read, int[] ended) {
-    PresentReader.Present present = read.present();
-    LoadQueries load = read.load().queries(client.dialect());
-    MetricsWindow window = read.scraped().window();
-    int memorySteps = read.load().spans().memorySteps(window.grid().stepSeconds());
-    return new MetricsReading(
-        query.size() == Size.REQUIRED ? window.with(present.answer().quality()) : window,
-        present.sizes().median(),
-        present.sizes().doubt(),
-        read.hasRate() ? Optional.empty() : Optional.of(search(query.target(), present)),
-        Optional.of(
-            new Reporters(read.scraped().reporters(), load.isCountedByProxy(), memorySteps, ended)),
-        query.signals()
-            ? Optional.of(signals.reading(query.target(), present.answer(), query.now()))
-            : Optional.empty(),
-        presents
-            .outcomes(query, read.load(), client.dialect())
-            .flatMap(queries -> queries.read(present.answer())),
-        load.blindSpots());
-  }
-
-  private Search search(ScalingTarget target, PresentReader.Present present) {
-    LoadQueries all = settings.assumedLoad(target).queries(client.dialect());
-    String hint =
-        missing
-            .nearestName(target.app())
-            .map(name -> "did you mean %s? It ".formatted(PromQl.quoted(name)))
-            .orElse("");
-    return new Search(
-        all.counterNames(), present.countersJump() ? JUMPING_REMEDY : hint + all.remedy());
+    return applications.readQueue(target, seconds, now).subscribeAsCompletionStage();
   }
 
   @Override
@@ -346,8 +105,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         .invoke(
             read ->
                 doubleScrapes.check(
-                    new Load(target, conventions.known(target.app()), rhythms.spans(target.app())),
-                    Instant.ofEpochSecond(grid.endEpochSecond())))
+                    applications.known(target), Instant.ofEpochSecond(grid.endEpochSecond())))
         .subscribeAsCompletionStage();
   }
 
@@ -357,8 +115,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   private Uni<MetricsWindow> readHistory(ScalingTarget target, TimeGrid grid) {
-    return histories.read(
-        new Load(target, missing.series(target.app()), settings.assumedSpans()), grid);
+    return histories.read(applications.ofHistory(target), grid);
   }
 
   /** Asks Prometheus for a constant: true if it answers, false if it does not. Never fails. */

@@ -43,18 +43,14 @@ final class WindowReader {
 
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
 
-  WindowReader(
-      QueryApi client,
-      BackgroundClient background,
-      PrometheusSettings settings,
-      QueryApi.Connector connector) {
+  WindowReader(QueryApi client, BackgroundClient background, PrometheusSettings settings) {
     this.client = client;
     this.background = background;
 
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
     this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
-    this.scheduler = connector.scheduler();
+    this.scheduler = background.scheduler();
   }
 
   QueryApi client() {

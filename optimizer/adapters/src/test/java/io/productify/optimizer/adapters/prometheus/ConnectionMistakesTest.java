@@ -8,6 +8,7 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -66,14 +67,15 @@ class ConnectionMistakesTest {
             .withHeader("X-Secret", SECRET)
             .withBody(body));
     Access access =
-        Map.of(
-                "none",
-                Access.open(),
-                "basic",
-                Access.basic("sre", SECRET, Map.of()),
-                "token",
-                Access.bearer(SECRET, Map.of()))
-            .get(credentials);
+        Objects.requireNonNull(
+            Map.of(
+                    "none",
+                    Access.open(),
+                    "basic",
+                    Access.basic("sre", SECRET, Map.of()),
+                    "token",
+                    Access.bearer(SECRET, Map.of()))
+                .get(credentials));
 
     assertThat(failure(store.url(), access))
         .contains(named)
