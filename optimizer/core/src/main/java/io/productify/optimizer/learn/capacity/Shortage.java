@@ -173,16 +173,18 @@ record Shortage(
   Shortage after(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     return hasRoom() && sample.replicas() >= Math.min(trial.to(), conditions.maxReplicas())
         ? judged(sample, turnover, knee, conditions)
-        : waiting(sample, knee, conditions);
+        : waiting(sample, turnover, knee, conditions);
   }
 
   /**
    * The harm may end before the replicas come, and its first sample may have covered only a part.
    */
-  private Shortage waiting(Sample sample, Knee knee, Conditions conditions) {
+  private Shortage waiting(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     boolean goesOn = knee.isHealthy(sample) && relief.requests() > 0 && knee.isHealthy(relief);
     Sample pooled = goesOn ? relief.plus(sample) : sample;
+
     if (knee.isHealthy(pooled)
+        && pooled.seconds() > unseenSeconds(turnover, knee, conditions)
         && pooled.seconds() >= Math.min(first.seconds(), LONGEST_COMPARISON_SECONDS)) {
       // A harm that has outlasted the warm-up, and then ends at the same count, had a passing
       // cause.
@@ -213,6 +215,19 @@ record Shortage(
         pooled,
         relieved,
         losses);
+  }
+
+  /**
+   * Replicas that run may have ended a harm before the scrapes show them. If none was ever seen
+   * unloaded, only they can tell the capacity, so they get longer.
+   */
+  private static int unseenSeconds(Turnover turnover, Knee knee, Conditions conditions) {
+    if (turnover.started() == 0) {
+      return 0;
+    }
+    return knee.unloaded().endEpochSecond() == 0
+        ? conditions.coldSeconds()
+        : Conditions.SETTLING_SECONDS;
   }
 
   private Shortage judged(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {

@@ -24,6 +24,7 @@ class CapacityLearnerTest {
   private long now = 1_000_000;
   private double accepts = 100;
   private boolean measuresRate = true;
+  private Turnover turnover = STEADY;
 
   private Conditions conditions() {
     return new Conditions(
@@ -51,7 +52,7 @@ class CapacityLearnerTest {
                   refused / all,
                   0,
                   0.1),
-              STEADY,
+              turnover,
               conditions());
       bad += 15 * refused * causes.shedShare() + causes.earlierShed();
     }
@@ -105,6 +106,20 @@ class CapacityLearnerTest {
     now += 3600;
     play(2, 8, 750, 300);
     assertThat(learner.trialReplicas(0)).isEqualTo(13);
+  }
+
+  /** Until they are scraped, the one replica that is known seems to serve all, or a quarter. */
+  @ParameterizedTest
+  @CsvSource({"300", "75"})
+  void replicasThatServeBeforeTheScrapesShowThemStillTeachTheCapacity(double measuredLoad) {
+    play(2, 1, 300, 0);
+    turnover = new Turnover(0.75, 0, false);
+    accepts = 400;
+    play(4, 1, measuredLoad, 0);
+    accepts = 100;
+    play(12, 4, 300, 0);
+
+    assertThat(capacity()).isBetween(75.0, 100.0);
   }
 
   @Test

@@ -152,12 +152,13 @@ final class DecisionText {
   }
 
   private void promise(@Nullable ServiceLevelBody promise) {
-    if (promise != null && (promise.served() == null || promise.errorBudgetLeft() == null)) {
+    Double left = promise == null ? null : promise.errorBudgetLeft();
+    if (promise != null && left == null) {
       line(
           "promise",
           promise.promised()
               + " %; the served share is not known, because the capacity is a guess");
-    } else if (promise != null) {
+    } else if (promise != null && left != null) {
       line(
           "promise",
           String.format(
@@ -167,7 +168,7 @@ final class DecisionText {
               promise.windowDays(),
               promise.measured() ? "measured" : "estimated",
               promise.promised(),
-              100 * promise.errorBudgetLeft(),
+              100 * left,
               promise.learning() ? ", still learning" : ""));
     }
   }
