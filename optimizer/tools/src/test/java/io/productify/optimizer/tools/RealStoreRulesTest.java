@@ -86,7 +86,7 @@ class RealStoreRulesTest {
       Map<String, String> parameters, int addressLength, String cacheControl, int status) {
 
     String query() {
-      return parameters.get("query");
+      return parameters.getOrDefault("query", "");
     }
 
     String withoutStrings() {
@@ -104,7 +104,8 @@ class RealStoreRulesTest {
           .mapToLong(
               time ->
                   Long.parseLong(time.group(1))
-                      * Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400).get(time.group(2)))
+                      * Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400)
+                          .getOrDefault(time.group(2), 1))
           .max()
           .orElse(0);
     }
