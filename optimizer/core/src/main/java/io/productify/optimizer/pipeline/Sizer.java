@@ -64,7 +64,11 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
         headroomTask(context, fleet, load, replica)
             .map(task -> learners.headroom(task, collected.objectives().budgetLeft()))
             .map(needed -> load.lesson().need().room(needed, load.forecast(), fleet))
-            .map(needed -> replica.guessed() ? needed.withoutEstimate() : needed);
+            .map(
+                needed ->
+                    replica.guessed()
+                        ? needed.withoutEstimate(collected.objectives().budgetLeft())
+                        : needed);
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))

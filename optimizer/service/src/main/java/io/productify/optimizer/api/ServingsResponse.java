@@ -61,8 +61,8 @@ public record ServingsResponse(
           state
               .load()
               .flatMap(DecisionSummary::slo)
-              .filter(SloStatus::isKnown)
               .map(SloStatus::budgetLeft)
+              .filter(Double::isFinite)
               .orElse(null),
           answer.map(last -> last.stamp().now().toString()).orElse(null),
           state.openFailure().map(failure -> failure.stamp().now().toString()).orElse(null));

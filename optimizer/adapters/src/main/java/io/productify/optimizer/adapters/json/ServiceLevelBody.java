@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param served share of the requests of these days that were not bad, percent; unless it is
  *     measured, the share that replicas had the capacity for. Null if that capacity is a guess
  * @param errorBudgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less
- *     if it was overspent; null without a served share
+ *     if it was overspent; null without a served share, unless a team records it
  * @param learning whether less than two days of load are known, so that the headroom is a guess
  * @param measured whether requests are counted; else the served share is estimated
  * @param lost share of the requests that were bad for lack of replicas, percent; only if measured
@@ -44,7 +44,7 @@ public record ServiceLevelBody(
         slo.serviceLevel(),
         slo.windowDays(),
         slo.isKnown() ? slo.served() : null,
-        slo.isKnown() ? slo.budgetLeft() : null,
+        Double.isNaN(slo.budgetLeft()) ? null : slo.budgetLeft(),
         slo.learning(),
         slo.measured().isPresent(),
         slo.measured().map(SloStatus.Counted::lost).orElse(null),

@@ -347,7 +347,11 @@ public final class CapacityLearner {
     verdict = drawn.verdict();
     limited = drawn.limited();
     if (model.capacity() < LARGE_FALL * before) {
-      drop = new Capacity.Drop(since, before, conditions.released());
+      // A further fall does not hide the one that the capacity has not recovered from.
+      drop =
+          isDropped(before, since) && !conditions.released()
+              ? drop
+              : new Capacity.Drop(since, before, conditions.released());
       curve.clear();
     }
     return drawn.causes();
@@ -392,15 +396,13 @@ public final class CapacityLearner {
   public Optional<Capacity> capacity(Objective objective, long epochSecond) {
     double planned = Math.min(objective.ceiling(), model.capacity());
     Capacity.Basis basis = model.isAtTheKnee() ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
-    boolean dropped =
-        epochSecond - drop.epochSecond() < Duration.ofDays(1).toSeconds()
-            && planned < LARGE_FALL * drop.before();
+
     return Optional.of(
             new Capacity(
                 planned,
                 planned >= objective.ceiling() ? Capacity.Basis.TYPED : basis,
                 model.evidence(),
-                Optional.of(drop).filter(any -> dropped),
+                Optional.of(drop).filter(any -> isDropped(planned, epochSecond)),
                 load ->
                     load > 0
                         ? Math.max(
@@ -409,6 +411,11 @@ public final class CapacityLearner {
                         : 0,
                 curve::points))
         .filter(any -> planned > 0);
+  }
+
+  private boolean isDropped(double capacity, long epochSecond) {
+    return epochSecond - drop.epochSecond() < Duration.ofDays(1).toSeconds()
+        && capacity < LARGE_FALL * drop.before();
   }
 
   /** Returns the replicas that a trial wants at a load; 0 without a trial. */

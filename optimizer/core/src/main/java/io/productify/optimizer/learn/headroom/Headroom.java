@@ -4,6 +4,7 @@ import io.productify.optimizer.forecast.Forecast;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
@@ -47,13 +48,15 @@ public record Headroom(
   /**
    * Returns this headroom without an estimate of the served share, which a guessed capacity cannot
    * give.
+   *
+   * @param teamBudgetLeft the error budget that a team records itself, which stays
    */
-  public Headroom withoutEstimate() {
+  public Headroom withoutEstimate(OptionalDouble teamBudgetLeft) {
     return slo.measured().isPresent()
         ? this
         : new Headroom(
             requestsPerSecond,
-            slo.unknown(),
+            slo.unknown(teamBudgetLeft.orElse(Double.NaN)),
             grounds,
             "",
             Arrays.stream(unservedByDay).map(any -> Double.NaN).toArray(),

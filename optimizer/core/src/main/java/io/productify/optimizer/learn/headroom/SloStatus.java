@@ -59,9 +59,12 @@ public record SloStatus(
         measured);
   }
 
-  /** Returns this promise without a served share and an error budget. */
-  SloStatus unknown() {
-    return new SloStatus(serviceLevel, windowDays, Double.NaN, Double.NaN, learning);
+  /**
+   * Returns this promise without a served share, and with the error budget of others or {@code
+   * NaN}.
+   */
+  SloStatus unknown(double left) {
+    return new SloStatus(serviceLevel, windowDays, Double.NaN, left, learning);
   }
 
   /** Tells whether there is a served share. With a guessed capacity there is none. */

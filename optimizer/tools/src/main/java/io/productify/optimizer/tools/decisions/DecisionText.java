@@ -153,7 +153,7 @@ final class DecisionText {
 
   private void promise(@Nullable ServiceLevelBody promise) {
     Double left = promise == null ? null : promise.errorBudgetLeft();
-    if (promise != null && left == null) {
+    if (promise != null && (left == null || promise.served() == null)) {
       line(
           "promise",
           promise.promised()
