@@ -49,7 +49,7 @@ public final class HistoryMemory {
     }
     return histories
         .get(
-            target.app(),
+            target.loadKey(),
             now,
             old -> read(target, settings.gridEndingAt(now), old.orElse(LoadHistory.NONE)))
         .thenApply(known -> known.orElse(LoadHistory.NONE));
@@ -61,7 +61,7 @@ public final class HistoryMemory {
    */
   public Optional<String> doubt(ScalingTarget target) {
     return Optional.of("the history is not read yet")
-        .filter(why -> histories.awaitsFirstRead(target.app()));
+        .filter(why -> histories.awaitsFirstRead(target.loadKey()));
   }
 
   private CompletionStage<LoadHistory> read(ScalingTarget target, TimeGrid whole, LoadHistory old) {

@@ -47,6 +47,14 @@ public record ScalingTarget(
     return new ScalingTarget(group, app, task, identity, true);
   }
 
+  /**
+   * Returns the key of what is read of its load. Two groups may name one load, and only one of them
+   * judge its refusals.
+   */
+  public String loadKey() {
+    return refusalsApart || identity.load().isEmpty() ? app : app + " with refusals";
+  }
+
   /** Returns the name by which the configuration knows the application. */
   public String name() {
     return identity.name();

@@ -117,13 +117,13 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
             .completionStage(
                 () ->
                     batches.read(
-                        question.load().app(), question.window().endEpochSecond(), question));
+                        question.load().key(), question.window().endEpochSecond(), question));
   }
 
   /** Has an application that has asked alone read with others from the next step on. */
   void enlist(Question question) {
     if (!isAlone(question)) {
-      batches.enlist(question.load().app(), question.window().endEpochSecond(), question);
+      batches.enlist(question.load().key(), question.window().endEpochSecond(), question);
     }
   }
 

@@ -82,6 +82,10 @@ final class Load {
     return spans;
   }
 
+  String key() {
+    return target.loadKey();
+  }
+
   String app() {
     return target.app();
   }

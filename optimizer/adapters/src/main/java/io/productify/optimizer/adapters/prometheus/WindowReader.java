@@ -59,7 +59,7 @@ final class WindowReader {
 
   /** Returns the part of a window that is not known yet, or may still change. */
   TimeGrid toRead(Load load, TimeGrid whole) {
-    return windows.toRead(load.app(), whole, load.spans().memorySteps(whole.stepSeconds()) - 1);
+    return windows.toRead(load.key(), whole, load.spans().memorySteps(whole.stepSeconds()) - 1);
   }
 
   /**
@@ -87,7 +87,7 @@ final class WindowReader {
         .flatMap(
             tail ->
                 windows
-                    .join(load.app(), tail, whole)
+                    .join(load.key(), tail, whole)
                     .map(joined -> Uni.createFrom().item(joined))
                     .orElseGet(() -> readWhole(load, whole)));
   }
@@ -96,19 +96,19 @@ final class WindowReader {
   Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
     Uni<ScrapedLoad> atOnce = query(load, whole);
     if (whole.length() <= NEWEST_POINTS) {
-      return atOnce.invoke(read -> windows.keep(load.app(), read));
+      return atOnce.invoke(read -> windows.keep(load.key(), read));
     }
     TimeGrid newest = whole.part(whole.length() - NEWEST_POINTS, whole.length());
     Uni<ScrapedLoad> inParts =
         Uni.createFrom()
             .deferred(() -> query(load, newest))
-            .map(part -> windows.begin(load.app(), part, whole))
+            .map(part -> windows.begin(load.key(), part, whole))
             .invoke(() -> fill(load, whole.part(0, whole.length() - NEWEST_POINTS)));
     Uni<ScrapedLoad> atOnceOrInParts =
         Uni.createFrom()
             .completionStage(
                 () -> scheduler.within(patience, atOnce.subscribeAsCompletionStage().copy()))
-            .invoke(read -> windows.keep(load.app(), read))
+            .invoke(read -> windows.keep(load.key(), read))
             .onFailure(
                 failure -> failure instanceof TimeoutException || QueryFailure.isTooMuch(failure))
             .recoverWithUni(inParts);
@@ -121,10 +121,10 @@ final class WindowReader {
   }
 
   private void fill(Load load, TimeGrid older) {
-    if (windows.startsFilling(load.app())) {
+    if (windows.startsFilling(load.key())) {
       background
           .run((slow, dialect) -> parts(slow, load, older, dialect))
-          .eventually(() -> windows.endFilling(load.app()))
+          .eventually(() -> windows.endFilling(load.key()))
           .subscribe()
           .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
     }
@@ -138,7 +138,7 @@ final class WindowReader {
       parts =
           parts
               .chain(() -> query(by, load, part, dialect))
-              .invoke(read -> windows.fill(load.app(), read))
+              .invoke(read -> windows.fill(load.key(), read))
               .replaceWithVoid();
     }
     return parts;
@@ -177,7 +177,7 @@ final class WindowReader {
   private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {
     ScrapedLoad read =
         ScrapedLoad.of(
-            answer, load.series(), grid, load.spans(), windows.pointBefore(load.app(), grid));
+            answer, load.series(), grid, load.spans(), windows.pointBefore(load.key(), grid));
     return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
         ? read.ofAccepted(answer, load.series())
         : read;

@@ -394,6 +394,24 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
   }
 
   @Test
+  void twoMeaningsOfALoadShareNoWindow() {
+    PrometheusSettings keeping =
+        new PrometheusSettings(
+            settings.endpoint(), new WindowSettings(15, 10, 3600), settings.series());
+    try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, keeping, () -> {})) {
+      source.read(new MetricsQuery(target("traefik:all"), 2, NOW)).toCompletableFuture().join();
+      MetricsReading other =
+          source
+              .read(new MetricsQuery(target("traefik:all", "", ""), 2, NOW))
+              .toCompletableFuture()
+              .join();
+
+      assertThat(other.window().column(Series.REQUEST_RATE).orElseThrow())
+          .containsOnly(new double[] {130}, within(0.01));
+    }
+  }
+
+  @Test
   void aPolicyThatStopsJudgingRefusalsGetsThemAsLoad() {
     try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {
       assertThat(
