@@ -39,7 +39,7 @@ jobs:
       - run: make e2e PLATFORM=pods
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images
-      # What the clients of fresh random worlds see. It reports only, because the optimizer is below
+      # The search for harm, on fresh random worlds. It reports only, because the optimizer is below
       # the mark of the search: see docs/reference/performance.md.
       - run: make simulate SEEDS=200
         continue-on-error: true

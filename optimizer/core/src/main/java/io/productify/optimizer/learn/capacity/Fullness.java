@@ -1,6 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
-/** How full the replicas of a sample are. The fuller they are, the less a rate limiter explains. */
+/** The fullness of the replicas of a sample. The higher it is, the less a rate limiter explains. */
 enum Fullness {
   ROOM,
   /** More requests are in progress than ever served well, or refusals replace answers. */

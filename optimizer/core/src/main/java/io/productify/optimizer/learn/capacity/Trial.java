@@ -15,7 +15,7 @@ import io.productify.optimizer.learn.Checkpoint;
 public record Trial(
     Reading before, int to, long completeEpochSecond, long newestEpochSecond, Result result) {
 
-  /** How long a trial waits for its replicas. It is enough for a new node. */
+  /** The time that a trial waits for its replicas. It is enough for a new node. */
   public static final int DEADLINE_SECONDS = 600;
 
   /** The state of a trial. It has expired if its replicas did not come in time. */

@@ -31,7 +31,7 @@ public record Lesson(
     Remarks remarks) {
 
   /**
-   * What an operator should know.
+   * The remarks for an operator.
    *
    * @param note says why replicas are tried, or why not
    * @param sentences what the counts cannot tell, or leave out
