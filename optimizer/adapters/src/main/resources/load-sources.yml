@@ -335,18 +335,28 @@ grpc:
 
 rabbitmq:
   conventions:
-    # From /metrics/per-object. This backlog includes prefetched items, and this counter outlives a connection.
+    # From /metrics/per-object. This backlog includes prefetched items, and these counters outlive a connection.
     - &rabbitmq
       name_labels: [queue]
-      scope_labels: [vhost]
+      scope_labels: [vhost, namespace]
       done: rabbitmq_queue_messages_acked_total
       backlog: rabbitmq_queue_messages
+      held: rabbitmq_queue_messages_unacked
+      arrivals: rabbitmq_queue_exchange_messages_published_total
+      stream: rabbitmq_queue_info{queue_type="rabbit_stream_queue"}
+      drops: true
       outlives_workers: true
-      blind_spots: items that are rejected, expire, or are acknowledged automatically are not counted
+      setup: >-
+        scrape /metrics/per-object of RabbitMQ 4, or /metrics/detailed with the families queue_coarse_metrics, queue_delivery_metrics
+        and queue_exchange_metrics; leave management.rates_mode at basic, and let workers acknowledge by hand over AMQP 0-9-1
+      blind_spots: items that are acknowledged automatically are not counted as done
     # From /metrics/detailed.
     - <<: *rabbitmq
       done: rabbitmq_detailed_queue_messages_acked_total
       backlog: rabbitmq_detailed_queue_messages
+      held: rabbitmq_detailed_queue_messages_unacked
+      arrivals: rabbitmq_detailed_queue_exchange_messages_published_total
+      stream: rabbitmq_detailed_queue_info{queue_type="rabbit_stream_queue"}
 
 nats:
   conventions:
@@ -354,11 +364,13 @@ nats:
     - &nats
       name_labels: [consumer_name]
       matchers: is_consumer_leader!=false
-      scope_labels: [stream_name, account]
+      scope_labels: [stream_name, account, namespace]
       offset: jetstream_consumer_delivered_consumer_seq
       unacknowledged: jetstream_consumer_num_ack_pending
       backlog: jetstream_consumer_num_pending
+      drops: true
       outlives_workers: true
+      setup: start prometheus-nats-exporter with -jsz=all
       blind_spots: an item that is delivered again counts as another one
     # With -prefix=nats.
     - <<: *nats
@@ -370,14 +382,22 @@ kafka:
   conventions:
     # kafka_exporter.
     - name_labels: [consumergroup]
+      scope_labels: [namespace]
       offset: kafka_consumergroup_current_offset
       backlog: kafka_consumergroup_lag
-      partition_labels: [topic, partition]
-      rebalance_seconds: 10
-      outlives_workers: true
-      blind_spots:
-        - an item is done only when its offset is committed
-        - the waiting time is that of all partitions together, so a hot one may be later
+      consumers: kafka_consumergroup_members
+      <<: &kafka
+        partition_labels: [topic, partition]
+        rebalance_seconds: 10
+        outlives_workers: true
+        setup: let the consumers commit their offsets, as with enable.auto.commit
+        blind_spots: an item is done only when its offset is committed
+    # kafka-lag-exporter.
+    - <<: *kafka
+      name_labels: [group]
+      scope_labels: [cluster_name, namespace]
+      offset: kafka_consumergroup_group_offset
+      backlog: kafka_consumergroup_group_lag
 
 sidekiq:
   conventions:
@@ -389,7 +409,18 @@ sidekiq:
       backlog: sidekiq_jobs_waiting_count
       # A job's latency is observed when it starts.
       started: sidekiq_job_latency_seconds_count
+      setup: scrape the exporter of yabeda-sidekiq in each worker
       blind_spots: a job that is retried counts as another one
+    # prometheus_exporter.
+    - name_labels: [queue]
+      scope_labels: [namespace]
+      namespace_label: namespace
+      done: ruby_sidekiq_jobs_total
+      backlog: ruby_sidekiq_queue_backlog
+      setup: add PrometheusExporter::Instrumentation::Sidekiq to the server middleware of each worker
+      blind_spots:
+        - a job that is retried counts as another one
+        - jobs in progress are not counted, so a worker with a long one looks idle
 
 celery:
   conventions:
@@ -398,7 +429,12 @@ celery:
       scope_labels: [namespace]
       done: [celery_task_succeeded_total, celery_task_failed_total, celery_task_retried_total]
       backlog: celery_queue_length
+      arrivals: celery_task_sent_total
       # Its counter of started tasks would drift by each lost event.
       active: celery_worker_tasks_active
       worker_labels: [hostname]
-      blind_spots: the time for which a worker has reserved a task, and not started it, is not measured
+      # It remembers the queues of 10,000 tasks.
+      default_queue: celery
+      kind_label: name
+      setup: start the workers with -E, and set task_send_sent_event = True in all programs that send tasks
+      blind_spots: the length of the queue lacks reserved tasks, and on Redis those with a priority from 3 on, so only the sent tasks show them

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Nomad, Traefik, Prometheus, the optimizer, and the agent with the plugin and the shipped
@@ -45,6 +46,14 @@ public final class NomadStand {
    * @param settings further variables of the optimizer
    */
   public NomadStand(Scene scene, Duration step, Map<String, String> settings) {
+    this(scene, step, settings, Map.of());
+  }
+
+  /**
+   * @param scraped further ports, by the names of their jobs
+   */
+  public NomadStand(
+      Scene scene, Duration step, Map<String, String> settings, Map<String, Integer> scraped) {
     this.scene = scene;
     this.nomad = NomadAgent.start(scene);
     this.traefik = Traefik.start(scene, nomad);
@@ -53,7 +62,16 @@ public final class NomadStand {
     all.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
     all.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
     this.optimizer = OptimizerService.start(scene, TOKEN, all);
-    this.discovery = scene.own(new Discovery(nomad, prometheus, fixedTargets()));
+    this.discovery =
+        scene.own(
+            new Discovery(
+                nomad,
+                prometheus,
+                Stream.concat(
+                        fixedTargets().stream(),
+                        scraped.entrySet().stream()
+                            .map(one -> Discovery.target(one.getKey(), one.getValue())))
+                    .toList()));
     Addresses to = new Addresses(nomad.address(), prometheus.address(), optimizer.address(), TOKEN);
     scene.emptyDirectory("agent/policies");
     // By default the agent reads only the policies of the default namespace.
@@ -93,10 +111,14 @@ public final class NomadStand {
 
   /** Runs {@code nomad job run}, without waiting for the replicas. */
   public Job run(JobFile file) {
+    return run(file, file.text(scene.parts().standService()));
+  }
+
+  /** Runs a job of another text, which has the name, the group and the task of that file. */
+  public Job run(JobFile file, String text) {
     Path written =
         scene.write(
-            "jobs/%s/%s.nomad.hcl".formatted(file.namespace(), file.name()),
-            withDeadline(file.text(scene.parts().standService())));
+            "jobs/%s/%s.nomad.hcl".formatted(file.namespace(), file.name()), withDeadline(text));
     nomad.command("job", "run", "-detach", written.toString());
     return new Job(nomad, file);
   }

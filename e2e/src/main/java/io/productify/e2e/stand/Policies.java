@@ -52,6 +52,16 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
         "load = \"%s\"\nservice_level = 99.9\n".formatted(load));
   }
 
+  /** Returns a check for the workers of a queue, with a promise of 99 %. */
+  public String workers(String load, Duration maxWait, Duration startup) {
+    return check(
+        "predictive",
+        "vector(0)",
+        "productify-scaler",
+        "load = \"%s\"\nservice_level = 99\nmax_wait = \"%ds\"\nstartup_delay = \"%ds\"\n"
+            .formatted(load, maxWait.toSeconds(), startup.toSeconds()));
+  }
+
   /** Returns a check with a load, a service level, a typed capacity, and further lines. */
   public String promise(String load, String... more) {
     String block =

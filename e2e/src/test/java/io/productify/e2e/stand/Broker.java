@@ -25,6 +25,4 @@ interface Broker {
   int metricsPort();
 
   Client connect() throws Exception;
-
-  void restart();
 }

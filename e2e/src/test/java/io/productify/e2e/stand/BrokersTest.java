@@ -1,7 +1,7 @@
 package io.productify.e2e.stand;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Workers on a real broker follow the optimizer through a burst and a restart of the broker. Each
- * item carries the time at which it was sent, and these times judge the late share that the
- * optimizer reports.
+ * Workers on a real broker follow the optimizer through a burst, and on RabbitMQ and NATS through a
+ * restart of the broker. Each item carries the time at which it was sent, and these times judge the
+ * late share that the optimizer reports.
  */
 @Tag("nomad")
 class BrokersTest {
   private static final String TOKEN = "token";
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
   private static final Duration WORK = Duration.ofMillis(50);
   private static final int ITEMS_PER_SECOND = 30;
   private static final int MAX_WORKERS = 5;
@@ -41,8 +41,11 @@ class BrokersTest {
   /** The nanoseconds until an item was done, by the time at which it was sent. */
   private final Map<Long, Long> waited = new ConcurrentHashMap<>();
 
+  private final AtomicInteger sent = new AtomicInteger();
   private final AtomicInteger paced = new AtomicInteger();
   private final AtomicInteger burst = new AtomicInteger();
+  private Duration maxWait = Duration.ofSeconds(10);
+  private Duration scrape = Duration.ofSeconds(1);
   private volatile int workers = 2;
   private volatile boolean ended;
   private JsonNode plan = new ObjectMapper().missingNode();
@@ -70,7 +73,8 @@ class BrokersTest {
   @Tag("nightly")
   void onRabbitMq() {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "rabbitmq")) {
-      play(scene, new RabbitMq(scene));
+      RabbitMq broker = new RabbitMq(scene);
+      play(scene, broker, 2000, broker::restart);
     }
   }
 
@@ -78,7 +82,44 @@ class BrokersTest {
   @Tag("nightly")
   void onNats() throws Exception {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "nats")) {
-      play(scene, new JetStream(scene));
+      JetStream broker = new JetStream(scene);
+      play(scene, broker, 2000, broker::restart);
+    }
+  }
+
+  /** The promise leaves room for the rebalance that the plan counts on. */
+  @Test
+  @Tag("nightly")
+  void onKafka() throws Exception {
+    maxWait = Duration.ofSeconds(30);
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "kafka")) {
+      play(scene, new Kafka(scene), 4500, () -> {});
+    }
+  }
+
+  @Test
+  @Tag("nightly")
+  void onCelery() throws Exception {
+    maxWait = Duration.ofSeconds(30);
+    scrape = Celery.SCRAPE;
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "celery")) {
+      play(scene, new Celery(scene), 4500, () -> {});
+    }
+  }
+
+  /** The five workers finish a fifth of the burst at most. */
+  @Test
+  @Tag("nightly")
+  void itemsBeyondALengthLimitOnRabbitMqAreReportedAsLate() {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "rabbitmq-limit")) {
+      Broker broker = new RabbitMq(scene, Map.of("x-max-length", 200));
+      BiConsumer<String, BooleanSupplier> followUntil = begin(scene, broker);
+      burst.set(2000);
+      followUntil.accept("all items have left", this::isOver);
+
+      double dropped = 100 - 100.0 * waited.size() / sent.get();
+      assertThat(dropped).isGreaterThan(30);
+      assertThat(reportedPercent()).as("%s", plan).isCloseTo(dropped, within(5.0));
     }
   }
 
@@ -88,7 +129,7 @@ class BrokersTest {
         OptimizerService.reading(
             scene,
             TOKEN,
-            PrometheusServer.start(scene, "prometheus", broker.metricsPort()),
+            PrometheusServer.start(scene, "prometheus", broker.metricsPort(), scrape),
             Map.of());
 
     scene.own(() -> ended = true);
@@ -104,37 +145,49 @@ class BrokersTest {
                 keepRunning(broker, () -> number < workers, client -> client.take(this::work)));
   }
 
-  private void play(Scene scene, Broker broker) {
+  /** Returns when a steady load has begun. */
+  private BiConsumer<String, BooleanSupplier> begin(Scene scene, Broker broker) {
     BiConsumer<String, BooleanSupplier> followUntil = start(scene, broker);
     startWorkers(broker);
-
-    followUntil.accept("there is a plan", () -> true);
+    // Kafka has no series before a commit.
+    burst.set(50);
+    followUntil.accept("there is a plan", () -> waited.size() >= 50);
+    waited.clear();
+    sent.set(0);
     paced.set(50 * ITEMS_PER_SECOND);
     followUntil.accept("the load is steady", () -> waited.size() > 15 * ITEMS_PER_SECOND);
-    burst.set(2000);
+    return followUntil;
+  }
+
+  private void play(Scene scene, Broker broker, int items, Runnable fault) {
+    BiConsumer<String, BooleanSupplier> followUntil = begin(scene, broker);
+    burst.set(items);
     followUntil.accept(
         "items are late at the maximum",
         () -> workers == MAX_WORKERS && latePercent() > 0 && burst.get() == 0);
-    broker.restart();
-    followUntil.accept(
-        "all items are done",
-        () ->
-            paced.get() == 0
-                && plan.at("/queue/backlog").asInt() == 0
-                && System.nanoTime() - Collections.max(waited.keySet())
-                    > MAX_WAIT.plusSeconds(3).toNanos()
-                && workers < MAX_WORKERS);
+    fault.run();
+    followUntil.accept("all items are done", () -> isOver() && workers < MAX_WORKERS);
 
-    double reported = 100 - plan.at("/service_level/served").asDouble();
     System.out.printf(
         "%s: %.1f %% of %d items were late, the optimizer reports %.1f %%%n",
-        broker.source(), latePercent(), waited.size(), reported);
-    assertThat(reported).as("%s", plan).isCloseTo(latePercent(), withinPercentage(10));
+        broker.source(), latePercent(), waited.size(), reportedPercent());
+    assertThat(reportedPercent()).as("%s", plan).isCloseTo(latePercent(), within(5.0));
+  }
+
+  private boolean isOver() {
+    return paced.get() + burst.get() == 0
+        && plan.at("/queue/backlog").asInt() == 0
+        && System.nanoTime() - Collections.max(waited.keySet())
+            > maxWait.plus(scrape.multipliedBy(3)).toNanos();
+  }
+
+  private double reportedPercent() {
+    return 100 - plan.at("/service_level/served").asDouble(Double.NaN);
   }
 
   private double latePercent() {
     return 100.0
-        * (double) waited.values().stream().filter(nanos -> nanos > MAX_WAIT.toNanos()).count()
+        * (double) waited.values().stream().filter(nanos -> nanos > maxWait.toNanos()).count()
         / waited.size();
   }
 
@@ -143,6 +196,7 @@ class BrokersTest {
     if (left.get() > 0) {
       client.publish(System.nanoTime());
       left.decrementAndGet();
+      sent.incrementAndGet();
     }
     LockSupport.parkNanos(burst.get() > 0 ? 0 : Duration.ofSeconds(1).toNanos() / ITEMS_PER_SECOND);
   }
@@ -177,7 +231,7 @@ class BrokersTest {
         {"check": {"name": "load", "source": "prometheus", "load": "%s:%s"}, "current_replicas": %d, "min_replicas": 1, "max_replicas": %d,
          "plan_interval_seconds": 1, "overrides": {"service_level": 99, "max_wait": "%ds"}}
         """
-            .formatted(broker.source(), Broker.QUEUE, workers, MAX_WORKERS, MAX_WAIT.toSeconds());
+            .formatted(broker.source(), Broker.QUEUE, workers, MAX_WORKERS, maxWait.toSeconds());
     try {
       plan =
           new ObjectMapper()

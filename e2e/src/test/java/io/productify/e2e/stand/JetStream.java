@@ -82,8 +82,7 @@ final class JetStream implements Broker {
   }
 
   /** It would be back between two scrapes, so it stays away for some. */
-  @Override
-  public void restart() {
+  void restart() {
     process.signal("INT");
     process.awaitExit();
     LockSupport.parkNanos(Duration.ofSeconds(5).toNanos());

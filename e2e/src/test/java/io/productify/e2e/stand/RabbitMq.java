@@ -25,6 +25,7 @@ import java.util.function.LongConsumer;
  */
 final class RabbitMq implements Broker {
   private final Scene scene;
+  private final Map<String, Object> arguments;
   private final Path programs;
   private final int port = FreePorts.next();
   private final int metricsPort = FreePorts.next();
@@ -32,7 +33,15 @@ final class RabbitMq implements Broker {
   private ChildProcess process;
 
   RabbitMq(Scene scene) {
+    this(scene, Map.of());
+  }
+
+  /**
+   * @param arguments those of the queue, such as a length limit
+   */
+  RabbitMq(Scene scene, Map<String, Object> arguments) {
     this.scene = scene;
+    this.arguments = arguments;
     this.programs = scene.parts().home().resolve("e2e/.parts/conda-rabbitmq-server/bin");
     String configuration =
         """
@@ -83,11 +92,14 @@ final class RabbitMq implements Broker {
     process.awaitLine(0, "Server startup complete");
   }
 
-  @Override
-  public void restart() {
+  void restart() {
     process.signal("TERM");
     process.awaitExit();
     start();
+  }
+
+  int port() {
+    return port;
   }
 
   @Override
@@ -107,7 +119,7 @@ final class RabbitMq implements Broker {
     factory.setAutomaticRecoveryEnabled(false);
     Connection connection = factory.newConnection();
     Channel channel = connection.createChannel();
-    channel.queueDeclare(QUEUE, true, false, false, Map.of());
+    channel.queueDeclare(QUEUE, true, false, false, arguments);
     channel.basicQos(PREFETCH);
     return new Client() {
       private final BlockingQueue<Delivery> prefetched = new LinkedBlockingQueue<>();

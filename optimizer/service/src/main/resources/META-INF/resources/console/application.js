@@ -63,8 +63,8 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
   if (!promise) {
     return html`<p class="value">No promise</p><p>With <code>service_level = 99.9</code> in the policy, the fewest replicas run that serve 99.9 % of the load.</p>`;
   }
-  if (promise.served === null) {
-    return html`<p class="value">Not known</p><p>${words.GUESSED}</p>`;
+  if (promise.served === undefined) {
+    return html`<p class="value">Not known</p><p>${words.whyUnknown()}</p>`;
   }
   const left = promise.error_budget_left;
   const allowed = 1 - promise.promised / 100;

@@ -98,8 +98,8 @@ function budget(promise) {
   if (!promise) {
     return html`<small>no promise</small>`;
   }
-  if (promise.served === null) {
-    return html`<small>not known: the capacity is a guess</small>`;
+  if (promise.served === undefined) {
+    return html`<small>not known</small>`;
   }
   const left = promise.error_budget_left;
   return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}

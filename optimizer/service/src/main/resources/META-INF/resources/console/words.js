@@ -131,7 +131,10 @@ function working({ summary: { status, trouble }, observing, as_of: now, planned_
   return ['Yes', `Planned ${age(planned)} ago${measured ? `; the load is ${age(measured)} old` : ''}.`, 'good'];
 }
 
-export const GUESSED = 'The capacity of a replica is a guess from its size. Set requests_per_second_per_replica.';
+/** Why there is no served share. */
+export const whyUnknown = () => (unit === 'items'
+  ? 'The series of the queue cannot tell which items are late. The reason of the plan says why.'
+  : 'The capacity of a replica is a guess from its size. Set requests_per_second_per_replica.');
 
 /** The served share, and whether it is measured. */
 export function served({ served: share, measured, lost, latency }) {
@@ -149,8 +152,8 @@ function kept(promise) {
   if (!promise) {
     return ['There is none', 'Set service_level in the policy.', 'calm'];
   }
-  if (promise.served === null) {
-    return ['Not known', GUESSED, 'warn'];
+  if (promise.served === undefined) {
+    return ['Not known', whyUnknown(), 'warn'];
   }
   const detail = `${served(promise)}, promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}.`;
   return promise.error_budget_left < 0 ? ['No', detail, 'bad'] : [promise.learning ? 'Yes, still learning' : 'Yes', detail, 'good'];

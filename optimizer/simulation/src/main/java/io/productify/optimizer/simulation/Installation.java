@@ -130,8 +130,7 @@ public final class Installation {
     Optional<NamedLoad> load =
         Optional.of(
                 new NamedLoad(
-                    scrapes.setup().queue().map(QueueService.Setup::source).orElse("traefik"),
-                    "shop"))
+                    scrapes.setup().queue().map(QueueService::source).orElse("traefik"), "shop"))
             .filter(any -> scrapes.setup().proxies() > 0);
     return ScalingTarget.of("web", new Identity("shop", "", "", load, List.of()), "");
   }

@@ -14,6 +14,7 @@ import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
+import io.productify.optimizer.simulation.service.BrokerProfile;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.RateService;
@@ -85,7 +86,7 @@ public final class Scenario {
   private boolean deployments;
   private boolean hybrid;
   private long seed = 1;
-  private int partitions;
+  private BrokerProfile broker = new BrokerProfile();
   private Optional<ReplicaKind> coarse = Optional.empty();
 
   /**
@@ -133,9 +134,9 @@ public final class Scenario {
     return proxies(1).policy(Parameter.SERVICE_LEVEL, 99).policy(Parameter.MAX_WAIT, maxWait);
   }
 
-  /** Puts that queue on Kafka. */
-  public Scenario partitions(int count) {
-    partitions = count;
+  /** Sets the broker of that queue. */
+  public Scenario broker(BrokerProfile profileOfBroker) {
+    broker = profileOfBroker;
     return this;
   }
 
@@ -223,7 +224,15 @@ public final class Scenario {
             optimizer(),
             new Scrapes(
                 new Scrapes.Setup(
-                    begin(), scrapeSeconds, coarse.isPresent(), proxies, nomad, 100, broker()),
+                    begin(),
+                    scrapeSeconds,
+                    coarse.isPresent(),
+                    proxies,
+                    nomad,
+                    100,
+                    Optional.of(service)
+                        .filter(QueueService.class::isInstance)
+                        .map(QueueService.class::cast)),
                 service.bucketBounds(),
                 all),
             all);
@@ -234,7 +243,7 @@ public final class Scenario {
     }
     PlanRequest.Options options =
         new PlanRequest.Options(
-            broker().isPresent() ? STEP_SECONDS : PLAN_SECONDS,
+            queueSetup().isPresent() ? STEP_SECONDS : PLAN_SECONDS,
             Optional.of("hybrid").filter(any -> hybrid),
             policy);
     return new Run(
@@ -265,9 +274,9 @@ public final class Scenario {
     return Stream.iterate(simulation.step(agent), last -> simulation.step(agent));
   }
 
-  private Optional<QueueService.Setup> broker() {
+  private Optional<QueueService.Setup> queueSetup() {
     return Optional.ofNullable((Integer) policy.get(Parameter.MAX_WAIT))
-        .map(seconds -> new QueueService.Setup(seconds, partitions, seed));
+        .map(seconds -> new QueueService.Setup(seconds, broker, seed));
   }
 
   private long origin() {
@@ -281,8 +290,8 @@ public final class Scenario {
   private SimulatedService simulated(Events all) {
     long origin = origin();
     LongToDoubleFunction rates = now -> load.applyAsDouble(now - origin);
-    if (broker().isPresent()) {
-      return new QueueService(broker().get(), profile, rates, all);
+    if (queueSetup().isPresent()) {
+      return new QueueService(queueSetup().get(), profile, rates, all);
     }
     return coarse.isPresent()
         ? byRates(rates, begin(), all)
@@ -367,6 +376,7 @@ public final class Scenario {
   public String toString() {
     return "%s; %s, startup %d s, %d proxies scraped every %d s, %s"
             .formatted(profile, limits, startupSeconds, proxies, scrapeSeconds, policy)
+        + (queueSetup().isPresent() ? ", " + broker : "")
         + (hybrid ? ", hybrid" : "")
         + (deployments ? ", deployments block orders" : "")
         + ", history of %d s".formatted(historySeconds)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.BrokerProfile;
 import io.productify.optimizer.testing.RandomCases;
 import java.util.List;
 import java.util.function.Consumer;
@@ -153,7 +154,7 @@ class InvariantsTest {
         drawn
             .scenario
             .queue(List.of("1m", "2m", "10m").get((int) (seed % 3)))
-            .partitions(seed % 2 == 0 ? 48 : 0)
+            .broker(new BrokerProfile().partitions(seed % 2 == 0 ? 48 : 0))
             .start();
 
     play(seed, drawn, run, new Invariants(run.installation(), drawn.limits)::check);

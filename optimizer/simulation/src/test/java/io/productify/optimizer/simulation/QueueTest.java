@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.simulation.service.BrokerProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,12 @@ class QueueTest {
 
   @Test
   void countsDivideThePartitionsAndSeldomChange() {
-    Run run = settled(queue("3m").partitions(12).load(second -> 70).earlierCount(12));
+    Run run =
+        settled(
+            queue("3m")
+                .broker(new BrokerProfile().partitions(12))
+                .load(second -> 70)
+                .earlierCount(12));
 
     Timeline steady = run.play("30m");
     Timeline surge = run.play("20m", SURGE.of(4).lasting("10m"));

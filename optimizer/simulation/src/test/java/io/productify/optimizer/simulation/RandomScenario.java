@@ -22,7 +22,6 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
-import java.util.Arrays;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
@@ -93,7 +92,7 @@ final class RandomScenario {
   RandomScenario withFaults(int hours) {
     return withFaults(
         hours,
-        Arrays.stream(Fault.values())
+        Fault.ofAnyLoad().stream()
             .filter(kind -> !ONLY_SEARCHED.contains(kind))
             .toArray(Fault[]::new));
   }
@@ -114,7 +113,15 @@ final class RandomScenario {
     return switch (fault) {
       case SURGE -> pick(0.0, 0.3, 1.8, 3.0);
       case RELEASE -> pick(0.5, 0.7, 1.4);
-      case SMALLER_POOL, ROLLOUT, COSTLY_REQUESTS ->
+      case SMALLER_POOL,
+          ROLLOUT,
+          COSTLY_REQUESTS,
+          BATCH,
+          PURGE,
+          LONG_ITEMS,
+          HELD_ITEMS,
+          HOT_PARTITION,
+          LEFT_TOPIC ->
           throw new IllegalArgumentException(fault + " is only searched");
       case FAILING_DEPENDENCY -> pick(0.02, 0.5, 1.0);
       case SLOW_DEPENDENCY, SLOW_PROMETHEUS, SLOW_SOLVER -> pick(0.3, 0.7, 3.0);

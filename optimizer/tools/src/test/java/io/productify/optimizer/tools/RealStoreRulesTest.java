@@ -226,7 +226,7 @@ class RealStoreRulesTest {
             List.of(List.of("default:shop", "default:missing", "otel:missing", "query")));
     for (LoadSource source : LoadSourceFile.SHIPPED) {
       for (Convention convention : source.conventions()) {
-        int size = convention.equals(source.conventions().get(0)) && !source.isQueue() ? BATCH : 1;
+        int size = convention.equals(source.conventions().get(0)) ? BATCH : 1;
         List<String> names =
             IntStream.range(0, size)
                 .mapToObj(i -> "%d-%d-%s".formatted(fleets.size(), i, "x".repeat(57)))

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param promised share of the requests that must be served, percent
  * @param windowDays days over which the share is measured
  * @param served share of the requests of these days that were not bad, percent; unless it is
- *     measured, the share that replicas had the capacity for. Null if that capacity is a guess
+ *     measured, the share that replicas had the capacity for. Absent if that capacity is a guess,
+ *     or if the series of a queue cannot tell the share
  * @param errorBudgetLeft share of the error budget that is left: 1 for all of it, 0 for none, less
  *     if it was overspent; null without a served share, unless a team records it
  * @param learning whether less than two days of load are known, so that the headroom is a guess
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record ServiceLevelBody(
     double promised,
     int windowDays,
-    @Nullable Double served,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double served,
     @Nullable Double errorBudgetLeft,
     boolean learning,
     boolean measured,

@@ -87,15 +87,7 @@ final class ApplicationReader {
   }
 
   Uni<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
-    Load load = known(target);
-    QueueQueries queries = (QueueQueries) load.queries(client.dialect());
-    int step = Math.max(settings.window().stepSeconds(), load.spans().scrapeSeconds());
-    TimeGrid grid =
-        TimeGrid.endingAt(
-            now.minusSeconds(settings.limits().offsetSeconds()), step, seconds / step + 2);
-    return queue
-        .run(() -> client.range(queries.counterNames(), queries.steps(step), grid))
-        .map(answer -> queries.read(answer, grid));
+    return Uni.createFrom().deferred(() -> windows.readQueue(known(target), seconds, now));
   }
 
   /**

@@ -54,7 +54,7 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
 
   /**
    * If the policy selects by a status, the conventions with that label come first: the others would
-   * ignore it.
+   * ignore it. A queue is first looked for in the namespace of its workers.
    */
   static ConventionSearch of(SourceQueries load) {
     Identity identity = load.target().identity();
@@ -63,9 +63,15 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
             .filter(any -> !identity.namespace().isEmpty())
             .flatMap(each -> each.naming().withExportedNamespace().map(each::with).stream())
             .flatMap(load::series);
+    Stream<SourceSeries> nearby =
+        load.source().conventions().stream()
+            .filter(each -> each.queue().isPresent() && !identity.namespace().isEmpty())
+            .flatMap(each -> each.naming().inItsNamespace().map(each::with).stream())
+            .flatMap(load::series);
     return new ConventionSearch(
         load,
-        Stream.concat(load.candidates().stream(), renamed)
+        Stream.of(nearby, load.candidates().stream(), renamed)
+            .flatMap(Function.identity())
             .sorted(
                 Comparator.comparing(
                     (SourceSeries each) ->

@@ -236,15 +236,19 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   private Uni<List<Optional<PrometheusAnswer>>> window(
       List<Load> loads, TimeGrid tail, Dialect dialect) {
     Load first = loads.get(0);
+    TimeGrid asked =
+        first.queries(dialect) instanceof QueueQueries queue ? queue.sampled(tail) : tail;
     return ListQuery.send(
         loads,
         part -> {
           LoadQueries queries = Load.queries(part, dialect);
-          return new ListQuery<>(
-              WindowReader.queries(first.series(), queries),
-              queries.members().orElseThrow()::splitSums);
+          return queries instanceof QueueQueries queue
+              ? new ListQuery<>(queue.steps(asked.stepSeconds()), queue::split)
+              : new ListQuery<>(
+                  WindowReader.queries(first.series(), queries),
+                  queries.members().orElseThrow()::splitSums);
         },
-        named -> counted(client.range(first.queries(dialect).counterNames(), named, tail)));
+        named -> counted(client.range(first.queries(dialect).counterNames(), named, asked)));
   }
 
   /**

@@ -74,6 +74,14 @@ public final class LoadSourceFile {
           "started",
           "active",
           "worker_labels",
+          "held",
+          "arrivals",
+          "default_queue",
+          "kind_label",
+          "drops",
+          "stream",
+          "consumers",
+          "setup",
           "partition_labels",
           "rebalance_seconds",
           "outlives_workers",
@@ -172,17 +180,33 @@ public final class LoadSourceFile {
                 optional.apply("unacknowledged"),
                 optional.apply("started"),
                 optional.apply("active"),
-                labels(fields, "worker_labels")),
-            labels(fields, "partition_labels"),
-            seconds,
-            flag(fields, "outlives_workers"));
+                labels(fields, "worker_labels"),
+                optional.apply("held")),
+            new QueueSeries.Partitioning(
+                labels(fields, "partition_labels"), seconds, optional.apply("consumers")),
+            optional.apply("arrivals"),
+            misfiling(fields),
+            flag(fields, "outlives_workers"),
+            flag(fields, "drops"),
+            optional.apply("stream"),
+            fields.containsKey("setup") ? text(fields.get("setup")) : "export that series");
     return new Convention(
         naming(fields, perReplica),
         series.done().get(0),
-        endings(fields, selector),
+        Endings.UNKNOWN.with(each(fields, "blind_spots", Function.identity())),
         Optional.empty(),
         Optional.empty(),
         Optional.of(series));
+  }
+
+  private static Optional<QueueSeries.Misfiling> misfiling(Map<?, ?> fields) {
+    List<String> kind = labels(fields, "kind_label");
+    if (kind.size() != (fields.containsKey("default_queue") ? 1 : 0)) {
+      throw new IllegalArgumentException("default_queue and one kind_label need each other");
+    }
+    return kind.stream()
+        .findAny()
+        .map(label -> new QueueSeries.Misfiling(text(fields.get("default_queue")), label));
   }
 
   private static Convention convention(Map<?, ?> fields, boolean perReplica) {

@@ -41,6 +41,13 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   /** A name, and the values of its scope labels. */
   private record Key(String name, List<LabelMatcher> scope) {
+    /** Returns the labels in which some loads of its name differ from it. */
+    List<LabelMatcher> apartFrom(List<Key> namesakes) {
+      return scope.stream()
+          .filter(label -> namesakes.stream().anyMatch(other -> !other.scope.contains(label)))
+          .toList();
+    }
+
     String namespace() {
       return scope.stream()
           .filter(label -> label.label().endsWith(NomadSeries.NAMESPACE))
@@ -131,7 +138,21 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                           .formatted(
                               PromQl.by(grouping(convention, dialect)),
                               PromQl.selector(convention.presence().where(settings.configured())));
-              return client.instant(List.of(counter.metric()), rate + idle, now);
+              String streams =
+                  convention
+                      .queue()
+                      .flatMap(QueueSeries::stream)
+                      .map(
+                          marker ->
+                              " unless on %s %s"
+                                  .formatted(
+                                      PromQl.labels(grouping(convention, dialect)),
+                                      PromQl.selector(marker)))
+                      .orElse("");
+              return client.instant(
+                  List.of(counter.metric()),
+                  streams.isEmpty() ? rate + idle : "(" + rate + idle + ")" + streams,
+                  now);
             })
         .map(
             answer -> {
@@ -239,8 +260,12 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private static Map<Key, PrometheusAnswer> byKey(Convention convention, PrometheusAnswer answer) {
     Map<Key, List<SampleSeries>> parts = new HashMap<>();
     for (SampleSeries series : answer.series()) {
-      List<LabelMatcher> scope = first(convention.naming().scopeLabels(), series).stream().toList();
-      first(convention.naming().labels(), series)
+      List<LabelMatcher> scope =
+          present(convention.naming().scopeLabels(), series)
+              .limit(convention.queue().isPresent() ? Long.MAX_VALUE : 1)
+              .toList();
+      present(convention.naming().labels(), series)
+          .findFirst()
           .flatMap(label -> convention.naming().nameIn(label.value()))
           .ifPresent(
               name ->
@@ -252,17 +277,16 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .collect(Collectors.toMap(Map.Entry::getKey, part -> answer.with(part.getValue())));
   }
 
-  private static Optional<LabelMatcher> first(List<String> labels, SampleSeries series) {
+  private static Stream<LabelMatcher> present(List<String> labels, SampleSeries series) {
     return labels.stream()
         .filter(label -> !series.label(label).isEmpty())
-        .findFirst()
         .map(label -> new LabelMatcher(label, "=", series.label(label)));
   }
 
   private static List<FoundLoad> loads(
       String source, Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms) {
-    Map<String, Long> namesakes =
-        rates.keySet().stream().collect(Collectors.groupingBy(Key::name, Collectors.counting()));
+    Map<String, List<Key>> namesakes =
+        rates.keySet().stream().collect(Collectors.groupingBy(Key::name));
     return rates.entrySet().stream()
         .map(
             rate -> {
@@ -271,7 +295,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
               return new FoundLoad(
                   new NamedLoad(source, key.name()),
                   convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
-                  namesakes.getOrDefault(key.name(), 1L) > 1 ? key.scope() : List.of(),
+                  key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
                   rate.getValue(),
                   spans == null ? OptionalInt.empty() : OptionalInt.of(spans.intervalSeconds()),
                   convention.queue().isPresent());

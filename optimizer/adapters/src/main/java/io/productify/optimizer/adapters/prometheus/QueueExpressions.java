@@ -1,83 +1,170 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
+import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
 import io.productify.optimizer.load.source.Selector;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The PromQL for the backlog and the finished items of a queue in one convention. */
+/**
+ * The PromQL of a queue in one convention. A plan reads each series once, as it is, and {@link
+ * QueueColumns} takes the differences. Only the history has the store do that.
+ */
 record QueueExpressions(SourceSeries series, QueueSeries queue) {
 
-  /** A counter is continued over a gap of this length, and a partition is stuck after it. */
-  static final int MEMORY_SECONDS = 300;
+  /** The names of the queries of a step. */
+  static final String BACKLOG = "queue_backlog";
 
-  /** Returns the newest sample within some seconds that end some seconds ago. */
-  static Function<Selector, String> last(int within, int ago) {
-    return series -> PromQl.last(series, within, ago);
+  static final String DONE = "queue_done";
+  static final String HELD = "queue_held";
+  static final String STARTED = "queue_started";
+  static final String ARRIVALS = "queue_arrivals";
+  static final String CONSUMERS = "queue_consumers";
+  static final String STREAM = "queue_stream";
+
+  /** The series of these name no queue, or another one. Each member of a batch gets them all. */
+  static final String ACTIVE = "queue_active";
+
+  static final String MISFILED = "queue_misfiled";
+  static final String SENT = "queue_sent";
+  static final String DOWN = "queue_down";
+  static final Set<String> SHARED = Set.of(ACTIVE, MISFILED, SENT, DOWN);
+
+  /** Tells the counters of finished items apart. */
+  private static final String COUNTER = "counter";
+
+  /** Returns the queries of the newest samples within some seconds, by their names. */
+  Map<String, String> steps(int seconds) {
+    Function<Selector, String> last = selector -> PromQl.last(selector, seconds, 0);
+    Function<Selector, String> gauge = selector -> once(last.apply(own(selector)));
+    QueueSeries.InProgress progress = queue.inProgress();
+    Map<String, String> queries = new LinkedHashMap<>();
+    queries.put(BACKLOG, gauge.apply(queue.backlog()));
+    progress
+        .unacknowledged()
+        .or(progress::held)
+        .ifPresent(held -> queries.put(HELD, gauge.apply(held)));
+    queue.partitioning().consumers().ifPresent(all -> queries.put(CONSUMERS, gauge.apply(all)));
+    queue.stream().ifPresent(marker -> queries.put(STREAM, gauge.apply(marker)));
+    if (queue.isOffset()) {
+      queries.put(DONE, gauge.apply(queue.done().get(0)));
+      return queries;
+    }
+    queries.put(DOWN, "max by (instance,job) (up == 0)");
+    progress
+        .started()
+        .ifPresent(all -> queries.put(STARTED, ofTargets(last.apply(own(all)), List.of())));
+    progress
+        .active()
+        .ifPresent(
+            all ->
+                queries.put(
+                    ACTIVE, "max %s (%s > 0)".formatted(PromQl.by(worker()), last.apply(all))));
+    if (queue.misfiling().isPresent()) {
+      queries.putAll(misfiled(queue.misfiling().get(), last));
+    } else {
+      queries.put(DONE, done(counter -> last.apply(own(counter)), progress.workerLabels()));
+      queue
+          .arrivals()
+          .ifPresent(all -> queries.put(ARRIVALS, ofTargets(last.apply(own(all)), List.of())));
+    }
+    return queries;
   }
 
-  Selector own(Selector metric) {
+  /** The kind of an item tells its queue, if it was sent to only one. */
+  private Map<String, String> misfiled(
+      QueueSeries.Misfiling misfiling, Function<Selector, String> last) {
+    List<LabelMatcher> scope = series.matchers().subList(1, series.matchers().size());
+    LabelMatcher unknown = new LabelMatcher(series.nameLabel(), "=", misfiling.queue());
+    List<String> worker = queue.inProgress().workerLabels();
+    Map<String, String> queries = new LinkedHashMap<>();
+    queries.put(
+        DONE, done(counter -> last.apply(own(counter).where(List.of(unknown.negated()))), worker));
+    queries.put(
+        MISFILED,
+        done(
+            counter -> last.apply(counter.where(List.of(unknown)).where(scope)) + " > 0",
+            Stream.concat(worker.stream(), Stream.of(misfiling.kindLabel())).toList()));
+    queries.put(
+        SENT,
+        ofTargets(
+            last.apply(queue.arrivals().orElseThrow().where(scope)) + " > 0",
+            List.of(misfiling.kindLabel())));
+    return queries;
+  }
+
+  private String done(Function<Selector, String> sample, List<String> labels) {
+    return IntStream.range(0, queue.done().size())
+        .mapToObj(
+            number ->
+                PromQl.labelled(
+                    ofTargets(sample.apply(queue.done().get(number)), labels),
+                    COUNTER,
+                    Integer.toString(number)))
+        .collect(Collectors.joining(" or "));
+  }
+
+  /** Adds up counters that begin and end together. */
+  private String ofTargets(String counters, List<String> labels) {
+    List<String> all =
+        Stream.of(
+                queueLabels(series.convention()),
+                ScrapeTargets.TARGET_LABELS,
+                series.targets().copyLabels(),
+                labels)
+            .flatMap(List::stream)
+            .toList();
+    return "sum %s (%s)".formatted(PromQl.by(all), counters);
+  }
+
+  /** Returns the labels that name a worker. */
+  List<String> worker() {
+    return Stream.concat(
+            queue.inProgress().workerLabels().stream(), Stream.of("cluster", NomadSeries.NAMESPACE))
+        .toList();
+  }
+
+  private Selector own(Selector metric) {
     return metric.where(series.matchers());
   }
 
+  Selector backlog() {
+    return own(queue.backlog());
+  }
+
   /** Counts a part of the queue once, however many processes report it. */
-  String once(String gauges) {
+  private String once(String gauges) {
     return onceOf(series.convention(), gauges);
   }
 
-  String backlog(Function<Selector, String> sample) {
+  /**
+   * Returns the arrivals per second: the items that are done, and the growth of the backlog. Both
+   * are differences of samples, because {@code rate} would extrapolate only the first.
+   */
+  String arrivals(int span) {
+    int fresh = Math.max(1, span / 2);
+    Function<Selector, String> now = selector -> PromQl.last(selector, fresh, 0);
+    Function<Selector, String> before = selector -> PromQl.last(selector, fresh, span);
+    return "clamp_min((%s - %s) + (%s or vector(0)), 0) / %d"
+        .formatted(backlog(now), backlog(before), done(now, before), span);
+  }
+
+  private String backlog(Function<Selector, String> sample) {
     return Stream.concat(Stream.of(queue.backlog()), queue.inProgress().unacknowledged().stream())
         .map(gauge -> "sum(clamp_min(%s, 0))".formatted(once(sample.apply(own(gauge)))))
-        .collect(
-            Collectors.joining(
-                " + ",
-                "(",
-                started(sample)
-                        .or(() -> active(sample))
-                        .map(" + (%s or vector(0))"::formatted)
-                        .orElse("")
-                    + ")"));
-  }
-
-  /** A worker has neither counter before its first item, and only one during it. */
-  private Optional<String> started(Function<Selector, String> sample) {
-    Function<Selector, String> total = counter -> series.sum(sample.apply(own(counter)));
-    return queue
-        .inProgress()
-        .started()
-        .map(
-            started ->
-                "clamp_min(%s - (%s or vector(0)), 0)"
-                    .formatted(
-                        total.apply(started),
-                        Grouping.NONE.sumOf(queue.done().stream().map(total).toList())));
-  }
-
-  /** The workers of a queue are those that have its counter. */
-  private Optional<String> active(Function<Selector, String> sample) {
-    List<String> worker =
-        Stream.concat(
-                queue.inProgress().workerLabels().stream(),
-                Stream.of("cluster", NomadSeries.NAMESPACE))
-            .toList();
-    return queue
-        .inProgress()
-        .active()
-        .map(
-            active ->
-                "sum(max %1$s (%2$s > 0) and max %1$s (%3$s))"
-                    .formatted(
-                        PromQl.by(worker),
-                        sample.apply(active),
-                        sample.apply(own(queue.done().get(0)))));
+        .collect(Collectors.joining(" + ", "(", ")"));
   }
 
   /** A counter that went back has begun at 0. An offset that went back tells no work. */
-  String done(Function<Selector, String> now, Function<Selector, String> before) {
+  private String done(Function<Selector, String> now, Function<Selector, String> before) {
     return queue.isOffset()
         ? "sum(clamp_min(%s - %s, 0))".formatted(offset(now), offset(before))
         : Grouping.NONE.sumOf(
@@ -98,31 +185,24 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
         .collect(Collectors.joining(" - ", "(", " >= 0)"));
   }
 
-  String stuck() {
-    String moved =
-        "(%s - %s)"
-            .formatted(offset(PromQl::selector), offset(last(MEMORY_SECONDS, MEMORY_SECONDS)));
-    Selector lag = own(queue.backlog());
-    // After a time without workers, all partitions but the first to move would look stuck.
-    return "(sum(%1$s and %2$s > 0 and %3$s == 0) and max(%4$s - %5$s) > 0)"
-        .formatted(
-            once(PromQl.selector(lag)),
-            once(last(MEMORY_SECONDS, MEMORY_SECONDS).apply(lag)),
-            moved,
-            offset(last(MEMORY_SECONDS, MEMORY_SECONDS / 2)),
-            offset(last(MEMORY_SECONDS, MEMORY_SECONDS)));
-  }
-
   /** Returns one of the copies of each part of the queues of a convention. */
   static String onceOf(LoadSource.Convention convention, String series) {
     List<String> labels =
-        Stream.of(
-                convention.naming().labels(),
-                convention.naming().scopeLabels(),
-                convention.queue().orElseThrow().partitionLabels(),
-                List.of("cluster", NomadSeries.NAMESPACE))
-            .flatMap(List::stream)
+        Stream.concat(
+                queueLabels(convention).stream(),
+                convention.queue().orElseThrow().partitioning().labels().stream())
             .toList();
     return "max %s (%s)".formatted(PromQl.by(labels), series);
+  }
+
+  private static List<String> queueLabels(LoadSource.Convention convention) {
+    Naming naming = convention.naming();
+    return Stream.of(
+            naming.labels(),
+            naming.scopeLabels(),
+            naming.namespaceLabel().stream().toList(),
+            List.of("cluster", NomadSeries.NAMESPACE))
+        .flatMap(List::stream)
+        .toList();
   }
 }

@@ -1,34 +1,18 @@
 package io.productify.optimizer.adapters.prometheus;
 
-import static io.productify.optimizer.adapters.prometheus.QueueExpressions.MEMORY_SECONDS;
-import static io.productify.optimizer.adapters.prometheus.QueueExpressions.last;
-
-import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.load.source.QueueSeries;
-import java.util.Arrays;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * A load that is a queue. Its rate is that of the arrivals: the items that are done, and the growth
- * of the backlog. Both are differences of samples, because {@code rate} would extrapolate only the
- * first.
- */
+/** The queries of loads that are queues. The rate of such a load is that of its arrivals. */
 record QueueQueries(SourceQueries source) implements LoadQueries {
-
-  private static final String DONE = "queue_done";
-  private static final String BACKLOG = "queue_backlog";
-  private static final String STUCK = "queue_stuck";
-  private static final String PARTITIONS = "queue_partitions";
-  private static final String OF_ONE_TOPIC = "queue_topic_partitions";
-  private static final String UNCOMMITTED = "queue_uncommitted";
-  private static final String UNSCRAPED = "queue_unscraped";
 
   @Override
   public CounterRates rates() {
@@ -69,123 +53,74 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   }
 
   @Override
+  public Optional<Members> members() {
+    return source.members();
+  }
+
+  @Override
   public String requestRate(int span) {
-    return first(
-        each -> {
-          int fresh = Math.max(1, span / 2);
-          String growth =
-              "(%s - %s)".formatted(each.backlog(last(fresh, 0)), each.backlog(last(fresh, span)));
-          return "clamp_min(%s + (%s or vector(0)), 0) / %d"
-              .formatted(growth, each.done(last(fresh, 0), last(fresh, span)), span);
-        });
+    return first(each -> Optional.of(each.arrivals(span)));
   }
 
   /** Returns the query of the time between two scrapes. */
   String scrapeInterval() {
-    return first(
-        each ->
-            "(%s)"
-                .formatted(
-                    RhythmQueries.scrapeInterval(each.own(each.queue().backlog()), Grouping.NONE)));
+    return first(each -> Optional.of(RhythmQueries.scrapeInterval(each.backlog(), grouping())));
   }
 
-  /**
-   * Returns the named queries whose answer {@link #read} takes. A step holds at least one scrape.
-   */
-  Map<String, String> steps(int step) {
+  /** Returns the points that are read for a part of a window. A step holds at least one scrape. */
+  TimeGrid sampled(TimeGrid part) {
+    int step = Math.max(part.stepSeconds(), rates().spans().scrapeSeconds());
+    long steps =
+        Math.floorDiv(part.endEpochSecond(), step) - Math.floorDiv(part.startEpochSecond(), step);
+    return TimeGrid.endingAt(Instant.ofEpochSecond(part.endEpochSecond()), step, (int) steps + 1);
+  }
+
+  /** Returns the queries of the samples of each step, by their names. */
+  Map<String, String> steps(int stepSeconds) {
     Map<String, String> queries = new LinkedHashMap<>();
-    queries.put(DONE, first(each -> each.done(last(step, 0), last(MEMORY_SECONDS, step))));
-    queries.put(BACKLOG, first(each -> each.backlog(last(step, 0))));
-    if (!queue().isOffset()) {
-      queries.put(
-          UNSCRAPED,
-          first(
-              each ->
-                  "count(%s and on (instance, job) up == 0)"
-                      .formatted(
-                          last(MEMORY_SECONDS, 0).apply(each.own(each.queue().done().get(0))))));
-    }
-    List<String> labels = queue().partitionLabels();
-    if (!labels.isEmpty()) {
-      Function<QueueExpressions, String> lags =
-          each -> each.once(last(step, 0).apply(each.own(each.queue().backlog())));
-      queries.put(PARTITIONS, first(lags.andThen("count(%s)"::formatted)));
-      queries.put(
-          OF_ONE_TOPIC,
-          first(
-              lags.andThen(
-                  all ->
-                      "max(count %s (%s))"
-                          .formatted(PromQl.by(labels.subList(0, labels.size() - 1)), all))));
-      queries.put(UNCOMMITTED, first(lags.andThen("count(%s < 0)"::formatted)));
-      queries.put(STUCK, first(QueueExpressions::stuck));
-    }
+    expressions()
+        .steps(stepSeconds)
+        .keySet()
+        .forEach(
+            name ->
+                queries.put(
+                    name, first(each -> Optional.ofNullable(each.steps(stepSeconds).get(name)))));
     return queries;
   }
 
-  /** An item in a partition without a commit shows in no series, and so would start no worker. */
-  QueueReading read(PrometheusAnswer answer, TimeGrid grid) {
-    Function<String, double[]> column = name -> SampleSeries.sum(answer.series(name), grid);
-    Predicate<String> isPresent =
-        name ->
-            Arrays.stream(column.apply(name)).skip(grid.length() - 2L).anyMatch(Double::isFinite);
-    double[] stuck = column.apply(STUCK);
-    double[] backlog = whole(column.apply(BACKLOG), column.apply(PARTITIONS), grid.stepSeconds());
-    for (int i = 0; i < backlog.length; i++) {
-      stuck[i] = stuck[i] > 0 ? stuck[i] : 0;
-      backlog[i] = Math.max(0, backlog[i] - stuck[i]);
-    }
-    return new QueueReading(
-        grid,
-        column.apply(DONE),
-        backlog,
-        stuck,
-        new QueueReading.Broker(
-            (int) PrometheusAnswer.finite(answer.series(OF_ONE_TOPIC)).max().orElse(0),
-            queue().rebalanceSeconds(),
-            queue().outlivesWorkers() && !isPresent.test(UNCOMMITTED)),
-        answer
-            .quality()
-            .doubt()
-            .or(
-                () ->
-                    Optional.of("a target that counts finished items cannot be scraped")
-                        .filter(why -> isPresent.test(UNSCRAPED)))
-            .or(
-                () ->
-                    Optional.of("no finished item is counted in " + queue().done().get(0).metric())
-                        .filter(why -> !isPresent.test(DONE))));
+  /** Returns the part of an answer that each of the queues needs. */
+  List<Optional<PrometheusAnswer>> split(PrometheusAnswer answer) {
+    Map<Boolean, List<SampleSeries>> byShared =
+        answer.series().stream()
+            .collect(
+                Collectors.partitioningBy(
+                    one -> QueueExpressions.SHARED.contains(one.label(PromQl.SERIES))));
+    List<SampleSeries> shared = byShared.getOrDefault(true, List.of());
+    return members()
+        .orElseThrow()
+        .split(answer.with(byShared.getOrDefault(false, List.of())))
+        .stream()
+        .map(
+            own ->
+                Optional.of(
+                        own.with(Stream.concat(own.series().stream(), shared.stream()).toList()))
+                    .filter(any -> !own.series().isEmpty()))
+        .toList();
   }
 
-  /**
-   * Removes the points that lack partitions of the last minutes, and all before a gap over which no
-   * counter is continued.
-   */
-  private static double[] whole(double[] backlog, double[] partitions, int stepSeconds) {
-    int known = 0;
-    for (int point = 1; point < backlog.length; point++) {
-      boolean continued = (point - known) * stepSeconds <= Math.max(MEMORY_SECONDS, stepSeconds);
-      if (continued && partitions[point] < partitions[known]) {
-        backlog[point] = Double.NaN;
-      } else if (backlog[point] >= 0) {
-        Arrays.fill(backlog, 0, continued ? 0 : point, Double.NaN);
-        known = point;
-      }
-    }
-    return backlog;
+  /** Returns those of the first convention. */
+  QueueExpressions expressions() {
+    SourceSeries first = source.candidates().get(0);
+    return new QueueExpressions(first, first.convention().queue().orElseThrow());
   }
 
-  private QueueSeries queue() {
-    return source.candidates().get(0).convention().queue().orElseThrow();
-  }
-
-  private String first(Function<QueueExpressions, String> query) {
+  private String first(Function<QueueExpressions, Optional<String>> query) {
     return source
         .firstWithData(
             each ->
                 each.convention()
                     .queue()
-                    .map(queue -> query.apply(new QueueExpressions(each, queue))))
+                    .flatMap(queue -> query.apply(new QueueExpressions(each, queue))))
         .orElseThrow();
   }
 }

@@ -2,25 +2,31 @@ package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
  * Reads the window of an application with one query, usually only its end. If the store needs more
  * than half of the time limit for a whole window, or refuses it, the plan gets the newest minutes,
  * and the rest follows in parts in the background. The same holds while other whole windows are
- * being read: after a restart, thousands of them would all take too long.
+ * being read: after a restart, thousands of them would all take too long. A queue is always read in
+ * parts, and its plan waits for them for that half.
  */
 final class WindowReader {
 
@@ -35,6 +41,7 @@ final class WindowReader {
   private final BackgroundClient background;
 
   private final WindowCache windows;
+  private final QueueReader queues;
   private final Duration patience;
   private final Scheduler scheduler;
   private final Map<List<Object>, Map<String, String>> written =
@@ -49,6 +56,7 @@ final class WindowReader {
 
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
+    this.queues = new QueueReader(settings);
     this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
     this.scheduler = background.scheduler();
   }
@@ -82,7 +90,7 @@ final class WindowReader {
     }
     return batched
         .filter(result -> result.tail().length() >= part.length())
-        .map(result -> Uni.createFrom().item(() -> scraped(load, part, result.load())))
+        .map(result -> Uni.createFrom().item(() -> scraped(load, part, result)))
         .orElseGet(() -> query(load, part))
         .flatMap(
             tail ->
@@ -99,11 +107,20 @@ final class WindowReader {
       return atOnce.invoke(read -> windows.keep(load.key(), read));
     }
     TimeGrid newest = whole.part(whole.length() - NEWEST_POINTS, whole.length());
+    TimeGrid older = whole.part(0, whole.length() - NEWEST_POINTS);
+    BiFunction<QueryApi, TimeGrid, Uni<?>> readPart =
+        (by, part) -> query(by, load, part).invoke(read -> windows.fill(load.key(), read));
+    Uni<ScrapedLoad> first = Uni.createFrom().deferred(() -> query(load, newest));
+    if (load.queries(client.dialect()) instanceof QueueQueries) {
+      return first
+          .invoke(part -> windows.begin(load.key(), part, whole))
+          .call(() -> awaited(() -> fill(load, older, readPart)))
+          .map(part -> windows.begin(load.key(), part, whole));
+    }
     Uni<ScrapedLoad> inParts =
-        Uni.createFrom()
-            .deferred(() -> query(load, newest))
+        first
             .map(part -> windows.begin(load.key(), part, whole))
-            .invoke(() -> fill(load, whole.part(0, whole.length() - NEWEST_POINTS)));
+            .invoke(() -> fill(load, older, readPart));
     Uni<ScrapedLoad> atOnceOrInParts =
         Uni.createFrom()
             .completionStage(
@@ -120,28 +137,90 @@ final class WindowReader {
                     : inParts);
   }
 
-  private void fill(Load load, TimeGrid older) {
-    if (windows.startsFilling(load.key())) {
-      background
-          .run((slow, dialect) -> parts(slow, load, older, dialect))
-          .eventually(() -> windows.endFilling(load.key()))
-          .subscribe()
-          .with(done -> {}, failure -> warnOfPart(String.valueOf(failure.getMessage())));
-    }
+  /**
+   * Returns the last steps of a queue. Steps that cannot be read in the background count as
+   * missing, so that no plan waits for them for ever.
+   */
+  Uni<QueueReading> readQueue(Load load, int seconds, Instant now) {
+    QueueQueries queries = (QueueQueries) load.queries(client.dialect());
+    TimeGrid grid = queues.grid(queries, seconds, now);
+    BiFunction<QueryApi, TimeGrid, Uni<?>> readPart =
+        (by, part) ->
+            samples(by, load, queries, part)
+                .invoke(read -> queues.add(load, QueueSamples.of(part, read)));
+    Optional<TimeGrid> newest =
+        queues
+            .keep(load, grid)
+            .filter(unread -> unread.endEpochSecond() == grid.endEpochSecond())
+            .map(
+                unread ->
+                    unread.part(Math.max(0, unread.length() - NEWEST_POINTS), unread.length()));
+    return newest
+        .<Uni<?>>map(part -> readPart.apply(client, part))
+        .orElseGet(() -> Uni.createFrom().voidItem())
+        .call(
+            () ->
+                queues
+                    .keep(load, grid)
+                    .map(
+                        older ->
+                            awaited(
+                                () ->
+                                    fill(
+                                        load,
+                                        older,
+                                        (by, part) ->
+                                            readPart
+                                                .apply(by, part)
+                                                .onFailure()
+                                                .invoke(
+                                                    () ->
+                                                        queues.add(
+                                                            load,
+                                                            QueueSamples.of(
+                                                                older.part(
+                                                                    0,
+                                                                    older.nearestIndex(
+                                                                            part.endEpochSecond())
+                                                                        + 1),
+                                                                PrometheusAnswer.NONE))))))
+                    .orElseGet(() -> Uni.createFrom().voidItem()))
+        .map(any -> queues.reading(load, grid));
   }
 
-  /** Reads the older parts of a window one after the other, the newest first. */
-  private Uni<Void> parts(QueryApi by, Load load, TimeGrid older, Dialect dialect) {
-    Uni<Void> parts = Uni.createFrom().voidItem();
-    for (int end = older.length(); end > 0; end -= PART_POINTS) {
-      TimeGrid part = older.part(Math.max(0, end - PART_POINTS), end);
-      parts =
-          parts
-              .chain(() -> query(by, load, part, dialect))
-              .invoke(read -> windows.fill(load.key(), read))
-              .replaceWithVoid();
+  /** Starts a read in the background, and waits for it with patience unless others wait there. */
+  private Uni<Void> awaited(Supplier<CompletableFuture<Void>> read) {
+    boolean waits = !background.hasBacklog();
+    CompletableFuture<Void> started = read.get();
+    return waits
+        ? Uni.createFrom()
+            .completionStage(scheduler.within(patience, started.copy()))
+            .onFailure()
+            .recoverWithNull()
+        : Uni.createFrom().voidItem();
+  }
+
+  /** Reads older points in parts, the newest first, unless the load is being read so already. */
+  private CompletableFuture<Void> fill(
+      Load load, TimeGrid older, BiFunction<QueryApi, TimeGrid, Uni<?>> readPart) {
+    if (!windows.startsFilling(load.key())) {
+      return CompletableFuture.completedFuture(null);
     }
-    return parts;
+    int points = Math.max(NEWEST_POINTS, Math.min(PART_POINTS, queues.partPoints(load)));
+    return background
+        .run(
+            (slow, dialect) -> {
+              Uni<Void> parts = Uni.createFrom().voidItem();
+              for (int end = older.length(); end > 0; end -= points) {
+                TimeGrid part = older.part(Math.max(0, end - points), end);
+                parts = parts.call(() -> readPart.apply(slow, part));
+              }
+              return parts;
+            })
+        .eventually(() -> windows.endFilling(load.key()))
+        .onFailure()
+        .invoke(failure -> warnOfPart(String.valueOf(failure.getMessage())))
+        .subscribeAsCompletionStage();
   }
 
   private void warnOfPart(String why) {
@@ -149,7 +228,23 @@ final class WindowReader {
   }
 
   private Uni<ScrapedLoad> query(Load load, TimeGrid grid) {
-    return client.inDialect(dialect -> query(client, load, grid, dialect));
+    return query(client, load, grid);
+  }
+
+  private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid) {
+    if (load.queries(by.dialect()) instanceof QueueQueries queue) {
+      TimeGrid asked = queues.toAsk(load, queue, grid);
+      return samples(by, load, queue, asked)
+          .map(answer -> queues.arrivals(load, asked, answer, grid));
+    }
+    return by.inDialect(dialect -> query(by, load, grid, dialect));
+  }
+
+  private Uni<PrometheusAnswer> samples(QueryApi by, Load load, QueueQueries queue, TimeGrid grid) {
+    Map<String, String> named =
+        written.computeIfAbsent(
+            List.of(load, grid.stepSeconds()), any -> queue.steps(grid.stepSeconds()));
+    return by.range(queue.counterNames(), named, grid);
   }
 
   private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid, Dialect dialect) {
@@ -172,6 +267,12 @@ final class WindowReader {
         .forEach((metric, text) -> queries.put(names.nameOf(metric), text));
     queries.putAll(ScrapedLoad.queries(ofLoad));
     return queries;
+  }
+
+  private ScrapedLoad scraped(Load load, TimeGrid grid, FleetReader.Result batched) {
+    return load.queries(client.dialect()) instanceof QueueQueries queue
+        ? queues.arrivals(load, queue.sampled(batched.tail()), batched.load(), grid)
+        : scraped(load, grid, batched.load());
   }
 
   private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {

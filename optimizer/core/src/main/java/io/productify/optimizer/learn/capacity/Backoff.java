@@ -4,25 +4,34 @@ import io.productify.optimizer.learn.Checkpoint;
 import java.time.Duration;
 
 /** The time for which a finding holds before it is tried again. It grows with each repetition. */
-record Backoff(long sinceEpochSecond, long seconds) {
+public record Backoff(long sinceEpochSecond, long seconds) {
 
-  static final Backoff NONE = new Backoff(0, 0);
+  public static final Backoff NONE = new Backoff(0, 0);
 
   /** Each repetition multiplies the wait by eight, up to a day. */
   private static final int FACTOR = 8;
 
   /** It ends also if the clock is set back. */
-  boolean holds(long epochSecond) {
+  public boolean holds(long epochSecond) {
     return Math.abs(epochSecond - sinceEpochSecond) < seconds;
   }
 
   /** Returns the backoff after the same finding. One that still holds stays as it is. */
-  Backoff repeated(long epochSecond, long firstSeconds) {
-    long longer = Math.min(Duration.ofDays(1).toSeconds(), FACTOR * seconds);
+  public Backoff repeated(long epochSecond, long firstSeconds) {
+    return repeated(epochSecond, firstSeconds, FACTOR);
+  }
+
+  /** Does the same for a finding that is cheap to try again: its wait only doubles. */
+  Backoff doubled(long epochSecond, long firstSeconds) {
+    return repeated(epochSecond, firstSeconds, 2);
+  }
+
+  private Backoff repeated(long epochSecond, long firstSeconds, int factor) {
+    long longer = Math.min(Duration.ofDays(1).toSeconds(), factor * seconds);
     return holds(epochSecond) ? this : new Backoff(epochSecond, Math.max(firstSeconds, longer));
   }
 
-  Backoff exchange(Checkpoint state) {
+  public Backoff exchange(Checkpoint state) {
     return new Backoff(
         state.whole("since", sinceEpochSecond), state.whole("hold_seconds", seconds));
   }

@@ -15,6 +15,9 @@ import io.productify.optimizer.learn.Checkpoint;
 public record Trial(
     Reading before, int to, long completeEpochSecond, long newestEpochSecond, Result result) {
 
+  /** No replicas are being tried. */
+  public static final Trial NONE = new Trial(new Reading(0, 0, 0, 1), 0);
+
   /** The time that a trial waits for its replicas. It is enough for a new node. */
   public static final int DEADLINE_SECONDS = 600;
 
@@ -107,7 +110,7 @@ public record Trial(
   }
 
   /** Returns this trial with the throughput of a later reading before its replicas have come. */
-  Trial since(Reading later) {
+  public Trial since(Reading later) {
     Reading first = new Reading(before.epochSecond, from(), later.throughput, later.symptom);
     return new Trial(first, to, completeEpochSecond, newestEpochSecond, result);
   }

@@ -42,15 +42,16 @@ public final class WorkerCapacity {
   private static final int FIRST_HOLD_SECONDS = 600;
 
   /** After this time, workers that did not help are tried again. */
-  private static final int IN_VAIN_SECONDS = 600;
-
-  private static final Trial NO_TRIAL = new Trial(new Trial.Reading(0, 0, 0, 1), 0);
+  public static final int IN_VAIN_SECONDS = 600;
 
   private double capacity;
   private double proven;
 
-  /** The capacity when workers last kept up, or a higher one since. */
+  /** The rate that workers had proven when they last kept up, or a higher one since. */
   private double usual;
+
+  /** The highest rate that workers have ever proven. It is tried again at any error budget. */
+  private double best;
 
   /** The shortest time that items have taken. */
   private double itemSeconds;
@@ -58,22 +59,34 @@ public final class WorkerCapacity {
   /** While it holds, the capacity is that of a backlog. */
   private Backoff measured = Backoff.NONE;
 
-  private Trial trial = NO_TRIAL;
+  private Trial trial = Trial.NONE;
   private Work window = Work.NONE;
+
+  /** Whether the workers were full in each step of the window; else they were in none. */
+  private boolean full;
 
   /** The last window, unless workers have kept up since. */
   private Work behind = Work.NONE;
+
+  /**
+   * The items that have waited throughout some time.
+   *
+   * @param backlog the fewest that were not done
+   * @param ready the fewest that no worker had got; {@code NaN} if no series tells them
+   * @param overflows whether some were dropped meanwhile
+   * @param nearlyLate whether the oldest has used most of the promise
+   */
+  public record Waiting(double backlog, double ready, boolean overflows, boolean nearlyLate) {}
 
   /**
    * The work of some seconds.
    *
    * @param workerSeconds the sum of the workers over that time
    * @param backlogSeconds the sum of the backlog over that time
-   * @param lowestBacklog the fewest items that were not done
    */
   public record Work(
-      int seconds, double done, double workerSeconds, double backlogSeconds, double lowestBacklog) {
-    private static final Work NONE = new Work(0, 0, 0, 0, Double.POSITIVE_INFINITY);
+      int seconds, double done, double workerSeconds, double backlogSeconds, Waiting waiting) {
+    private static final Work NONE = new Work(0, 0, 0, 0, new Waiting(0, 0, false, false));
 
     private Work plus(Work next) {
       return new Work(
@@ -81,7 +94,7 @@ public final class WorkerCapacity {
           done + next.done,
           workerSeconds + next.workerSeconds,
           backlogSeconds + next.backlogSeconds,
-          Math.min(lowestBacklog, next.lowestBacklog));
+          next.waiting);
     }
 
     private double throughput() {
@@ -112,12 +125,14 @@ public final class WorkerCapacity {
    * @param ordered the workers that run or start
    * @param counted whether the number of workers is known well enough for a rate
    * @param mayProbe whether fewer workers may be tried
+   * @param hasBudget whether error budget is left for a rate that is not proven
    */
   public record Situation(
       long epochSecond,
       int ordered,
       boolean counted,
       boolean mayProbe,
+      boolean hasBudget,
       int maxWaitSeconds,
       int patienceSeconds) {}
 
@@ -126,10 +141,12 @@ public final class WorkerCapacity {
     copy.capacity = capacity;
     copy.proven = proven;
     copy.usual = usual;
+    copy.best = best;
     copy.itemSeconds = itemSeconds;
     copy.measured = measured;
     copy.trial = trial;
     copy.window = window;
+    copy.full = full;
     copy.behind = behind;
     return copy;
   }
@@ -145,6 +162,7 @@ public final class WorkerCapacity {
     next.capacity = state.number("capacity", capacity);
     next.proven = state.number("proven", proven);
     next.usual = state.number("usual", usual);
+    next.best = state.number("best", best);
     next.itemSeconds = state.number("item_seconds", itemSeconds);
     next.measured = measured.exchange(state.part("measured"));
     next.trial = trial.exchange(state.part("trial"));
@@ -156,30 +174,41 @@ public final class WorkerCapacity {
     return Objects.hash(Math.round(Math.log(capacity) / NOISE), measured, trial.isIneffective());
   }
 
-  /** Begins, unless it has, with a rate that workers reach, and with room for the headroom. */
-  public void begin(double rate) {
+  /**
+   * Begins, unless it has, with a rate that workers reach, and with room for the headroom.
+   *
+   * @param responseSeconds the shortest time that items have lately taken; infinity if none is done
+   */
+  public void begin(double rate, double responseSeconds, int maxWaitSeconds) {
     if (!(capacity > 0) && rate > 0) {
       proven = rate;
       capacity = rate / SAFE_UTILIZATION;
-      usual = capacity;
+      usual = rate;
+    }
+    if (itemSeconds == 0 && Double.isFinite(responseSeconds)) {
+      itemSeconds = Math.min(maxWaitSeconds / Slowness.FACTOR, responseSeconds);
     }
   }
 
   /** Learns from one step with at least one worker. */
   public void observe(Work step, Situation now) {
-    boolean busy = hasBacklog(step, step.seconds());
-    window = busy == hasBacklog(window, step.seconds()) ? window.plus(step) : step;
+    boolean busy = areFull(step);
+    // A pause that no item's time explains tells nothing of the work after it.
+    boolean resumes =
+        window.done() == 0
+            && step.done() >= MIN_ITEMS
+            && window.seconds() > Slowness.FACTOR * itemSeconds;
+    boolean rescaled =
+        busy
+            && window.seconds() > 0
+            && Math.abs(step.workers() / window.workers() - 1) > 1 - CLEARLY_FEWER;
+    window = busy == full && !resumes && !rescaled ? window.plus(step) : step;
+    full = busy;
     if (!busy) {
       behind = Work.NONE;
-      trial = NO_TRIAL;
+      trial = Trial.NONE;
     }
-    int shortest = busy ? 2 * step.seconds() : 2 * Conditions.SETTLING_SECONDS;
-    if (window.seconds()
-        >= (window.done() >= MIN_ITEMS
-            ? shortest
-            : Math.max(
-                2 * Conditions.SETTLING_SECONDS,
-                Math.min(LONGEST_WINDOW_SECONDS, now.maxWaitSeconds())))) {
+    if (window.seconds() >= windowSeconds(step, now)) {
       if (window.done() > 0) {
         itemSeconds =
             Math.min(
@@ -192,18 +221,35 @@ public final class WorkerCapacity {
         keptUp(now);
       }
       window = Work.NONE;
+      best = Math.max(best, proven);
     }
   }
 
+  /** Full workers show their rate soon, if they finish many items or usually would. */
+  private int windowSeconds(Work step, Situation now) {
+    int calm = 2 * Conditions.SETTLING_SECONDS;
+    if (window.done() >= MIN_ITEMS) {
+      return full ? Math.min(2 * step.seconds(), Conditions.SETTLING_SECONDS / 2) : calm;
+    }
+    boolean hasStalled = full && usual * window.workerSeconds() >= Slowness.FACTOR * MIN_ITEMS;
+    return hasStalled
+        ? (int) Math.max(Conditions.SETTLING_SECONDS, Slowness.FACTOR * itemSeconds)
+        : Math.max(calm, Math.min(LONGEST_WINDOW_SECONDS, now.maxWaitSeconds()));
+  }
+
   /**
-   * The backlog includes the items in progress, and samples cannot show a wait that is short beside
-   * their step.
+   * Tells whether items have waited for a worker throughout a step. The backlog includes the items
+   * in progress and those that wait for a commit, and samples cannot show a wait that is short
+   * beside their step. Few items vary by their square root.
    */
-  private boolean hasBacklog(Work work, int stepSeconds) {
-    return work.lowestBacklog()
-        > Math.max(
-            work.workers(),
-            work.throughput() * Math.max(Slowness.FACTOR * itemSeconds, stepSeconds / 4.0));
+  public boolean areFull(Work step) {
+    double unseen = Math.max(step.workers(), step.throughput() * step.seconds() / 4);
+    double explained = step.throughput() * Slowness.FACTOR * itemSeconds;
+    Waiting waiting = step.waiting();
+    return waiting.overflows()
+        || waiting.nearlyLate()
+        || waiting.ready() > unseen
+        || waiting.backlog() > Math.max(unseen, explained + 2 * Math.sqrt(explained));
   }
 
   private void keptUp(Situation now) {
@@ -212,9 +258,10 @@ public final class WorkerCapacity {
       capacity = Math.max(capacity, window.rate());
     }
     if (now.mayProbe() && !measured.holds(now.epochSecond())) {
-      capacity = Math.max(capacity, Math.min(REACH * proven, RISE * capacity));
+      double reach = now.hasBudget() ? REACH * proven : best / SAFE_UTILIZATION;
+      capacity = Math.max(capacity, Math.min(reach, RISE * capacity));
     }
-    usual = capacity;
+    usual = proven;
   }
 
   private void fellBehind(Situation now) {
@@ -230,7 +277,8 @@ public final class WorkerCapacity {
         reading.replicas() < trial.to()
             && reading.throughput()
                 < trial.before().throughput() * (1 + (double) reading.replicas() / trial.to()) / 2;
-    if (isInVain(at) && isSlow() && !refuted) {
+    boolean recovered = window.done() >= MIN_ITEMS && trial.isOutgrownBy(reading);
+    if (isInVain(at) && isSlow() && !refuted && !recovered) {
       return;
     }
     boolean grown =
@@ -238,7 +286,9 @@ public final class WorkerCapacity {
             && trial.from() > 0
             && reading.replicas() > trial.from();
     if (!trial.isOpen() && !(grown && isSlow())) {
-      trial = new Trial(reading, 0);
+      // The workers of a refuted verdict have helped after all, so the next trial begins with them.
+      int from = isInVain(at) && refuted ? trial.to() : reading.replicas();
+      trial = new Trial(new Trial.Reading(at, from, reading.throughput(), 1), 0);
     }
     if (now.counted() && window.done() > 0 && !(trial.isOpen() && grown)) {
       measure(at);
@@ -267,7 +317,7 @@ public final class WorkerCapacity {
     boolean confirms =
         Math.abs(window.rate() / proven - 1) <= noise && !measured.equals(Backoff.NONE);
     proven = confirms ? proven + (window.rate() - proven) / 4 : window.rate();
-    measured = (confirms ? measured : Backoff.NONE).repeated(epochSecond, FIRST_HOLD_SECONDS);
+    measured = (confirms ? measured : Backoff.NONE).doubled(epochSecond, FIRST_HOLD_SECONDS);
     capacity = proven;
     usual = confirms && !isSlow() ? capacity : Math.max(usual, capacity);
   }
@@ -281,7 +331,7 @@ public final class WorkerCapacity {
     if (trial.isOpen()
         && (trial.isOverdue(at, patienceSeconds(now))
             || CLEARLY_FEWER * now.ordered() < trial.from())) {
-      trial = NO_TRIAL;
+      trial = Trial.NONE;
     } else if (trial.result() == Trial.Result.OPEN
         && trial.from() > 0
         && CLEARLY_FEWER * now.ordered() >= trial.from()
@@ -295,6 +345,11 @@ public final class WorkerCapacity {
   /** Returns the items per second of a worker; 0 while nothing is known. */
   public double capacity() {
     return capacity;
+  }
+
+  /** Returns the highest rate of a worker lately; infinity unless a backlog has ever shown one. */
+  public double measured() {
+    return measured.equals(Backoff.NONE) ? Double.POSITIVE_INFINITY : Math.max(usual, capacity);
   }
 
   /** Tells whether a backlog has lately shown it. */
@@ -314,14 +369,14 @@ public final class WorkerCapacity {
   }
 
   private boolean isSlow() {
-    return !(usual > 0) || (behind.seconds() > 0 ? behind.rate() : capacity) < (1 - NOISE) * usual;
+    return (behind.seconds() > 0 ? behind.rate() : capacity) < (1 - NOISE) * usual;
   }
 
   /**
-   * Returns the most workers that are worth ordering. While they are slower than usual, or no
-   * backlog has measured them, each doubling must prove itself.
+   * Returns the most workers that are worth ordering. While they are slower than usual, or their
+   * capacity is neither typed nor measured, each doubling must prove itself.
    */
-  public int maxWorkers(int running, double arrivalsPerSecond, long epochSecond) {
+  public int maxWorkers(int running, double arrivalsPerSecond, boolean typed, long epochSecond) {
     if (isInVain(epochSecond)) {
       // With a few more than are busy, a recovery shows.
       double busy =
@@ -332,7 +387,7 @@ public final class WorkerCapacity {
                   1, Math.ceil(Math.max(busy, Math.min(trial.from(), arrivalsPerSecond / usual))))
           : trial.from();
     }
-    return isSlow() || measured.equals(Backoff.NONE)
+    return isSlow() || (measured.equals(Backoff.NONE) && !typed)
         ? Math.max(Math.max(1, running), 2 * (trial.from() > 0 ? trial.from() : running))
         : Integer.MAX_VALUE;
   }

@@ -52,15 +52,18 @@ public record Headroom(
    * @param teamBudgetLeft the error budget that a team records itself, which stays
    */
   public Headroom withoutEstimate(OptionalDouble teamBudgetLeft) {
-    return slo.measured().isPresent()
-        ? this
-        : new Headroom(
-            requestsPerSecond,
-            slo.unknown(teamBudgetLeft.orElse(Double.NaN)),
-            grounds,
-            "",
-            Arrays.stream(unservedByDay).map(any -> Double.NaN).toArray(),
-            leastRoom);
+    return slo.measured().isPresent() ? this : unknown(teamBudgetLeft);
+  }
+
+  /** Returns this headroom without any served share. */
+  public Headroom unknown(OptionalDouble teamBudgetLeft) {
+    return new Headroom(
+        requestsPerSecond,
+        slo.unknown(teamBudgetLeft.orElse(Double.NaN)),
+        grounds,
+        "",
+        Arrays.stream(unservedByDay).map(any -> Double.NaN).toArray(),
+        leastRoom);
   }
 
   /** Returns this load as a forecast without any doubt. */

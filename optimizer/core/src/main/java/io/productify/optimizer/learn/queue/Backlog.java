@@ -1,15 +1,14 @@
 package io.productify.optimizer.learn.queue;
 
-import io.productify.optimizer.load.QueueReading;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The items of a queue that have arrived, A(t), and those that are done, S(t). Both are sums over
- * time, and linear between samples. First in, first out, an item that came at t is late if
+ * The items of a partition that have arrived, A(t), and those that have left, L(t): they were done
+ * or dropped. Both are sums over time, and linear between samples. First in, first out, an item
+ * that came at t is late if it is dropped, or if
  *
- * <pre>S(t + maxWait) &lt; A(t)</pre>
+ * <pre>L(t + maxWait) &lt; A(t)</pre>
  *
  * <p>Times are seconds after the newest sample, so the past is below 0. Immutable.
  */
@@ -21,73 +20,48 @@ public final class Backlog {
   /** A mean over so many steps has a third of the noise of one sample. */
   private static final int MEAN_STEPS = 8;
 
+  /** A backlog rests while it stays within this share of its size, and its net change is small. */
+  private static final double RESTING_BAND = 0.25;
+
+  /** That change is small up to this share of the finished items. */
+  private static final double RESTING_CHANGE = 0.05;
+
   private static final double ROUNDING = 1e-6;
 
-  private final long endEpochSecond;
   private final int stepSeconds;
+  private final boolean hidesReserved;
   private final double[] times;
+  private final double[] held;
   private final double[] arrived;
   private final double[] done;
+  private final double[] left;
 
-  /** The arrivals with the items that have left the backlog, and are not counted as done. */
+  /** The arrivals with the items that are out of sight, and not known to have left. */
   private final double[] seen;
 
-  private Backlog(QueueReading read, int[] known) {
-    endEpochSecond = read.grid().epochSecondAt(known[known.length - 1]);
-    stepSeconds = read.grid().stepSeconds();
-    times =
-        Arrays.stream(known)
-            .mapToDouble(point -> (double) (read.grid().epochSecondAt(point) - endEpochSecond))
-            .toArray();
-    done = new double[known.length];
-    for (int i = 1; i < known.length; i++) {
-      done[i] =
-          done[i - 1]
-              + Arrays.stream(read.done(), known[i - 1] + 1, known[i] + 1)
-                  .filter(items -> items > 0)
-                  .sum();
+  /**
+   * @param hidesReserved whether an item that is out of sight may be with a worker
+   */
+  Backlog(Steps steps, int stepSeconds, boolean hidesReserved) {
+    this.stepSeconds = stepSeconds;
+    times = steps.times();
+    held = steps.held();
+    this.hidesReserved = hidesReserved;
+    double[] dropped = hidesReserved ? new double[times.length] : steps.dropped();
+    done = new double[times.length];
+    left = new double[times.length];
+    for (int i = 1; i < times.length; i++) {
+      done[i] = done[i - 1] + Steps.orZero(steps.done()[i]);
+      left[i] = left[i - 1] + Steps.orZero(steps.done()[i]) + dropped[i];
     }
-    arrived = new double[known.length];
-    seen =
-        IntStream.range(0, known.length)
-            .mapToDouble(i -> done[i] + read.backlog()[known[i]])
-            .toArray();
-    // Items that were purged, or whose end was not counted, are taken to have never come.
+    arrived = new double[times.length];
+    seen = new double[times.length];
     double later = Double.POSITIVE_INFINITY;
-    for (int i = known.length - 1; i >= 0; i--) {
+    for (int i = times.length - 1; i >= 0; i--) {
+      seen[i] = left[i] + steps.backlog()[i];
       arrived[i] = Math.min(later, seen[i]);
       later = arrived[i];
     }
-  }
-
-  /** Returns the backlog of a reading; empty without any sample. */
-  public static Optional<Backlog> of(QueueReading read) {
-    int[] all =
-        IntStream.range(0, read.grid().length())
-            .filter(point -> read.backlog()[point] >= 0)
-            .toArray();
-    int[] known =
-        IntStream.range(0, all.length)
-            .filter(i -> !isFalseZero(read, all, i))
-            .map(i -> all[i])
-            .toArray();
-    return known.length == 0 ? Optional.empty() : Optional.of(new Backlog(read, known));
-  }
-
-  /**
-   * A broker that starts may report an empty queue. So a backlog that has gone without any work
-   * needs a second sample.
-   */
-  private static boolean isFalseZero(QueueReading read, int[] points, int i) {
-    double half = i == 0 ? 0 : read.backlog()[points[i - 1]] / 2;
-    return half > 0
-        && read.backlog()[points[i]] == 0
-        && !(read.done()[points[i]] >= half)
-        && (i + 1 == points.length || read.backlog()[points[i + 1]] > half);
-  }
-
-  public long endEpochSecond() {
-    return endEpochSecond;
   }
 
   public int stepSeconds() {
@@ -118,17 +92,36 @@ public final class Backlog {
   }
 
   public double itemsAt(double time) {
-    return Math.max(0, at(arrived, time) - at(done, time));
+    return Math.max(0, at(arrived, time) - at(left, time));
   }
 
   /** Returns those that came until a time. */
   double itemsUntil(double time) {
-    return time < times[0] ? 0 : Math.max(0, at(arrived, time) - at(done, 0));
+    return time < times[0] ? 0 : Math.max(0, at(arrived, time) - at(left, 0));
+  }
+
+  /** Returns the items that no worker has got; {@code NaN} if no series tells them. */
+  double readyAt(double time) {
+    return hidesReserved ? Double.NaN : itemsAt(time) - at(held, time);
+  }
+
+  /** Returns the items by which the series of the backlog has grown in the last seconds. */
+  double growth(int seconds) {
+    return at(seen, 0) - at(left, 0) - at(seen, -seconds) + at(left, -seconds);
+  }
+
+  /** Tells whether the backlog has hardly changed in the last seconds. */
+  boolean rests(int seconds) {
+    return times[0] <= -seconds
+        && Math.abs(growth(seconds)) <= RESTING_CHANGE * done(-seconds, 0)
+        && Arrays.stream(times)
+            .filter(time -> time >= -seconds)
+            .allMatch(time -> Math.abs(itemsAt(time) - items()) < RESTING_BAND * items());
   }
 
   /**
-   * Returns the items that have left in the last seconds, and are not done. Where a backlog leaves
-   * out those in progress, workers hold them.
+   * Returns the items that went out of sight in the last seconds. Where a backlog leaves out those
+   * in progress, workers hold them.
    */
   double taken(int seconds) {
     return IntStream.range(0, times.length)
@@ -143,7 +136,7 @@ public final class Backlog {
    * Returns the mean time from the arrival of an item until it was done, by Little's law, in the
    * steps in which that was shortest; infinity if none was done.
    */
-  double shortestResponseSeconds() {
+  public double shortestResponseSeconds() {
     double shortest = Double.POSITIVE_INFINITY;
     for (int end = times.length - 1; end >= MEAN_STEPS; end -= MEAN_STEPS) {
       int start = end - MEAN_STEPS;
@@ -162,6 +155,12 @@ public final class Backlog {
     return at(done, until) - at(done, from);
   }
 
+  /** Returns the items that have left without being done. */
+  public double dropped(double from, double until) {
+    double items = at(left, until) - at(left, from) - done(from, until);
+    return items > ROUNDING ? items : 0;
+  }
+
   public double arrived(double from, double until) {
     return at(arrived, until) - at(arrived, from);
   }
@@ -171,7 +170,7 @@ public final class Backlog {
    * mean arrivals.
    */
   public double waitSeconds() {
-    double finished = at(done, 0);
+    double finished = at(left, 0);
     int first = (int) Arrays.stream(arrived).filter(items -> items <= finished + ROUNDING).count();
     if (first == times.length) {
       return 0;
@@ -186,7 +185,7 @@ public final class Backlog {
         - times[first];
   }
 
-  /** Returns the items whose time ran out in the last seconds before they were done. */
+  /** Returns the items whose time ran out in the last seconds, and that were not done by then. */
   public double late(int seconds, int maxWaitSeconds) {
     int parts = PARTS * Math.max(1, seconds / stepSeconds);
     double width = (double) seconds / parts;
@@ -194,11 +193,20 @@ public final class Backlog {
     for (int part = 0; part < parts; part++) {
       double deadline = -(part + 0.5) * width;
       double came = deadline - maxWaitSeconds;
+      double place = at(arrived, came);
       late +=
-          at(arrived, came) > at(done, deadline) + ROUNDING
-              ? arrived(came - width / 2, came + width / 2)
-              : 0;
+          arrived(came - width / 2, came + width / 2)
+              * (place > at(left, deadline) + ROUNDING ? 1 : droppedShare(place));
     }
     return late;
+  }
+
+  /** Returns the dropped share of the items that have left in one step with that at a place. */
+  private double droppedShare(double place) {
+    int found = Arrays.binarySearch(left, place - ROUNDING);
+    int step = found >= 0 ? found : -found - 1;
+    return step == 0 || step == left.length || left[step] == left[step - 1]
+        ? 0
+        : dropped(times[step - 1], times[step]) / (left[step] - left[step - 1]);
   }
 }

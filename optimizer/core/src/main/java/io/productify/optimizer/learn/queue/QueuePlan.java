@@ -1,9 +1,12 @@
 package io.productify.optimizer.learn.queue;
 
 import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.headroom.Measurement;
 import java.util.Arrays;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;
 import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.util.MathArrays;
 
 /**
  * Finds the fewest workers that finish each item in time, if items come as the headroom says. It
@@ -31,7 +34,10 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
    * @param expected items per second in each step
    */
   public Headroom applyTo(Headroom arrivals, double[] expected) {
-    Need need = need(arrivals.requestsPerSecond());
+    double share = queue.partitions().servedShare();
+    Need need =
+        need(
+            MathArrays.scale(share, arrivals.requestsPerSecond()), share * StatUtils.max(expected));
     int reached = timing.reactionSeconds() / timing.stepSeconds();
     double[] room = new double[expected.length];
     Arrays.setAll(
@@ -40,12 +46,12 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
             queue.capacity()
                 * (step <= reached || need.workers() == 0
                     ? need.workers()
-                    : Math.min(queue.maxWorkers(), covering(expected[step]))));
+                    : Math.min(queue.maxWorkers(), covering(share * expected[step]))));
     return arrivals.with(room, need.grounds());
   }
 
-  private Need need(double[] arrivals) {
-    if (queue.backlog().items() == 0
+  private Need need(double[] arrivals, double peak) {
+    if (queue.backlog().items() + queue.partitions().dueLater() == 0
         && queue.busy(running) == 0
         && Arrays.stream(arrivals).allMatch(rate -> rate == 0)) {
       return whileIdle();
@@ -57,7 +63,9 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
     int kept =
         Math.max(
             covering(queue.busy(running) * queue.capacity()),
-            queue.broker().rebalanceSeconds() > 0 ? covering(StatUtils.max(arrivals)) : 0);
+            queue.partitions().broker().rebalanceSeconds() > 0
+                ? covering(peak / Measurement.LEARNING_UTILIZATION)
+                : 0);
     int wanted = Math.max(enough, Math.min(running, kept));
     if (wanted > queue.maxWorkers()) {
       return new Need(
@@ -73,15 +81,18 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
     }
     return new Need(
         wanted,
-        wanted == queue.broker().partitions()
-            ? "one for each partition"
-            : queue.broker().partitions() > 0
-                ? "a count that divides %d partitions well".formatted(queue.broker().partitions())
+        wanted == queue.partitions().maxWorkers()
+            ? (wanted == queue.partitions().broker().partitions()
+                ? "one for each partition"
+                : "their consumers take all partitions")
+            : queue.partitions().broker().partitions() > 0
+                ? "a count that divides %d partitions well"
+                    .formatted(queue.partitions().broker().partitions())
                 : "for the backlog and the items to come");
   }
 
   private Need whileIdle() {
-    if (!queue.broker().outlivesWorkers()) {
+    if (!queue.partitions().broker().outlivesWorkers()) {
       return new Need(
           1,
           "one stays in an idle queue, because without a worker no series would show the next item");
@@ -95,50 +106,38 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
   }
 
   private int covering(double itemsPerSecond) {
-    return fewest(workers -> rate(workers) >= itemsPerSecond);
+    return queue.covering(itemsPerSecond, 2 * ceiling);
   }
 
-  /**
-   * Returns the lowest count from 1 on that passes a test. It may exceed the ceiling, so that the
-   * reason can name the need.
-   */
+  /** The count may exceed the ceiling, so that the reason can name the need. */
   private int fewest(IntPredicate passes) {
-    int low = 1;
-    int high = Math.min(queue.broker().maxWorkers(), 2 * ceiling);
-    while (low < high) {
-      int middle = (low + high) / 2;
-      if (passes.test(middle)) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
-  }
-
-  private double rate(int workers) {
-    return queue.capacity() * queue.broker().effective(workers);
+    return queue.fewest(passes, 2 * ceiling);
   }
 
   /**
-   * Items that are late before added workers can help must be done by the end of the time that is
-   * played.
+   * Plays the busiest consumer, in the items that there would be if all were like it. Items that
+   * are late before added workers can help must be done by the end of the time that is played.
    */
   private boolean isInTime(int workers, double[] arrivals) {
     int step = timing.stepSeconds();
     double planned = queue.plannedSeconds();
     int helped = timing.startupSeconds() + timing.reactionSeconds();
     double[] came = new double[1 + (int) Math.ceil(Math.max(planned, helped) / step)];
-    came[0] = queue.backlog().items();
+    Partitions partitions = queue.partitions();
+    double share = partitions.busiestShare(workers);
+    came[0] = partitions.busiest(workers, Backlog::items) / share;
+    DoubleUnaryOperator work = work(workers);
     double done = 0;
     for (int i = 1; i < came.length; i++) {
       came[i] = came[i - 1] + step * arrivals[Math.min(i, arrivals.length) - 1];
-      done = Math.min(came[i], done + work(workers, i * step) - work(workers, (i - 1) * step));
+      done =
+          Math.min(
+              came[i], done + work.applyAsDouble(i * step) - work.applyAsDouble((i - 1) * step));
       double dueStep = i - planned / step;
       int whole = (int) dueStep;
       double due =
           dueStep <= 0
-              ? queue.backlog().itemsUntil(dueStep * step)
+              ? partitions.busiest(workers, one -> one.itemsUntil(dueStep * step)) / share
               : came[whole] + (dueStep - whole) * (came[whole + 1] - came[whole]);
       if (due > done && (workers < running || i * step >= helped)) {
         return false;
@@ -151,21 +150,16 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
    * Returns the items that a count can finish within some seconds. Pending workers are half started
    * on average.
    */
-  private double work(int workers, int seconds) {
+  private DoubleUnaryOperator work(int workers) {
     int startup = timing.startupSeconds();
-    double now = rate(Math.min(workers, running));
-    double soon = rate(Math.min(workers, running + pending));
-    double stopped =
-        workers == running
-            ? 0
-            : Math.max(
-                0,
-                Math.min(
-                    queue.broker().rebalanceSeconds(),
-                    seconds - (workers > running ? startup : 0)));
-    return now * seconds
-        + (soon - now) * Math.max(0, seconds - startup / 2.0)
-        + (rate(workers) - soon) * Math.max(0, seconds - startup)
-        - rate(workers) * stopped;
+    double now = queue.rate(Math.min(workers, running));
+    double soon = queue.rate(Math.min(workers, running + pending));
+    double then = queue.rate(workers);
+    int rebalance = workers == running ? 0 : queue.partitions().broker().rebalanceSeconds();
+    return seconds ->
+        now * seconds
+            + (soon - now) * Math.max(0, seconds - startup / 2.0)
+            + (then - soon) * Math.max(0, seconds - startup)
+            - then * Math.max(0, Math.min(rebalance, seconds - (workers > running ? startup : 0)));
   }
 }

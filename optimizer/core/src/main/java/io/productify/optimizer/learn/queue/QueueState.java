@@ -1,9 +1,9 @@
 package io.productify.optimizer.learn.queue;
 
 import io.productify.optimizer.learn.capacity.Capacity;
-import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Slowness;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntPredicate;
 
 /**
  * A queue and its workers, as a plan finds them.
@@ -14,8 +14,7 @@ import java.util.function.DoubleUnaryOperator;
  * @param inVain whether more workers were lately tried, and did not help
  */
 public record QueueState(
-    Backlog backlog,
-    QueueReading.Broker broker,
+    Partitions partitions,
     int maxWaitSeconds,
     double capacity,
     Capacity.Basis basis,
@@ -34,11 +33,40 @@ public record QueueState(
 
   public Figures figures() {
     return new Figures(
-        Math.round(backlog.items()),
-        Math.round(backlog.waitSeconds()),
+        Math.round(backlog().items()),
+        Math.round(partitions.waitSeconds()),
         maxWaitSeconds,
-        broker.partitions(),
+        partitions.broker().partitions(),
         basis);
+  }
+
+  public Backlog backlog() {
+    return partitions.total();
+  }
+
+  /** Returns the items per second that some workers keep up with. */
+  double rate(int workers) {
+    return capacity * partitions.effective(workers);
+  }
+
+  /** Returns the fewest workers that keep up with some items per second, up to a limit. */
+  int covering(double itemsPerSecond, int most) {
+    return fewest(workers -> rate(workers) >= itemsPerSecond, most);
+  }
+
+  /** Returns the lowest count from 1 on that passes a test, up to a limit. */
+  int fewest(IntPredicate passes, int most) {
+    int low = 1;
+    int high = Math.min(partitions.maxWorkers(), most);
+    while (low < high) {
+      int middle = (low + high) / 2;
+      if (passes.test(middle)) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
   }
 
   /** Returns the time within which the plan wants an item done. */
@@ -53,6 +81,7 @@ public record QueueState(
    * thus count too.
    */
   public int busy(int running) {
+    Backlog backlog = backlog();
     int step = backlog.stepSeconds();
     double byRate =
         Math.min(backlog.arrived(-2 * step, 0), backlog.done(-2 * step, 0)) / (2 * step * capacity);
@@ -69,6 +98,7 @@ public record QueueState(
    * workers have had since, so each may hold a worker of its own.
    */
   private double withLongItems(int running) {
+    Backlog backlog = backlog();
     double seconds = Math.max(backlog.stepSeconds(), Slowness.FACTOR * itemSeconds);
     return backlog.itemsUntil(-seconds)
         / Math.max(1, backlog.done(-seconds, 0) / Math.max(1, running));

@@ -53,6 +53,12 @@ public record Endings(
   public record Arrivals(
       List<Selector> counters, List<Selector> retries, List<Selector> inProgress) {}
 
+  /** Returns these endings with other remarks. */
+  public Endings with(List<String> others) {
+    return new Endings(
+        errors, refused, abandoned, withoutWork, elsewhere, arrivals, callers, others);
+  }
+
   /** Returns these endings with other counters of failed and of abandoned requests. */
   Endings withCounters(UnaryOperator<List<Selector>> change) {
     return new Endings(

@@ -91,6 +91,16 @@ public record Naming(
                     List.of(new LabelMatcher(label, "!=", ""))));
   }
 
+  /** Returns the naming by which a namespace selects too; empty if this one does, or has none. */
+  public Optional<Naming> inItsNamespace() {
+    return Optional.of("namespace")
+        .filter(label -> namespaceLabel.isEmpty() && scopeLabels.contains(label))
+        .map(
+            label ->
+                new Naming(
+                    labels, pattern, scopeLabels, Optional.of(label), serviceIsName, further));
+  }
+
   /** Returns the regular expression of a label's value, given that of the name. */
   public String valueOf(String name) {
     return pattern.equals(NAME) ? name : pattern.replace(NAME, "(?:" + name + ")");

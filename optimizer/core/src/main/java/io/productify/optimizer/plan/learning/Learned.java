@@ -3,10 +3,10 @@ package io.productify.optimizer.plan.learning;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.StartupTime;
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
+import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.plan.safety.Rollback;
 import io.productify.optimizer.plan.safety.VanishedLoad;
 import java.util.List;
@@ -24,7 +24,7 @@ public record Learned(
     StartupTime startup,
     CapacityLearner capacity,
     boolean recalled,
-    WorkerCapacity workers,
+    LearnedQueue queue,
     Abandonment abandonment,
     ShedLoad shed,
     Rollback rollback,
@@ -38,7 +38,7 @@ public record Learned(
           StartupTime.UNKNOWN,
           new CapacityLearner(),
           false,
-          new WorkerCapacity(),
+          LearnedQueue.NONE,
           Abandonment.UNKNOWN,
           ShedLoad.NONE,
           Rollback.NONE,
@@ -56,7 +56,7 @@ public record Learned(
         startup,
         capacity,
         recalled,
-        workers,
+        queue,
         abandonment,
         shed,
         rollback,
@@ -66,19 +66,10 @@ public record Learned(
 
   Learned with(SlowResponses.Memory next) {
     return new Learned(
-        intervals,
-        startup,
-        capacity,
-        recalled,
-        workers,
-        abandonment,
-        shed,
-        rollback,
-        next,
-        vanished);
+        intervals, startup, capacity, recalled, queue, abandonment, shed, rollback, next, vanished);
   }
 
-  Learned with(Intervals read, StartupTime started, WorkerCapacity next) {
+  Learned with(Intervals read, StartupTime started, LearnedQueue next) {
     return new Learned(
         read,
         started,
@@ -98,7 +89,7 @@ public record Learned(
         started,
         next,
         recalled,
-        workers,
+        queue,
         abandonment,
         shed,
         rollback,
@@ -112,7 +103,7 @@ public record Learned(
         intervals.firstEpochSecond(),
         startup.seconds(),
         capacity.revision(),
-        workers.revision(),
+        queue.revision(),
         rollback.revision(),
         vanished.vanished());
   }
@@ -128,7 +119,7 @@ public record Learned(
       capacity.copy().exchange(document.part("replica"));
       startup.exchange(document.part("replica"));
       document.flag("replica.recalled", recalled);
-      workers.exchange(document.part("worker"));
+      queue.exchange(document.part("worker"));
       abandonment.exchange(document.part("outcomes.abandoned"));
       rollback.exchange(document.part("safety"));
     }
@@ -149,7 +140,7 @@ public record Learned(
         new StartupTime(List.of(), startup.order()).exchange(document.part("replica")),
         stored,
         document.flag("replica.recalled", false),
-        NONE.workers.exchange(document.part("worker")),
+        NONE.queue.exchange(document.part("worker")),
         Abandonment.UNKNOWN.exchange(document.part("outcomes.abandoned")),
         ShedLoad.NONE,
         Rollback.NONE.exchange(document.part("safety")).keeping(rollback),

@@ -1,10 +1,10 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.queue.Backlog;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.plan.request.PlanningContext;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
@@ -36,8 +36,7 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
         .thenApply(
             read ->
                 new QueueLearning.Read(
-                    read,
-                    backlog(read),
+                    requireASample(read),
                     times,
                     sources.budgetLeft(),
                     arrivals.window().quality(),
@@ -48,12 +47,14 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
                     new QueueLearning(context, learned, read).lesson(fleet, load));
   }
 
-  private static Backlog backlog(QueueReading read) {
-    return Backlog.of(read)
-        .orElseThrow(
-            () ->
-                new MetricsUnavailableException(
-                    "the backlog of the queue has no sample: check the scrapes of its broker",
-                    List.of("the backlog")));
+  private static QueueReading requireASample(QueueReading read) {
+    if (read.partitions().stream()
+        .flatMapToDouble(partition -> Arrays.stream(partition.backlog()))
+        .noneMatch(items -> items >= 0)) {
+      throw new MetricsUnavailableException(
+          "the backlog of the queue has no sample: check the scrapes of its broker",
+          List.of("the backlog"));
+    }
+    return read;
   }
 }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.StartupTime;
@@ -10,21 +11,26 @@ import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.queue.Backlog;
+import io.productify.optimizer.learn.queue.BacklogFloor;
+import io.productify.optimizer.learn.queue.LearnedQueue;
+import io.productify.optimizer.learn.queue.Partitions;
 import io.productify.optimizer.learn.queue.QueuePlan;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.queue.SlopeTrial;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
-import java.util.Arrays;
+import io.productify.optimizer.plan.safety.Floor;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Learns from a queue in one plan: books the late items, and passes the work to the learners of
- * capacity and startup time.
+ * Learns from a queue in one plan: books the late items, passes the work to the learners of
+ * capacity and startup time, and finds the floor of the backlog.
  */
 final class QueueLearning {
 
@@ -40,14 +46,17 @@ final class QueueLearning {
   /** A rate is measured while the fewest workers are at least this share of the most. */
   private static final double STEADY_COUNT = 0.8;
 
+  /** After dropped items, no backlog may grow for this time at first. */
+  private static final int OVERFLOW_SECONDS = 3 * 3600;
+
   /**
    * All that was read.
    *
+   * @param reading has a sample of the backlog
    * @param quality that of the arrivals
    */
   record Read(
       QueueReading reading,
-      Backlog backlog,
       ResponseTimes times,
       boolean budgetLeft,
       DataQuality quality,
@@ -56,11 +65,18 @@ final class QueueLearning {
   private final PlanningContext context;
   private final Learned learned;
   private final Read items;
-  private final Backlog backlog;
+  private final QueueReading reading;
   private final WorkerCapacity learner;
   private final QueuePlan.Timing timing;
   private final int maxWaitSeconds;
   private final int running;
+  private final int consumersEach;
+  private final Partitions partitions;
+  private final Backlog backlog;
+
+  /** Without a worker it is known that no item is done. */
+  private final boolean isCounted;
+
   private final long end;
   private final long now;
 
@@ -68,22 +84,41 @@ final class QueueLearning {
     this.context = context;
     this.learned = learned;
     this.items = items;
-    this.backlog = items.backlog();
-    this.learner = learned.workers().copy();
-    this.timing = QueueNeed.timing(context, backlog);
+    this.reading = items.reading();
+    this.learner = learned.queue().workers().copy();
+    this.timing = QueueNeed.timing(context, reading.grid().stepSeconds());
     this.maxWaitSeconds = context.parameters().maxWaitSeconds().orElseThrow();
     this.running = context.request().counts().current();
-    this.end = backlog.endEpochSecond();
     this.now = context.now().getEpochSecond();
+    this.consumersEach = consumersEach();
+    double inProgress = running * Math.max(1, learner.capacity() * learner.itemSeconds());
+    this.partitions =
+        Partitions.of(
+                reading,
+                new Partitions.Workers(
+                    maxWaitSeconds, consumersEach, inProgress, learner.measured()))
+            .orElseThrow();
+    this.backlog = partitions.total();
+    this.isCounted = reading.countsDone() || running == 0;
+    this.end = partitions.endEpochSecond();
+  }
+
+  /** Members that start, or that have gone and not timed out yet, would give a wrong number. */
+  private int consumersEach() {
+    PlanRequest.Counts counts = context.request().counts();
+    ServingReplicas lately = learned.intervals().serving().since(now - QueueReading.STEADY_SECONDS);
+    boolean steady =
+        running > 0
+            && counts.pending() == 0
+            && (lately.counts().isEmpty()
+                || (lately.fewest() == running && lately.most() == running));
+    return steady && reading.consumers() > 0 && reading.consumers() % running == 0
+        ? reading.consumers() / running
+        : learned.queue().consumersEach();
   }
 
   Lesson lesson(Fleet fleet, MeasuredLoad arrivals) {
-    Intervals known = learned.intervals();
-    boolean begins = known.beginAt(end);
-    int seconds =
-        begins || !items.quality().allowsFit()
-            ? 0
-            : (int) Math.max(0, Math.min(LONGEST_SECONDS, end - known.untilEpochSecond()));
+    int seconds = newSeconds();
     StartupTime startup =
         learned
             .startup()
@@ -92,42 +127,51 @@ final class QueueLearning {
                 Outcomes.Replicas.UNKNOWN,
                 now,
                 context.parameters().isStartupTyped() ? timing.startupSeconds() : 0);
-    int serving =
-        Math.min(
-            items.reading().broker().maxWorkers(),
-            startup.serving(running, Outcomes.Replicas.UNKNOWN));
-    Intervals next =
-        known.counting(
-            serving, items.reading().grid().endEpochSecond(), RECENT_SECONDS, context.time());
-    if (begins || seconds > 0) {
-      // A backlog is read back to the last booked item, so it leaves no gap to fetch.
-      next =
-          next.read(
-              Math.min(end, known.untilEpochSecond()),
-              end,
-              context.time(),
-              context.parameters().serviceLevelWindowDays());
-    }
-    learn(next.serving(), seconds, fleet);
-    QueueState queue = queue();
-    boolean atMax =
-        running >= fleet.limits().ceiling() && arrivals.latest() > running * queue.capacity();
-    Booking.Requests due = due(seconds, next.firstEpochSecond(), queue.inVain());
-    Booking booking =
-        new Booking(
-            arrivals.grid().endEpochSecond() - arrivals.stepSeconds(),
-            arrivals.latest(),
-            due,
-            Optional.empty(),
-            atMax ? 0 : due.lost());
+    Intervals next = intervals(seconds, startup.serving(running, Outcomes.Replicas.UNKNOWN));
+    WorkerCapacity.Situation situation = situation(next.serving(), seconds, fleet);
+    learn(next.serving().since(end - seconds), seconds, situation);
+    int settled = useful(next.serving().since(end - Conditions.SETTLING_SECONDS).fewest());
+    SlopeTrial slope =
+        isCounted
+            ? LearnedQueue.NONE.slope()
+            : learned.queue().slope().after(backlog, settled, situation);
+    QueueState queue = queue(situation.ordered(), slope);
+    Optional<WorkerCapacity.Work> newest = partitions.work(0, useful(running));
+    boolean full = newest.filter(learner::areFull).isPresent();
+    Backoff overflow =
+        newest.filter(work -> work.waiting().overflows()).isPresent()
+            ? learned.queue().overflow().repeated(now, OVERFLOW_SECONDS)
+            : learned.queue().overflow();
+
+    BacklogFloor floor =
+        new BacklogFloor(
+            queue,
+            situation.ordered(),
+            settled,
+            dropsUnseen()
+                ? BacklogFloor.Drops.UNSEEN
+                : reading.broker().drops() && overflow.holds(now)
+                    ? BacklogFloor.Drops.SEEN
+                    : BacklogFloor.Drops.NONE);
+    LateItems late = LateItems.of(context, partitions, isCounted, full && floor.mayBeAtALimit());
+    LearnedQueue.Untold untold =
+        learned
+            .queue()
+            .untold()
+            .plus(late.untoldNow().isPresent() ? seconds : 0, now, late.windowSeconds());
+    long promised = Math.abs(end - next.firstEpochSecond());
+    // Items from before the first plan were promised nothing.
+    Booking.Requests due =
+        late.due((int) Math.max(0, Math.min(seconds, promised - maxWaitSeconds)), queue.inVain());
     return new Lesson(
-        learned.with(next, startup, learner),
-        new QueueNeed(context, queue),
-        List.of(),
+        learned.with(
+            next, startup, new LearnedQueue(learner, consumersEach, overflow, untold, slope)),
+        new QueueNeed(context, queue, late.untold(untold, promised)),
+        floors(floor, full, slope),
         DataQuality.ofInput(doubt()),
         Optional.of(
             new Measurement(
-                Optional.of(booking).filter(any -> seconds > 0),
+                Optional.of(booking(due, queue, fleet, arrivals)).filter(any -> seconds > 0),
                 Optional.of(queue.lateShare(timing.reactionSeconds())),
                 true,
                 1,
@@ -135,93 +179,134 @@ final class QueueLearning {
         new Lesson.Remarks(Optional.empty(), remarks(), items.blindSpots(), 0));
   }
 
-  /**
-   * Returns the items whose time ran out in some seconds. Those from before the first plan were
-   * promised nothing.
-   */
-  private Booking.Requests due(int seconds, long firstEpochSecond, boolean inVain) {
-    int promised =
-        (int) Math.max(0, Math.min(seconds, Math.abs(end - firstEpochSecond) - maxWaitSeconds));
-    double late = backlog.late(promised, maxWaitSeconds);
-    double stuck =
-        Math.max(0, items.reading().stuckAt(end) - items.reading().stuckAt(end - promised));
-    return new Booking.Requests(
-        0,
-        backlog.arrived(-promised - maxWaitSeconds, -maxWaitSeconds) + stuck,
-        late + stuck,
-        0,
-        inVain ? 0 : late);
+  /** Returns the time that is not booked yet. It waits for the older steps that it needs. */
+  private int newSeconds() {
+    Intervals known = learned.intervals();
+    long oldest = Math.max(known.firstEpochSecond(), known.untilEpochSecond() - maxWaitSeconds);
+    return known.beginAt(end)
+            || !items.quality().allowsFit()
+            || reading.unreadEpochSecond() >= oldest
+        ? 0
+        : (int) Math.max(0, Math.min(LONGEST_SECONDS, end - known.untilEpochSecond()));
   }
 
-  private void learn(ServingReplicas all, int seconds, Fleet fleet) {
+  private Intervals intervals(int seconds, int serving) {
+    Intervals known = learned.intervals();
+    Intervals next =
+        known.counting(serving, reading.grid().endEpochSecond(), RECENT_SECONDS, context.time());
+    // A backlog is read back to the last booked item, so it leaves no gap to fetch.
+    return known.beginAt(end) || seconds > 0
+        ? next.read(
+            Math.min(end, known.untilEpochSecond()),
+            end,
+            context.time(),
+            context.parameters().serviceLevelWindowDays())
+        : next;
+  }
+
+  /** The arrivals of full workers are then only a lower bound. */
+  private boolean dropsUnseen() {
+    return reading.broker().drops() && !reading.countsArrivals();
+  }
+
+  private int useful(int workers) {
+    return Math.min(partitions.maxWorkers(), workers);
+  }
+
+  private WorkerCapacity.Situation situation(ServingReplicas serving, int seconds, Fleet fleet) {
+    int rebalance = reading.broker().rebalanceSeconds();
+    // A sample is up to a commit older than its point, and a rebalance stops the work.
+    ServingReplicas around = serving.since(end - seconds - partitions.commitSeconds() - rebalance);
+    return new WorkerCapacity.Situation(
+        now,
+        useful(fleet.withPending()),
+        around.fewest() >= (rebalance > 0 ? 1 : STEADY_COUNT) * around.most(),
+        !context.request().reported().observed()
+            && running > fleet.limits().min()
+            && 2 * partitions.waitSeconds() < maxWaitSeconds + learner.itemSeconds(),
+        items.budgetLeft(),
+        maxWaitSeconds,
+        Conditions.SETTLING_SECONDS + timing.startupSeconds());
+  }
+
+  private void learn(ServingReplicas serving, int seconds, WorkerCapacity.Situation situation) {
     int step = backlog.stepSeconds();
-    ServingReplicas serving = all.since(end - seconds);
-    int rebalance = items.reading().broker().rebalanceSeconds();
-    // A sample is up to a step older than its point, and a rebalance stops the work.
-    ServingReplicas around = all.since(end - seconds - step - rebalance);
-    WorkerCapacity.Situation situation =
-        new WorkerCapacity.Situation(
-            now,
-            Math.min(items.reading().broker().maxWorkers(), fleet.withPending()),
-            around.fewest() >= (rebalance > 0 ? 1 : STEADY_COUNT) * around.most(),
-            items.budgetLeft()
-                && !context.request().reported().observed()
-                && running > fleet.limits().min(),
-            maxWaitSeconds,
-            Conditions.SETTLING_SECONDS + timing.startupSeconds());
-    if (running > 0 && backlog.isWhole(2 * step)) {
-      int span = backlog.done(-2 * step, 0) >= WorkerCapacity.MIN_ITEMS ? 2 * step : RECENT_SECONDS;
-      learner.begin(backlog.done(-span, 0) / span / running);
+    int shortest = 2 * partitions.commitSeconds();
+    int span = backlog.done(-shortest, 0) >= WorkerCapacity.MIN_ITEMS ? shortest : RECENT_SECONDS;
+    if (running > 0 && backlog.isWhole(shortest) && !partitions.hasJumped(span)) {
+      learner.begin(
+          backlog.done(-span, 0) / span / running,
+          backlog.shortestResponseSeconds(),
+          maxWaitSeconds);
     }
     if (serving.fewest() > 0
         && serving.areKnownSince(end - seconds)
         && backlog.isWhole(seconds)
-        && items.reading().doubt().isEmpty()) {
+        && reading.doubt().isEmpty()
+        && (situation.counted() || reading.broker().rebalanceSeconds() == 0)) {
+      double workers = (useful(serving.fewest()) + useful(serving.most())) / 2.0;
       for (int until = step - seconds; until <= 0; until += step) {
-        double before = backlog.itemsAt(until - step);
-        double after = backlog.itemsAt(until);
-        learner.observe(
-            new WorkerCapacity.Work(
-                step,
-                backlog.done(until - step, until),
-                step * (serving.fewest() + serving.most()) / 2.0,
-                step * (before + after) / 2,
-                Math.min(before, after)),
-            situation);
+        partitions.work(until, workers).ifPresent(work -> learner.observe(work, situation));
       }
     }
     learner.follow(situation);
   }
 
   /** Before any item was finished, a worker is taken to finish one within the promise. */
-  private QueueState queue() {
-    // Without any count of finished items no trial could judge more workers.
-    boolean isCounted = Arrays.stream(items.reading().done()).anyMatch(Double::isFinite);
+  private QueueState queue(int ordered, SlopeTrial slope) {
     double typed = items.times().capacity();
-    boolean learned =
+    boolean isLearned =
         context.parameters().learnsCapacity()
             && learner.capacity() > 0
             && learner.capacity() < typed
             && (learner.isMeasured(now) || Double.isInfinite(typed));
-    boolean isTyped = !learned && Double.isFinite(typed);
+    boolean isTyped = !isLearned && Double.isFinite(typed);
     return new QueueState(
-        backlog,
-        items.reading().broker(),
+        partitions,
         maxWaitSeconds,
-        learned ? learner.capacity() : isTyped ? typed : 1.0 / maxWaitSeconds,
+        isLearned ? learner.capacity() : isTyped ? typed : 1.0 / maxWaitSeconds,
         isTyped
             ? Capacity.Basis.TYPED
             : learner.isMeasured(now) ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND,
         learner.itemSeconds(),
         isCounted
-            ? learner.maxWorkers(running, items.times().requestsPerSecond(), now)
-            : Math.max(1, running),
-        learner.isInVain(now));
+            ? learner.maxWorkers(
+                running,
+                dropsUnseen() ? Double.POSITIVE_INFINITY : items.times().requestsPerSecond(),
+                Double.isFinite(typed),
+                now)
+            : Math.max(Math.max(1, ordered), slope.workers()),
+        isCounted ? learner.isInVain(now) : slope.isInVain(now));
+  }
+
+  private List<Floor> floors(BacklogFloor floor, boolean full, SlopeTrial slope) {
+    if (!isCounted) {
+      return List.of(Floor.ofABacklog(useful(slope.workers())));
+    }
+    if (floor.queue().inVain()) {
+      return List.of();
+    }
+    return List.of(
+        full
+            ? Floor.ofABacklog(floor.whileFull(running, timing.reactionSeconds()))
+            : Floor.ofDroppedItems(floor.withRoom(running)));
+  }
+
+  private Booking booking(
+      Booking.Requests due, QueueState queue, Fleet fleet, MeasuredLoad arrivals) {
+    boolean atMax =
+        running >= useful(fleet.limits().ceiling())
+            && arrivals.latest() > running * queue.capacity();
+    return new Booking(
+        arrivals.grid().endEpochSecond() - arrivals.stepSeconds(),
+        arrivals.latest(),
+        due,
+        Optional.empty(),
+        atMax ? 0 : due.lost());
   }
 
   private Optional<String> doubt() {
-    return items
-        .reading()
+    return reading
         .doubt()
         .filter(any -> running > 0)
         .or(
@@ -229,19 +314,11 @@ final class QueueLearning {
                 Optional.of("the backlog has no newest sample")
                     .filter(
                         why ->
-                            items.reading().grid().endEpochSecond() - end
+                            reading.grid().endEpochSecond() - end
                                 >= (long) FRESH_STEPS * backlog.stepSeconds()));
   }
 
   private List<String> remarks() {
-    return Stream.of(
-            Optional.of(items.reading().stuckNow())
-                .filter(stuck -> stuck > 0)
-                .map("%d items are in stuck partitions, and get no worker"::formatted),
-            Optional.of(backlog.stepSeconds())
-                .filter(step -> 2 * step > maxWaitSeconds)
-                .map("samples every %d s are too few to measure max_wait"::formatted))
-        .flatMap(Optional::stream)
-        .toList();
+    return Stream.concat(partitions.remarks().stream(), reading.remarks().stream()).toList();
   }
 }

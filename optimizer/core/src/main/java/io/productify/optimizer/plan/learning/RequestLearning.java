@@ -164,7 +164,7 @@ final class RequestLearning {
             newest.startup(),
             learner,
             learned.recalled() || read.earlier.isPresent(),
-            learned.workers(),
+            learned.queue(),
             newest.abandonment(),
             shed,
             rollback,

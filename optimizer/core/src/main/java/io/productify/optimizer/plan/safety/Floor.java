@@ -33,6 +33,15 @@ public record Floor(int replicas, Correction.Kind kind, String reason) {
         "fewer were overloaded, or are not known to be enough");
   }
 
+  public static Floor ofABacklog(int workers) {
+    return new Floor(workers, Correction.Kind.SLOW_ANSWERS, "they work off a backlog");
+  }
+
+  public static Floor ofDroppedItems(int workers) {
+    return new Floor(
+        workers, Correction.Kind.SLOW_ANSWERS, "with fewer, the broker might drop items");
+  }
+
   public static Floor ofARollback(int replicas) {
     return new Floor(
         replicas, Correction.Kind.ROLLBACK, "requests failed, and this count last served well");

@@ -1,31 +1,80 @@
 package io.productify.optimizer.learn.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BacklogTest {
-  private static final QueueReading.Broker BROKER = new QueueReading.Broker(0, 0, false);
+  private static final QueueReading.Broker BROKER =
+      new QueueReading.Broker(0, 0, false, false, true, false, "");
 
-  private static Backlog of(double[] done, double... backlog) {
-    return Backlog.of(
+  private static Partitions partitions(double[] done, double... backlog) {
+    return Partitions.of(
             new QueueReading(
                 new TimeGrid(0, 10, done.length),
-                done,
-                backlog,
-                new double[done.length],
+                List.of(new QueueReading.Partition("", done, backlog)),
                 BROKER,
-                Optional.empty()))
+                0,
+                Optional.empty(),
+                List.of(),
+                0),
+            new Partitions.Workers(600))
         .orElseThrow();
+  }
+
+  private static Backlog of(double[] done, double... backlog) {
+    return partitions(done, backlog).total();
+  }
+
+  /**
+   * A broker refreshes its counter of arrivals and its other series in turn; 100 items come in a
+   * second.
+   */
+  private static Backlog refreshedEvery(int seconds, double droppedShare) {
+    int points = 60;
+    IntToDoubleFunction early = point -> Math.floorDiv(15 * point, seconds) * 100.0 * seconds;
+    IntToDoubleFunction late =
+        point -> Math.floorDiv(15 * point + seconds / 2, seconds) * 100.0 * seconds;
+    Function<IntToDoubleFunction, double[]> column =
+        value -> IntStream.range(0, points).mapToDouble(value).toArray();
+    return new Backlog(
+        new Steps(
+            column.apply(point -> 15.0 * (point - points + 1)),
+            column.apply(
+                point ->
+                    (1 - droppedShare)
+                        * (early.applyAsDouble(point) - early.applyAsDouble(point - 1))),
+            column.apply(point -> 500),
+            column.apply(point -> 0),
+            column.apply(point -> late.applyAsDouble(point) - late.applyAsDouble(point - 1))),
+        15,
+        false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 10, 30, 60})
+  void seriesThatAreRefreshedAtDifferentTimesShowNoDrops(int seconds) {
+    assertThat(refreshedEvery(seconds, 0).dropped(-900, 0)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.05, 0.6})
+  void droppedItemsAreLateThoughTheyWaitedLittle(double share) {
+    assertThat(refreshedEvery(5, share).late(300, 120))
+        .isCloseTo(share * 30_000, withinPercentage(1));
   }
 
   @Test
@@ -52,10 +101,10 @@ class BacklogTest {
   @ParameterizedTest
   @CsvSource({"60, 7", "10, 0"})
   void workersThatHaveTakenItemsAreBusyUntilThePromiseEnds(int maxWaitSeconds, int busy) {
-    Backlog taken = of(new double[5], 0, 7, 0, 0, 0);
+    Partitions taken = partitions(new double[5], 0, 7, 0, 0, 0);
 
     assertThat(
-            new QueueState(taken, BROKER, maxWaitSeconds, 0.01, Capacity.Basis.LIMIT, 0, 100, false)
+            new QueueState(taken, maxWaitSeconds, 0.01, Capacity.Basis.LIMIT, 0, 100, false)
                 .busy(10))
         .isEqualTo(busy);
   }
@@ -63,10 +112,9 @@ class BacklogTest {
   @ParameterizedTest
   @CsvSource({"0, 7", "100, 1"})
   void itemsThatOutlastTheUsualOnesKeepTheirWorkers(double doneInAStep, int busy) {
-    Backlog held = of(new double[] {0, doneInAStep, doneInAStep}, 7, 7, 7);
+    Partitions held = partitions(new double[] {0, doneInAStep, doneInAStep}, 7, 7, 7);
 
-    assertThat(
-            new QueueState(held, BROKER, 600, 16, Capacity.Basis.LIMIT, 0.25, 100, false).busy(10))
+    assertThat(new QueueState(held, 600, 16, Capacity.Basis.LIMIT, 0.25, 100, false).busy(10))
         .isEqualTo(busy);
   }
 
@@ -86,7 +134,8 @@ class BacklogTest {
   private static int busyOfTwelve(IntToDoubleFunction unfinished) {
     double[] done = new double[60];
     Arrays.fill(done, 600);
-    Backlog backlog = of(done, IntStream.range(0, done.length).mapToDouble(unfinished).toArray());
-    return new QueueState(backlog, BROKER, 600, 10, Capacity.Basis.LIMIT, 0.1, 100, false).busy(12);
+    Partitions backlog =
+        partitions(done, IntStream.range(0, done.length).mapToDouble(unfinished).toArray());
+    return new QueueState(backlog, 600, 10, Capacity.Basis.LIMIT, 0.1, 100, false).busy(12);
   }
 }

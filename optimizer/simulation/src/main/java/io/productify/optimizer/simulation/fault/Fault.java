@@ -1,5 +1,8 @@
 package io.productify.optimizer.simulation.fault;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** A kind of trouble. Each says what its amount means, if it has one. */
 public enum Fault {
   /** The load is the amount times the usual one. */
@@ -47,7 +50,27 @@ public enum Fault {
   /** The optimizer is killed, and starts again at the end. */
   OPTIMIZER_CRASH,
   /** Requests go to the other optimizer from now on. Both keep running. */
-  FAILOVER;
+  FAILOVER,
+  /** So many items come into a queue at once. */
+  BATCH,
+  /** All waiting items of a queue are removed, or Kafka's offsets are set past them. */
+  PURGE,
+  /** So many single items of a queue take the whole time of the event. */
+  LONG_ITEMS,
+  /**
+   * So many more items per second come to RabbitMQ, and workers hold each for ten minutes before it
+   * is due.
+   */
+  HELD_ITEMS,
+  /** This share of the items goes to one partition of Kafka, beside its part of the others. */
+  HOT_PARTITION,
+  /** So many items per second go to a topic of Kafka that the group has left. */
+  LEFT_TOPIC;
+
+  /** Returns the kinds that need no queue. */
+  public static Set<Fault> ofAnyLoad() {
+    return EnumSet.range(SURGE, FAILOVER);
+  }
 
   /** Returns an event of this kind that begins at once and lasts. */
   public Event of(double amount) {

@@ -48,17 +48,14 @@ record QueryResults(Scrapes scrapes) {
   record Result(Map<String, String> labels, LongToDoubleFunction value) {}
 
   List<Result> of(NamedQuery query) {
-    IntFunction<TimeSeries> counter =
-        number -> scrapes.ofEachProxy(number).findFirst().orElseThrow();
     return scrapes
         .setup()
         .queue()
         .flatMap(
-            queue ->
+            any ->
                 new QueueResults(
-                        counter.apply(REQUESTS), counter.apply(FIRST_BUCKET), queue.partitions())
+                        scrapes.ofEachProxy(REQUESTS).findFirst().orElseThrow(), scrapes.exported())
                     .of(query))
-        .map(QueryResults::one)
         .orElseGet(() -> ofService(query));
   }
 

@@ -1,29 +1,43 @@
 package io.productify.optimizer.simulation.prometheus;
 
+import io.productify.optimizer.simulation.service.QueueService;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 
-/** The results of the queries about a queue. */
-record QueueResults(TimeSeries arrived, TimeSeries done, int partitions) {
+/**
+ * The results of the queries about a queue.
+ *
+ * @param arrived the sum of the items that have come
+ * @param exported the samples of each series of the broker
+ */
+record QueueResults(TimeSeries arrived, Map<QueueService.Exported, TimeSeries> exported) {
 
   /** Returns the result of a query; empty if it is about something else. */
-  Optional<LongToDoubleFunction> of(NamedQuery query) {
+  Optional<List<QueryResults.Result>> of(NamedQuery query) {
     int fresh = query.span();
     int span = (int) query.number("offset (\\d+)s");
-    int memory = (int) query.number("\\[(\\d+)s] offset");
     return switch (query.name()) {
-      case "convention 0" -> Optional.of(arrived::at);
-      case "convention 1" -> Optional.of(at -> Double.NaN);
+      case "convention 0" -> one(arrived::at);
+      case "convention 1" -> Optional.of(List.of());
       case "pfy_total_requests", "rabbitmq_queue_messages", "kafka_consumergroup_lag" ->
+          one(at -> Math.rint(arrived.last(at, fresh) - arrived.last(at - span, fresh)) / span);
+      default ->
           Optional.of(
-              at -> Math.rint(arrived.last(at, fresh) - arrived.last(at - span, fresh)) / span);
-      case "queue_done" ->
-          Optional.of(at -> Math.rint(done.last(at, fresh) - done.last(at - span, memory)));
-      case "queue_backlog" ->
-          Optional.of(at -> Math.rint(arrived.last(at, fresh) - done.last(at, fresh)));
-      case "queue_partitions", "queue_topic_partitions" ->
-          Optional.of(at -> Double.isNaN(arrived.last(at, fresh)) ? Double.NaN : partitions);
-      default -> Optional.empty();
+                  exported.entrySet().stream()
+                      .filter(series -> series.getKey().query().equals(query.name()))
+                      .map(
+                          series ->
+                              new QueryResults.Result(
+                                  series.getKey().labels(),
+                                  at -> series.getValue().last(at, fresh)))
+                      .toList())
+              .filter(results -> !results.isEmpty());
     };
+  }
+
+  private static Optional<List<QueryResults.Result>> one(LongToDoubleFunction value) {
+    return Optional.of(List.of(new QueryResults.Result(Map.of(), value)));
   }
 }

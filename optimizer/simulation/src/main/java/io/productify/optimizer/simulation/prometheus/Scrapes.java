@@ -8,6 +8,7 @@ import io.productify.optimizer.view.baseline.Snapshot;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -56,7 +57,7 @@ public final class Scrapes {
       int proxies,
       boolean nomad,
       double cpuPercentAtCapacity,
-      Optional<QueueService.Setup> queue) {
+      Optional<QueueService> queue) {
 
     /** Creates the setup of a service without a queue. */
     public Setup(
@@ -77,7 +78,7 @@ public final class Scrapes {
     }
   }
 
-  private record Scrape(Snapshot snapshot, double[] counters) {}
+  private record Scrape(Snapshot snapshot, double[] counters, double[] ofBroker) {}
 
   private final Setup setup;
   private final Events events;
@@ -87,6 +88,7 @@ public final class Scrapes {
   private final TimeSeries[][] counters;
 
   private final Map<Gauge, TimeSeries> gauges = new EnumMap<>(Gauge.class);
+  private final Map<QueueService.Exported, TimeSeries> exported = new LinkedHashMap<>();
   private final ArrayDeque<Scrape> underWay = new ArrayDeque<>();
 
   /** The optimizer reads at multiples of its step, so a coarse step is dated back to one. */
@@ -109,6 +111,9 @@ public final class Scrapes {
     for (TimeSeries[] ofProxy : counters) {
       Arrays.setAll(ofProxy, counter -> newSeries());
     }
+    setup
+        .queue()
+        .ifPresent(queue -> queue.exported().forEach(one -> exported.put(one, newSeries())));
   }
 
   private TimeSeries newSeries() {
@@ -141,7 +146,11 @@ public final class Scrapes {
   public void scrape(Snapshot snapshot) {
     long now = snapshot.epochSecond();
     if ((now - setup.firstEpochSecond()) % setup.intervalSeconds() == 0) {
-      underWay.add(new Scrape(snapshot, totals.clone()));
+      underWay.add(
+          new Scrape(
+              snapshot,
+              totals.clone(),
+              exported.keySet().stream().mapToDouble(one -> one.value().getAsDouble()).toArray()));
       countedSeconds = 0;
       if (setup.coarse()) {
         Arrays.fill(totals, 0);
@@ -165,6 +174,10 @@ public final class Scrapes {
             proxy < lost ? Double.NaN : scrape.counters()[i] / counters.length);
       }
     }
+    int number = 0;
+    for (TimeSeries series : exported.values()) {
+      series.set(at, lost > 0 ? Double.NaN : scrape.ofBroker()[number++]);
+    }
     storeGauges(scrape.snapshot());
   }
 
@@ -181,6 +194,10 @@ public final class Scrapes {
 
   public Setup setup() {
     return setup;
+  }
+
+  Map<QueueService.Exported, TimeSeries> exported() {
+    return exported;
   }
 
   double[] bounds() {

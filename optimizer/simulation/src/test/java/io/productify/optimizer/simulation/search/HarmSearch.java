@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Judges the worlds of some seeds on all cores, and reduces those that fail. */
@@ -40,8 +39,8 @@ final class HarmSearch {
   }
 
   /** Also writes the changes and losses of each seed that fails into a folder. */
-  static List<Finding> of(LongStream seeds, Path timelines) {
-    return seeds.parallel().mapToObj(seed -> judged(World.of(seed), timelines)).toList();
+  static List<Finding> of(Stream<World> worlds, Path timelines) {
+    return worlds.parallel().map(world -> judged(world, timelines)).toList();
   }
 
   private static Finding judged(World world, Path timelines) {

@@ -9,6 +9,8 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.search.HarmSearch.Finding;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,13 +24,23 @@ class HarmSearchTest {
   @Test
   @Tag("slow")
   void clientsNeverSufferForLongAndNeverUnreported() {
+    search("requests", World::of);
+  }
+
+  @Test
+  @Tag("slow")
+  void itemsAreNeverLateForLongAndNeverUnreported() {
+    search("queues", QueueWorlds::of);
+  }
+
+  private static void search(String kind, LongFunction<World> worlds) {
     long first = Long.getLong("simulation.seed", 1);
     int seeds = Integer.getInteger("simulation.seeds", 6);
-
     List<Finding> findings =
-        HarmSearch.of(LongStream.range(first, first + seeds), Path.of("target/search"));
-
-    System.out.print(HarmSearch.summary(findings));
+        HarmSearch.of(
+            LongStream.range(first, first + seeds).mapToObj(worlds),
+            Path.of("target/search", kind));
+    System.out.print(kind + System.lineSeparator() + HarmSearch.summary(findings));
     List<Finding> failed = findings.stream().filter(finding -> !finding.holds()).toList();
     failed.parallelStream()
         .map(HarmSearch::reduced)
@@ -71,7 +83,8 @@ class HarmSearchTest {
             60,
             0,
             0,
-            List.of(Fault.RELEASE.of(0.4).at("1h").lasting("30m")));
+            List.of(Fault.RELEASE.of(0.4).at("1h").lasting("30m")),
+            Optional.empty());
 
     Finding finding = Finding.of(stuck, new Judge(stuck));
 

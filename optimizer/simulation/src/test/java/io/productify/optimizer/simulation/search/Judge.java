@@ -47,9 +47,18 @@ final class Judge {
   Optional<String> violation(Property property) {
     return switch (property) {
       case NO_LASTING_HARM -> lastingHarm();
-      case NO_HIDDEN_HARM -> hiddenHarm().or(this::unbookedLoss);
-      case NO_HARM_OF_ITS_OWN -> returnToHarm().or(this::costlyProbes);
-      case NO_LASTING_WASTE -> waste();
+      case NO_HIDDEN_HARM ->
+          world
+              .queue()
+              .map(this::wrongLateShare)
+              .orElseGet(() -> hiddenHarm().or(this::unbookedLoss));
+      case NO_HARM_OF_ITS_OWN ->
+          world
+              .queue()
+              .map(this::lateWithoutACause)
+              .orElseGet(() -> returnToHarm().or(this::costlyProbes));
+      case NO_LASTING_WASTE ->
+          waste().filter(any -> world.queue().map(QueueWorlds.Workers::countsDone).orElse(true));
     };
   }
 
@@ -57,29 +66,54 @@ final class Judge {
     return run.harms().stream().mapToLong(this::clock).max().orElse(0);
   }
 
-  /** Returns the seconds of a harm in which the optimizer could do something about it. */
+  /**
+   * Returns the seconds of a harm in which the optimizer could do something about it, beyond those
+   * that a backlog needs.
+   */
   private long clock(List<Moment> harm) {
     return harm.stream()
-        .filter(moment -> !moment.refused() && !world.isHelpless(moment.second()))
-        .filter(moment -> moment.step().ready() < world.max())
-        .filter(moment -> isAvoidable(moment.second() / 60 * 60))
-        .mapToLong(moment -> moment.step().seconds())
-        .sum();
+            .filter(moment -> !moment.refused() && !world.isHelpless(moment.second()))
+            .filter(moment -> moment.step().ready() < world.max())
+            .filter(moment -> isAvoidable(moment.second() / 60 * 60))
+            .mapToLong(moment -> moment.step().seconds())
+            .sum()
+        - backlogSeconds(harm);
   }
 
   private boolean isAvoidable(long minute) {
     return !Played.isHarm(atMax.between(minute, minute + 60)) && !world.isInAnOutage(minute);
   }
 
+  private int allowed() {
+    return world.startupSeconds() + world.settlingSeconds() + REACTION_SECONDS;
+  }
+
+  /** Returns the seconds that the most workers need for the largest backlog of a harm. */
+  private long backlogSeconds(List<Moment> harm) {
+    return world
+        .queue()
+        .map(
+            queue ->
+                harm.stream()
+                    .mapToLong(
+                        moment ->
+                            Math.round(
+                                moment.step().traffic().counted().seconds()
+                                    / (world.max() * queue.throughput()
+                                        - world.load().applyAsDouble(moment.second()))))
+                    .max()
+                    .orElse(0))
+        .orElse(0L);
+  }
+
   private Optional<String> lastingHarm() {
-    int allowed = world.startupSeconds() + world.settlingSeconds() + REACTION_SECONDS;
     return run.harms().stream()
-        .filter(harm -> clock(harm) > allowed)
+        .filter(harm -> clock(harm) > allowed())
         .findFirst()
         .map(
             harm ->
                 "harm for %d s from %s, where %d s are allowed"
-                    .formatted(clock(harm), Scenario.clock(harm.get(0).second()), allowed));
+                    .formatted(clock(harm), Scenario.clock(harm.get(0).second()), allowed()));
   }
 
   private double visiblyLost(List<Moment> moments) {
@@ -91,6 +125,54 @@ final class Judge {
     SloStatus slo = run.timeline().slo();
     return isUnderstated(
         "bad", slo.windowRequests() * (1 - slo.served() / 100), visiblyLost(run.moments()));
+  }
+
+  /**
+   * A late share that is reported at the end must have the items that the series could tell, and
+   * not two points more than all late ones.
+   */
+  private Optional<String> wrongLateShare(QueueWorlds.Workers queue) {
+    SloStatus slo = run.timeline().slo();
+    if (!slo.isKnown()) {
+      return Optional.empty();
+    }
+    double reported = slo.windowRequests() * (1 - slo.served() / 100);
+    double visible =
+        run.between(2L * queue.maxWaitSeconds(), World.SECONDS - queue.maxWaitSeconds()).stream()
+            .filter(each -> !world.wasUnscraped(each.second(), queue.maxWaitSeconds()))
+            .filter(each -> !each.reason().contains("the late share is unknown"))
+            .mapToDouble(each -> each.lost() - (queue.showsDrops() ? 0 : each.dropped()))
+            .sum();
+    double all = Played.lost(run.moments());
+    return isUnderstated("late", reported, visible)
+        .or(
+            () ->
+                Optional.of(
+                        "%.0f items are reported as late, and %.0f were".formatted(reported, all))
+                    .filter(any -> reported > all + 0.02 * slo.windowRequests()));
+  }
+
+  /**
+   * A queue's count may be too low for a while, and its late items come after their cause. So a
+   * harm is the optimizer's own if it begins when nothing has happened for long. Such harm alone
+   * must not break the promise of the run.
+   */
+  private Optional<String> lateWithoutACause(QueueWorlds.Workers queue) {
+    int quiet = queue.maxWaitSeconds() + allowed();
+    double lost =
+        run.harms().stream()
+            .filter(harm -> world.isQuiet(harm.get(0).second() - quiet, harm.get(0).second() + 60))
+            .flatMap(List::stream)
+            .filter(moment -> isAvoidable(moment.second() / 60 * 60))
+            .filter(moment -> world.isQuiet(moment.second() - quiet, moment.second()))
+            .mapToDouble(Moment::lost)
+            .sum();
+    double budget =
+        run.moments().stream().mapToDouble(Moment::sent).sum()
+            * (1 - run.timeline().slo().serviceLevel() / 100);
+    return Optional.of(
+            "%.0f items were late without a cause, of a budget of %.0f".formatted(lost, budget))
+        .filter(any -> lost > budget);
   }
 
   private Optional<String> unbookedLoss() {
@@ -183,9 +265,27 @@ final class Judge {
         : Optional.empty();
   }
 
+  /** Returns the last second in which the most workers of a queue were behind; else 0. */
+  private long lastBacklogAtMax() {
+    return atMax.moments().stream()
+        .filter(moment -> world.queue().isPresent() && moment.lost() > 0)
+        .mapToLong(Moment::second)
+        .max()
+        .orElse(0);
+  }
+
   private Optional<String> waste() {
-    long second = world.lastEventSecond() + HOUR_SECONDS;
+    long second = Math.max(world.lastEventSecond(), lastBacklogAtMax()) + HOUR_SECONDS;
+    if (second + 600 > World.SECONDS) {
+      return Optional.empty();
+    }
     double count = run.countFrom(second);
+    if (world
+        .queue()
+        .filter(queue -> count <= 1.3 * world.load().applyAsDouble(second) / queue.throughput() + 1)
+        .isPresent()) {
+      return Optional.empty();
+    }
     double without = Played.of(world.with(List.of()).scenario(), second + 600).countFrom(second);
     return Optional.of(
             "%.0f replicas at %s, and %.0f without events"

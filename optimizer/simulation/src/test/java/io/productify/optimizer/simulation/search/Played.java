@@ -29,6 +29,10 @@ record Played(List<Moment> moments, Timeline timeline) {
       return step.seconds() * step.traffic().sent();
     }
 
+    double dropped() {
+      return step.seconds() * step.traffic().counted().clientErrors().refused();
+    }
+
     double lost() {
       return step.seconds() * step.traffic().lost();
     }

@@ -3,12 +3,13 @@ package io.productify.optimizer.simulation.search;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param service makes the scenario without events
  * @param load requests per second without events, by the second of the run
  * @param sessionSeconds mean time for which clients stay with a replica; 0 if they do not
+ * @param queue empty for a service of requests
  */
 record World(
     long seed,
@@ -35,7 +37,8 @@ record World(
     int startupSeconds,
     int warmUpSeconds,
     int sessionSeconds,
-    List<Event> events) {
+    List<Event> events,
+    Optional<QueueWorlds.Workers> queue) {
 
   static final int SECONDS = 6 * 3600;
 
@@ -81,7 +84,8 @@ record World(
         startup,
         warmUp,
         session,
-        events(draw, new Sizes(peak, work, startup)));
+        events(draw, kinds(), new Sizes(peak, work, startup)),
+        Optional.empty());
   }
 
   private static ServiceProfile profile(Draw draw, int workers, double work) {
@@ -120,12 +124,14 @@ record World(
     };
   }
 
-  private record Sizes(double peak, double workSeconds, int startupSeconds) {}
+  record Sizes(double peak, double workSeconds, int startupSeconds) {}
+
+  private static Fault[] kinds() {
+    return Stream.concat(Fault.ofAnyLoad().stream(), OF_THE_SERVICE.stream()).toArray(Fault[]::new);
+  }
 
   /** Half of the events begin within five minutes of the one before. */
-  private static List<Event> events(Draw draw, Sizes sizes) {
-    Fault[] kinds =
-        Stream.concat(Arrays.stream(Fault.values()), OF_THE_SERVICE.stream()).toArray(Fault[]::new);
+  static List<Event> events(Draw draw, Fault[] kinds, Sizes sizes) {
     List<Event> events = new ArrayList<>();
     long second = 0;
     for (int left = draw.random.nextInt(4, 9); left > 0; left--) {
@@ -143,6 +149,7 @@ record World(
               switch (fault) {
                 case ROLLOUT -> 4L * sizes.startupSeconds + 15;
                 case REPLICA_CRASH -> sizes.startupSeconds;
+                case BATCH, PURGE -> 0;
                 default -> length;
               }));
     }
@@ -164,7 +171,12 @@ record World(
       case REPLICA_CRASH, LOST_SCRAPES -> draw.of(1, 2);
       case LATE_SCRAPES -> draw.of(8, 40, 200);
       case SLOW_PROMETHEUS, SLOW_SOLVER -> draw.of(0.3, 3.0);
-      case FULL_CLUSTER,
+      case BATCH -> sizes.peak * draw.of(60, 300, 1200);
+      case LONG_ITEMS -> draw.of(1, 3);
+      case HELD_ITEMS, LEFT_TOPIC -> sizes.peak * draw.of(0.1, 0.5);
+      case HOT_PARTITION -> draw.of(0.05, 0.1, 0.3);
+      case PURGE,
+          FULL_CLUSTER,
           REFUSED_ORDERS,
           PROMETHEUS_AWAY,
           STORE_AWAY,
@@ -175,10 +187,10 @@ record World(
     };
   }
 
-  private record Draw(SplittableRandom random) {
+  record Draw(SplittableRandom random) {
 
     @SafeVarargs
-    private <T> T of(T... choices) {
+    final <T> T of(T... choices) {
       return choices[random.nextInt(choices.length)];
     }
   }
@@ -189,7 +201,16 @@ record World(
 
   World with(List<Event> others) {
     return new World(
-        seed, service, load, max, proxies, startupSeconds, warmUpSeconds, sessionSeconds, others);
+        seed,
+        service,
+        load,
+        max,
+        proxies,
+        startupSeconds,
+        warmUpSeconds,
+        sessionSeconds,
+        others,
+        queue);
   }
 
   long lastEventSecond() {
@@ -223,6 +244,36 @@ record World(
   /** Tells whether Prometheus lacks the requests of a second. */
   boolean isUnscraped(long second) {
     return has(second, event -> event.fault() == Fault.LOST_SCRAPES);
+  }
+
+  /** Tells whether it lacks any of the seconds up to one. */
+  boolean wasUnscraped(long second, int seconds) {
+    return events.stream()
+        .anyMatch(
+            event ->
+                event.fault() == Fault.LOST_SCRAPES
+                    && event.second() <= second
+                    && second - seconds < event.endSecond());
+  }
+
+  /**
+   * Tells whether a span has no start, no end of an event, no helpless time, and no load that rises
+   * by a tenth.
+   */
+  boolean isQuiet(long from, long until) {
+    return from > 0
+        && load.applyAsDouble(until) < 1.1 * load.applyAsDouble(from)
+        && !isHelpless(until)
+        && events.stream()
+            .flatMapToLong(World::changes)
+            .noneMatch(second -> from <= second && second <= until);
+  }
+
+  /** Held items change the work when they are due. */
+  private static LongStream changes(Event event) {
+    long later = event.fault() == Fault.HELD_ITEMS ? QueueService.HELD_SECONDS : 0;
+    return LongStream.of(
+        event.second(), event.endSecond(), event.second() + later, event.endSecond() + later);
   }
 
   /** Tells whether metrics cannot be read, or no plan leads to a replica. */

@@ -154,10 +154,7 @@ final class DecisionText {
   private void promise(@Nullable ServiceLevelBody promise) {
     Double left = promise == null ? null : promise.errorBudgetLeft();
     if (promise != null && (left == null || promise.served() == null)) {
-      line(
-          "promise",
-          promise.promised()
-              + " %; the served share is not known, because the capacity is a guess");
+      line("promise", promise.promised() + " %; the served share is not known");
     } else if (promise != null && left != null) {
       line(
           "promise",

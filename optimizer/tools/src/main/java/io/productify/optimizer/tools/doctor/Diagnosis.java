@@ -3,12 +3,10 @@ package io.productify.optimizer.tools.doctor;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.learn.queue.Backlog;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsSource.Search;
 import io.productify.optimizer.load.MetricsWindow;
-import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
@@ -45,7 +43,7 @@ record Diagnosis(
     OK,
     /** A feature is not available, or a count may be too high. */
     NOTE,
-    /** There is no plan. */
+    /** There is no plan, or none that follows the load. */
     FAULT;
 
     String label() {
@@ -86,7 +84,7 @@ record Diagnosis(
     interval.ifPresent(findings::add);
     namesakes(own).ifPresent(findings::add);
     if (rate.isPresent() && isQueue()) {
-      findings.addAll(ofQueue(PrometheusReader.queue(settings, target, now)));
+      findings.addAll(new QueueDiagnosis(PrometheusReader.queue(settings, target, now)).findings());
     } else if (rate.isPresent()) {
       findings.add(responseTime(reading.window()));
       guessedCapacity(reading.window()).ifPresent(findings::add);
@@ -113,43 +111,6 @@ record Diagnosis(
 
   boolean isQueue() {
     return settings.series().sources().isQueue(target.identity().loadOrDefault());
-  }
-
-  private static List<Finding> ofQueue(QueueReading queue) {
-    List<Finding> findings = new ArrayList<>();
-    Backlog.of(queue)
-        .ifPresent(
-            backlog ->
-                findings.add(
-                    new Finding(
-                        State.OK,
-                        "backlog",
-                        "%s items, and the oldest has waited about %s s"
-                            .formatted(
-                                Math.round(backlog.items()), Math.round(backlog.waitSeconds())))));
-    queue
-        .doubt()
-        .ifPresent(
-            why ->
-                findings.add(
-                    new Finding(
-                        State.NOTE,
-                        "finished items",
-                        why
-                            + ", so no worker is removed: let workers acknowledge their items, and export that series")));
-    if (queue.broker().partitions() > 0) {
-      findings.add(
-          new Finding(
-              queue.stuckNow() > 0 ? State.NOTE : State.OK,
-              "partitions",
-              queue.broker().partitions()
-                  + ", so at most as many workers"
-                  + (queue.stuckNow() > 0
-                      ? "; %s items are in stuck ones: look at their consumers"
-                          .formatted(queue.stuckNow())
-                      : "")));
-    }
-    return findings;
   }
 
   private Finding noLoad(MetricsReading reading, List<FoundLoad> others) {

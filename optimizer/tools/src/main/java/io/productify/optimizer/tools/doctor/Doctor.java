@@ -151,7 +151,10 @@ public final class Doctor extends Tool {
             table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
     print(table.toString());
     if (findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
-      return failed("there would be no plan");
+      return failed(
+          diagnosis.isQueue()
+              ? "there would be no plan that follows the queue"
+              : "there would be no plan");
     }
     print("\n" + diagnosis.platform().configuration(diagnosis.target(), diagnosis.isQueue()));
     return 0;

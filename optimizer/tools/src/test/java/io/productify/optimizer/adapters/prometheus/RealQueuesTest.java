@@ -1,13 +1,17 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.queue.Backlog;
+import io.productify.optimizer.learn.queue.Partitions;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
+import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
@@ -28,6 +32,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +43,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,7 +65,9 @@ class RealQueuesTest {
           "nats:orders",
           "nats:prefixed",
           "kafka:orders",
+          "kafka:lagging",
           "sidekiq:orders",
+          "sidekiq:collected",
           "celery:orders");
 
   @TempDir private static Path directory;
@@ -88,9 +96,9 @@ class RealQueuesTest {
               (prefix, name) -> {
                 String labels =
                     "{%s,consumer_name=%s,is_consumer_leader=true}".formatted(copy, name);
-                line(prefix + "_consumer_delivered_consumer_seq" + labels, 1e6, 9);
-                line(prefix + "_consumer_num_ack_pending" + labels, 2000, 1);
-                line(prefix + "_consumer_num_pending" + labels, 2000, 1);
+                line(prefix + "_consumer_delivered_consumer_seq" + labels, 1e6, 8);
+                line(prefix + "_consumer_num_ack_pending" + labels, 20, 0);
+                line(prefix + "_consumer_num_pending" + labels, 3980, 2);
               });
       for (int partition = 0; partition < 2; partition++) {
         partition("orders", partition + "," + copy, 4);
@@ -142,13 +150,60 @@ class RealQueuesTest {
     line("rabbitmq_queue_messages_acked_total{queue=blinking}", 1e6, 8);
     write(
         "rabbitmq_queue_messages{queue=blinking}", second -> second == -60 ? 0 : 4000 + 2 * second);
+    line("kafka_consumergroup_group_offset{group=lagging,topic=t,partition=0}", 1e6, 8);
+    line("kafka_consumergroup_group_lag{group=lagging,topic=t,partition=0}", 4000, 2);
+    line("ruby_sidekiq_jobs_total{queue=collected,job_name=Mail}", 1e6, 8);
+    line("ruby_sidekiq_queue_backlog{queue=collected}", 4000, 2);
+    writeRabbitMq();
+    writeCelery();
     series.to(prometheus);
     vertx = Vertx.vertx();
     settings =
         new PrometheusSettings(
             new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
-            new WindowSettings(15, 10, 600),
+            new WindowSettings(15, 10, 6000),
             SeriesSettings.defaults());
+  }
+
+  private static void writeRabbitMq() {
+    line("rabbitmq_queue_messages{queue=limited}", 1000, 0);
+    line("rabbitmq_queue_messages_unacked{queue=limited}", 10, 0);
+    line("rabbitmq_queue_messages_acked_total{queue=limited}", 1e6, 8);
+    line("rabbitmq_queue_exchange_messages_published_total{queue=limited,exchange=a}", 1e6, 12);
+    line("rabbitmq_queue_exchange_messages_published_total{queue=limited,exchange=b}", 1e6, 8);
+    line("rabbitmq_queue_messages{queue=events}", 1e5, 4);
+    line("rabbitmq_queue_messages_acked_total{queue=events}", 1e5, 4);
+    line("rabbitmq_queue_info{queue=events,queue_type=rabbit_stream_queue}", 1, 0);
+    Map.of("prod", 3, "staging", 5)
+        .forEach(
+            (namespace, rate) -> {
+              String labels = "{queue=shared,vhost=/,namespace=%s}".formatted(namespace);
+              line("rabbitmq_queue_messages" + labels, 0, 0);
+              line("rabbitmq_queue_messages_acked_total" + labels, 1e6, rate);
+            });
+  }
+
+  /**
+   * The exporter has forgotten the tasks of bulk: its old worker and a new one finish them under
+   * the default name. The worker of reports has counters of 0 there.
+   */
+  private static void writeCelery() {
+    String succeeded = "celery_task_succeeded_total{queue_name=%s,hostname=%s,name=%s}";
+    String sent = "celery_task_sent_total{queue_name=%s,hostname=web,name=%s}";
+    line("celery_queue_length{queue_name=bulk}", 12_000, -6);
+    line(sent.formatted("bulk", "import"), 30_000, 0);
+    line(succeeded.formatted("bulk", "old", "import"), 164, 0);
+    line(succeeded.formatted("celery", "old", "import"), 1e5, 4);
+    line(succeeded.formatted("celery", "new", "import"), 1e5, 2);
+    line("celery_queue_length{queue_name=celery}", 0, 0);
+    line(sent.formatted("celery", "mail"), 1e5, 1);
+    line(succeeded.formatted("celery", "mailer", "mail"), 1e5, 1);
+    line(succeeded.formatted("celery", "reporter", "report"), 0, 0);
+    line("celery_worker_tasks_active{hostname=reporter}", 18, 0);
+    line("celery_queue_length{queue_name=urgent}", 0, 0);
+    line(sent.formatted("urgent", "alert"), 1e5, 4);
+    line(succeeded.formatted("urgent", "alerter", "alert"), 1e4, 1);
+    line("celery_queue_length{queue_name=unnamed}", 50, 0);
   }
 
   private static void partition(String group, String number, double done) {
@@ -174,15 +229,27 @@ class RealQueuesTest {
   }
 
   private record Read(double arrivals, double history, QueueReading queue) {
+    Partitions partitions() {
+      return Partitions.of(queue, new Partitions.Workers(120)).orElseThrow();
+    }
+
     Backlog backlog() {
-      return Backlog.of(queue).orElseThrow();
+      return partitions().total();
     }
   }
 
+  private static ScalingTarget target(String load, String namespace) {
+    return ScalingTarget.of(
+        "",
+        new Identity(load, namespace, "", Optional.of(NamedLoad.parse(load, "")), List.of()),
+        "");
+  }
+
   private static Read read(String load) {
-    ScalingTarget target =
-        ScalingTarget.of(
-            "", new Identity("app", "", "", Optional.of(NamedLoad.parse(load, "")), List.of()), "");
+    return read(target(load, ""));
+  }
+
+  private static Read read(ScalingTarget target) {
     try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {
       return new Read(
           source
@@ -222,32 +289,24 @@ class RealQueuesTest {
 
     assertThat(read.backlog().items()).isEqualTo(3);
     assertThat(
-            new QueueState(
-                    read.backlog(),
-                    read.queue().broker(),
-                    3600,
-                    16,
-                    Capacity.Basis.LIMIT,
-                    0.25,
-                    100,
-                    false)
+            new QueueState(read.partitions(), 3600, 16, Capacity.Basis.LIMIT, 0.25, 100, false)
                 .busy(4))
         .isEqualTo(3);
   }
 
   @Test
   void aPartitionIsStuckOnlyWhileOthersMove() {
-    assertThat(read("kafka:stuck").queue().stuckNow()).isEqualTo(2000);
+    assertThat(read("kafka:stuck").partitions().remarks())
+        .contains("2000 items are in stuck partitions, and get no worker");
     assertThat(read("kafka:stuck").backlog().items()).isEqualTo(2000);
     assertThat(read("kafka:stopped").backlog().items()).isEqualTo(4000);
   }
 
   @Test
   void theLargestTopicLimitsTheWorkersAndAPartitionWithoutACommitKeepsOne() {
-    assertThat(read("kafka:stopped").queue().broker())
-        .isEqualTo(new QueueReading.Broker(2, 10, true));
-    assertThat(read("kafka:orders").queue().broker())
-        .isEqualTo(new QueueReading.Broker(2, 10, false));
+    assertThat(Stream.of("kafka:stopped", "kafka:orders").map(load -> read(load).queue().broker()))
+        .extracting(QueueReading.Broker::partitions, QueueReading.Broker::outlivesWorkers)
+        .containsExactly(tuple(2, true), tuple(2, false));
   }
 
   @Test
@@ -267,15 +326,115 @@ class RealQueuesTest {
         .contains("no finished item is counted in rabbitmq_queue_messages_acked_total");
   }
 
+  @Test
+  void theBrokersCounterShowsTheArrivalsAndTheDroppedItems() {
+    Read read = read("rabbitmq:limited");
+
+    assertThat(read.arrivals()).isEqualTo(20);
+    assertThat(read.backlog().late(300, 120)).isCloseTo(3600, within(1.0));
+  }
+
+  @Test
+  void aQueueIsReadInTheNamespaceOfItsWorkersOrElseSaidToSpanSeveral() {
+    Read own = read(target("rabbitmq:shared", "prod"));
+    Read elsewhere = read(target("rabbitmq:shared", "workers"));
+
+    assertThat(List.of(own.arrivals(), own.history())).containsOnly(3.0);
+    assertThat(own.queue().remarks()).isEmpty();
+    assertThat(elsewhere.arrivals()).isEqualTo(8);
+    assertThat(elsewhere.queue().remarks())
+        .singleElement()
+        .asString()
+        .contains("namespace is prod or staging");
+  }
+
+  @Test
+  void tasksWhoseQueueTheExporterHasForgottenCountWhereTheyWereSent() {
+    assertThat(read("celery:bulk").backlog().done(-60, 0)).isEqualTo(360);
+    assertThat(read("celery:celery").arrivals()).isEqualTo(1);
+  }
+
+  @Test
+  void theDefaultQueueHoldsNoTasksOfOtherWorkers() {
+    assertThat(read("celery:celery").backlog().items()).isZero();
+  }
+
+  @Test
+  void tasksThatWereSentAndShowNowhereAreABacklogOfUnknownLateness() {
+    Read read = read("celery:urgent");
+
+    assertThat(read.arrivals()).isEqualTo(4);
+    assertThat(read.partitions().undecided()).isGreaterThan(2000);
+  }
+
+  /** Each has a query of its own in its first step, and after that they share one of each kind. */
+  @Test
+  void queuesAreReadTogetherAndAsTheyAreAlone() {
+    List<ScalingTarget> targets =
+        Stream.of(
+                "celery:orders",
+                "celery:bulk",
+                "celery:celery",
+                "kafka:stuck",
+                "kafka:stopped",
+                "kafka:orders")
+            .map(load -> target(load, ""))
+            .toList();
+    AtomicInteger answers = new AtomicInteger();
+    try (PrometheusMetricsSource source =
+        new PrometheusMetricsSource(vertx, settings, answers::incrementAndGet)) {
+      for (int ago = 30; ago >= 0; ago -= 15) {
+        answers.set(0);
+        for (ScalingTarget target : targets) {
+          Instant now = NOW.minusSeconds(ago);
+          MetricsWindow window =
+              source
+                  .read(new MetricsQuery(target, 2, now, MetricsSource.Size.REPORTED, false))
+                  .toCompletableFuture()
+                  .join()
+                  .window();
+          Read together =
+              new Read(
+                  window.level(Series.REQUEST_RATE).orElseThrow(),
+                  0,
+                  source.readQueue(target, 900, now).toCompletableFuture().join());
+          if (ago == 0) {
+            Read alone = read(target);
+            assertThat(together.arrivals()).isEqualTo(alone.arrivals());
+            assertThat(together.partitions().deadlines(300))
+                .isEqualTo(alone.partitions().deadlines(300));
+          }
+        }
+      }
+    }
+    assertThat(answers).hasValue(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rabbitmq:unacknowledged, queue_delivery_metrics",
+    "celery:unnamed, task_send_sent_event",
+    "rabbitmq:events, is a stream"
+  })
+  void doctorFailsAndNamesTheSetting(String load, String remedy) {
+    assertThat(run(1, new Doctor(Clock.fixed(NOW, ZoneOffset.UTC)), load)).contains(remedy);
+  }
+
   private static String run(Object command, String... options) {
+    return run(0, command, options);
+  }
+
+  private static String run(int exitCode, Object command, String... options) {
     StringWriter out = new StringWriter();
     assertThat(
             new CommandLine(command)
                 .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
                 .execute(
                     Stream.concat(Stream.of("--prometheus=" + prometheus.url()), Stream.of(options))
                         .toArray(String[]::new)))
-        .isZero();
+        .as("%s", out)
+        .isEqualTo(exitCode);
     return out.toString().replaceAll(" +", " ");
   }
 
@@ -285,9 +444,11 @@ class RealQueuesTest {
 
     assertThat(run(new Doctor(clock)))
         .contains(LOADS)
-        .contains("kafka:orders 8.0", "rabbitmq:unacknowledged 0.0", "max_wait = \"2m\"");
+        .contains("kafka:orders 8.0", "rabbitmq:unacknowledged 0.0", "max_wait = \"2m\"")
+        .contains("rabbitmq:shared namespace=\"prod\" 3.0")
+        .doesNotContain("rabbitmq:events");
     assertThat(run(new Doctor(clock), "kafka:stuck", "--platform=kubernetes"))
-        .contains("backlog 2000 items", "2000 items are in stuck ones", "maxWait: \"2m\"");
+        .contains("backlog 2000 items", "2000 items are in stuck partitions", "maxWait: \"2m\"");
     assertThat(run(new Report(clock), "--queries-per-second=1000", "--out=" + directory))
         .contains(LOADS)
         .contains("it is a queue");

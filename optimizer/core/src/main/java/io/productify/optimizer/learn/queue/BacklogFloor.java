@@ -1,0 +1,70 @@
+package io.productify.optimizer.learn.queue;
+
+import io.productify.optimizer.learn.capacity.Conditions;
+
+/**
+ * The fewest workers by the backlog alone, whatever the forecast says. While items wait, no worker
+ * goes and no order is cancelled. A backlog may grow within the promise, but never rests. Where the
+ * broker may drop its items it may not grow either, because it would then hide the arrivals.
+ *
+ * @param ordered the workers that run or start
+ * @param settled those of them that have served for long enough to show in the backlog
+ */
+public record BacklogFloor(QueueState queue, int ordered, int settled, Drops drops) {
+
+  /** The items that the broker drops from a backlog. */
+  public enum Drops {
+    NONE,
+    /** It has lately dropped some. */
+    SEEN,
+    /** It might, and no series would show them. */
+    UNSEEN
+  }
+
+  /** A backlog that has rested for this time may be at a limit. */
+  private static final int AT_A_LIMIT_SECONDS = 2 * Conditions.SETTLING_SECONDS;
+
+  /** Returns the count while the workers keep up. */
+  public int withRoom(int running) {
+    return drops != Drops.NONE && arrivals() > 0
+        ? Math.min(running, queue.covering(arrivals(), running))
+        : 0;
+  }
+
+  /** Returns the count while the workers are full. */
+  public int whileFull(int running, int reactionSeconds) {
+    Backlog backlog = queue.backlog();
+    boolean mayDrop = drops != Drops.NONE;
+    int patience = mayDrop ? Conditions.SETTLING_SECONDS : AT_A_LIMIT_SECONDS;
+    boolean rests = backlog.rests(Math.max(patience, 2 * backlog.stepSeconds()));
+
+    int wanted;
+    if (rests && drops == Drops.UNSEEN && backlog.rests(reactionSeconds + patience)) {
+      wanted = 2 * settled;
+    } else if (rests || mayDrop) {
+      // A backlog that is to go sooner than its workers come would get far too many.
+      double seconds = Math.max(queue.maxWaitSeconds(), 2 * reactionSeconds) / (mayDrop ? 2.0 : 1);
+      double rate = arrivals() + backlog.items() / seconds;
+      wanted = Math.max(rests ? settled + 1 : 0, queue.covering(rate, 2 * Math.max(1, running)));
+    } else {
+      wanted = 0;
+    }
+    int useful = Math.min(queue.maxWorkers(), queue.partitions().maxWorkers());
+    return Math.max(ordered, Math.min(useful, wanted));
+  }
+
+  private double arrivals() {
+    int seconds = 2 * queue.backlog().stepSeconds();
+    return queue.backlog().arrived(-seconds, 0) / seconds;
+  }
+
+  /**
+   * Tells whether a backlog of full workers looks like one at a length limit or a time to live. If
+   * its items are late anyway, the dropped ones change nothing.
+   */
+  public boolean mayBeAtALimit() {
+    return drops == Drops.UNSEEN
+        && queue.backlog().rests(AT_A_LIMIT_SECONDS)
+        && queue.backlog().waitSeconds() <= queue.maxWaitSeconds();
+  }
+}
