@@ -26,19 +26,7 @@ final class WrittenFleet {
   WrittenFleet(Scene scene, int size) throws IOException, InterruptedException {
     String host = "127.0.0.1:" + FreePorts.next();
     address = "http://" + host;
-    prometheus =
-        scene.start(
-            "prometheus",
-            List.of(
-                "prometheus",
-                "--config.file=" + scene.write("prometheus.yml", "global: {}\n"),
-                "--storage.tsdb.path=" + scene.emptyDirectory("data"),
-                "--storage.tsdb.min-block-duration=30d",
-                "--storage.tsdb.max-block-duration=30d",
-                "--web.enable-remote-write-receiver",
-                "--web.listen-address=" + host),
-            Map.of());
-    prometheus.awaitReady("answered", () -> Http.answers(address + "/-/ready"));
+    prometheus = emptyPrometheus(scene, host);
     writer = new SampleWriter(address);
     long now = Instant.now().getEpochSecond();
     // Samples are five seconds older than the end of a step.
@@ -50,6 +38,24 @@ final class WrittenFleet {
     ScheduledExecutorService scrapes = Executors.newSingleThreadScheduledExecutor();
     var unused = scrapes.scheduleWithFixedDelay(this::scrape, 0, 1, TimeUnit.SECONDS);
     scene.own(scrapes::shutdownNow);
+  }
+
+  /** Starts a Prometheus that takes samples of any age. */
+  static ChildProcess emptyPrometheus(Scene scene, String host) {
+    ChildProcess prometheus =
+        scene.start(
+            "prometheus",
+            List.of(
+                "prometheus",
+                "--config.file=" + scene.write("prometheus.yml", "global: {}\n"),
+                "--storage.tsdb.path=" + scene.emptyDirectory("data"),
+                "--storage.tsdb.min-block-duration=30d",
+                "--storage.tsdb.max-block-duration=30d",
+                "--web.enable-remote-write-receiver",
+                "--web.listen-address=" + host),
+            Map.of());
+    prometheus.awaitReady("answered", () -> Http.answers("http://" + host + "/-/ready"));
+    return prometheus;
   }
 
   private void scrape() {

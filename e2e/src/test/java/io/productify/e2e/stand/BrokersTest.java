@@ -107,7 +107,6 @@ class BrokersTest {
     }
   }
 
-  /** The five workers finish a fifth of the burst at most. */
   @Test
   @Tag("nightly")
   void itemsBeyondALengthLimitOnRabbitMqAreReportedAsLate() {
@@ -119,6 +118,7 @@ class BrokersTest {
 
       double dropped = 100 - 100.0 * waited.size() / sent.get();
       assertThat(dropped).isGreaterThan(30);
+      followUntil.accept("the drops are reported", () -> reportedPercent() > dropped - 5);
       assertThat(reportedPercent()).as("%s", plan).isCloseTo(dropped, within(5.0));
     }
   }

@@ -81,8 +81,8 @@ class NomadWorkersTest {
         }
         Await.until("the first items", () -> !items(finished).isEmpty());
         Await.until("all items", () -> items(finished).size() >= ITEMS);
-        Thread.sleep(IDLE.minusMinutes(2).toMillis());
-        Await.until("no worker", () -> job.count() == 0 && job.running() == 0);
+        Await.until(
+            "no worker", IDLE.plus(Await.LIMIT), () -> job.count() == 0 && job.running() == 0);
 
         assertThat(job.orders()).anyMatch(order -> order.to() >= 3);
         assertThat(items(finished))

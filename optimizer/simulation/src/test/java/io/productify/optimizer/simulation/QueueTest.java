@@ -175,7 +175,8 @@ class QueueTest {
     Timeline slower =
         settled(queue("2m")).play("12m", RELEASE.of(0.5), RELEASE.of(0.25).at("100s"));
 
-    assertThat(slower.lastCount()).as("%s", slower).isGreaterThanOrEqualTo(25);
+    assertThat(Collections.max(slower.counts())).as("%s", slower).isGreaterThanOrEqualTo(25);
+    assertThat(slower.lastDecision().queue().orElseThrow().waitSeconds()).isLessThan(60);
   }
 
   @Test

@@ -87,7 +87,7 @@ final class ApplicationReader {
   }
 
   Uni<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
-    return Uni.createFrom().deferred(() -> windows.readQueue(known(target), seconds, now));
+    return Uni.createFrom().deferred(() -> windows.queues().read(known(target), seconds, now));
   }
 
   /**

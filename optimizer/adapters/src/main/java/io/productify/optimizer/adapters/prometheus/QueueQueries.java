@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,14 +78,18 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
 
   /** Returns the queries of the samples of each step, by their names. */
   Map<String, String> steps(int stepSeconds) {
+    Map<SourceSeries, Map<String, String>> written = new HashMap<>();
     Map<String, String> queries = new LinkedHashMap<>();
-    expressions()
-        .steps(stepSeconds)
-        .keySet()
-        .forEach(
-            name ->
-                queries.put(
-                    name, first(each -> Optional.ofNullable(each.steps(stepSeconds).get(name)))));
+    for (String name : expressions().steps(stepSeconds).keySet()) {
+      queries.put(
+          name,
+          first(
+              each ->
+                  Optional.ofNullable(
+                      written
+                          .computeIfAbsent(each.series(), any -> each.steps(stepSeconds))
+                          .get(name))));
+    }
     return queries;
   }
 

@@ -5,9 +5,9 @@ import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
+import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +28,8 @@ final class QueueReader {
   /** An answer in the background has about so many samples, which take 2 MB. */
   private static final int PART_SAMPLES = 100_000;
 
+  private final QueryApi client;
+  private final BackgroundParts parts;
   private final PrometheusSettings settings;
   private final Map<String, Kept> queues;
 
@@ -36,7 +38,9 @@ final class QueueReader {
    */
   private record Kept(QueueSamples samples, long fromEpochSecond) {}
 
-  QueueReader(PrometheusSettings settings) {
+  QueueReader(QueryApi client, BackgroundParts parts, PrometheusSettings settings) {
+    this.client = client;
+    this.parts = parts;
     this.settings = settings;
     this.queues =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
@@ -46,30 +50,59 @@ final class QueueReader {
     return Optional.ofNullable(queues.get(load.key())).map(Kept::samples);
   }
 
-  private static QueueExpressions expressions(Load load) {
-    return ((QueueQueries) load.queries(Dialect.NEWEST)).expressions();
+  /** They are the same in each dialect. */
+  private static QueueQueries queries(Load load) {
+    return (QueueQueries) load.queries(Dialect.NEWEST);
   }
 
-  /** Returns the points that a plan needs. */
-  TimeGrid grid(QueueQueries queries, int seconds, Instant now) {
-    TimeGrid newest = queries.sampled(settings.windowAt(now));
-    return TimeGrid.endingAt(
-        Instant.ofEpochSecond(newest.endEpochSecond()),
-        newest.stepSeconds(),
-        seconds / newest.stepSeconds() + 2);
+  private static Uni<PrometheusAnswer> ask(QueryApi by, Load load, TimeGrid grid) {
+    return by.range(queries(load).counterNames(), queries(load).steps(grid.stepSeconds()), grid);
+  }
+
+  /** Returns the steps of the last seconds, as far as they are read after a short wait. */
+  Uni<QueueReading> read(Load load, int seconds, Instant now) {
+    TimeGrid window = queries(load).sampled(settings.windowAt(now));
+    TimeGrid grid =
+        window.part(window.length() - seconds / window.stepSeconds() - 2, window.length());
+    Uni<Void> nothing = Uni.createFrom().voidItem();
+    return keep(load, grid)
+        .filter(unread -> unread.endEpochSecond() == grid.endEpochSecond())
+        .map(
+            unread ->
+                unread.part(
+                    Math.max(0, unread.length() - WindowReader.NEWEST_POINTS), unread.length()))
+        .map(newest -> readPart(client, load, newest))
+        .orElse(nothing)
+        .call(() -> keep(load, grid).map(older -> readOlder(load, older)).orElse(nothing))
+        .map(any -> reading(load, grid));
+  }
+
+  /** Steps that cannot be read count as missing, so that no plan waits for them for ever. */
+  private Uni<Void> readOlder(Load load, TimeGrid older) {
+    return parts.await(
+        load,
+        older,
+        partPoints(load),
+        (by, part) ->
+            readPart(by, load, part)
+                .onFailure()
+                .invoke(() -> add(load, QueueSamples.of(part, PrometheusAnswer.NONE))));
+  }
+
+  private Uni<Void> readPart(QueryApi by, Load load, TimeGrid part) {
+    return ask(by, load, part)
+        .invoke(answer -> add(load, QueueSamples.of(part, answer)))
+        .replaceWithVoid();
   }
 
   /** Has the points of a grid kept, and returns those of them that are not read. */
-  Optional<TimeGrid> keep(Load load, TimeGrid grid) {
-    QueueSamples none = QueueSamples.of(grid, PrometheusAnswer.NONE);
+  private Optional<TimeGrid> keep(Load load, TimeGrid grid) {
     return queues
         .compute(
             load.key(),
             (key, old) ->
                 new Kept(
-                    old == null
-                        ? new QueueSamples(grid, none.series(), new BitSet(), none.doubt())
-                        : old.samples(),
+                    old == null ? QueueSamples.unknown(grid) : old.samples(),
                     grid.startEpochSecond()))
         .samples()
         .unread(grid);
@@ -77,18 +110,21 @@ final class QueueReader {
 
   /** Returns the most points that one query in the background should have. */
   int partPoints(Load load) {
-    return PART_SAMPLES / samples(load).map(known -> Math.max(1, known.series().size())).orElse(1);
+    int series = samples(load).map(known -> known.series().size()).orElse(0);
+    return Math.max(WindowReader.NEWEST_POINTS, PART_SAMPLES / Math.max(1, series));
   }
 
   /**
-   * Returns the points of a query for a part of a window, with the unread ones that its rates need.
+   * Reads the arrivals in a part of the window, with the unread points that its first rates need.
    */
-  TimeGrid toAsk(Load load, QueueQueries queries, TimeGrid part) {
-    TimeGrid grid = queries.sampled(part);
+  Uni<ScrapedLoad> arrivals(QueryApi by, Load load, TimeGrid part) {
+    TimeGrid grid = queries(load).sampled(part);
     TimeGrid before = grid.part(-QueueColumns.RATE_STEPS, 0);
-    return samples(load).filter(known -> known.unread(before).isEmpty()).isPresent()
-        ? grid
-        : grid.part(-QueueColumns.RATE_STEPS, grid.length());
+    TimeGrid asked =
+        samples(load).filter(known -> known.unread(before).isEmpty()).isPresent()
+            ? grid
+            : grid.part(-QueueColumns.RATE_STEPS, grid.length());
+    return ask(by, load, asked).map(answer -> arrivals(load, asked, answer, part));
   }
 
   /** Keeps an answer, and returns the arrivals in a part of the window. */
@@ -100,14 +136,14 @@ final class QueueReader {
             grid.length());
     QueueSamples around = samples(load).map(known -> known.with(asked, continued)).orElse(asked);
     add(load, asked);
-    double[] rates = new QueueColumns(expressions(load), around).arrivalsPerSecond(part);
+    double[] rates = new QueueColumns(queries(load).expressions(), around).arrivalsPerSecond(part);
     return new ScrapedLoad(
         new MetricsWindow(part, Map.of(Series.REQUEST_RATE, rates), answer.quality()),
         Arrays.stream(rates).mapToInt(rate -> Double.isNaN(rate) ? 0 : 1).toArray());
   }
 
   /** Keeps an answer as far as a plan may need it. A new step begins anew. */
-  void add(Load load, QueueSamples read) {
+  private void add(Load load, QueueSamples read) {
     queues.compute(
         load.key(),
         (key, old) -> {
@@ -125,10 +161,9 @@ final class QueueReader {
   }
 
   /** Returns what is known of the points of a grid. */
-  QueueReading reading(Load load, TimeGrid grid) {
-    QueueSamples known =
-        samples(load).orElseGet(() -> QueueSamples.of(grid, PrometheusAnswer.NONE));
-    return new QueueColumns(expressions(load), known.on(grid))
+  private QueueReading reading(Load load, TimeGrid grid) {
+    QueueSamples known = samples(load).orElseGet(() -> QueueSamples.unknown(grid));
+    return new QueueColumns(queries(load).expressions(), known.on(grid))
         .reading(known.unread(grid).map(TimeGrid::endEpochSecond).orElse(0L));
   }
 }

@@ -41,6 +41,10 @@ record QueueSamples(
     return new QueueSamples(grid, series, all, answer.quality().doubt());
   }
 
+  static QueueSamples unknown(TimeGrid grid) {
+    return new QueueSamples(grid, Map.of(), new BitSet(), Optional.empty());
+  }
+
   static double[] missing(int length) {
     double[] column = new double[length];
     Arrays.fill(column, Double.NaN);
@@ -61,7 +65,7 @@ record QueueSamples(
 
   /** Returns the samples on another grid of the same step, without the series that have none. */
   QueueSamples on(TimeGrid other) {
-    return with(new QueueSamples(other, Map.of(), new BitSet(), Optional.empty()), other);
+    return with(unknown(other), other);
   }
 
   /** Returns the samples on a grid, with those of a later answer wherever that was read. */

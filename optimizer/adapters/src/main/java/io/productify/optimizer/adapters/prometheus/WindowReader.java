@@ -2,24 +2,19 @@ package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.MetricsUnavailableException;
-import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
-import org.jboss.logging.Logger;
 
 /**
  * Reads the window of an application with one query, usually only its end. If the store needs more
@@ -30,8 +25,7 @@ import org.jboss.logging.Logger;
  */
 final class WindowReader {
 
-  private static final int NEWEST_POINTS = 20;
-  private static final int PART_POINTS = 240;
+  static final int NEWEST_POINTS = 20;
   private static final int WHOLE_READS_AT_ONCE = 3;
 
   /** Enough for the applications without a batch, which ask in each step. */
@@ -41,6 +35,7 @@ final class WindowReader {
   private final BackgroundClient background;
 
   private final WindowCache windows;
+  private final BackgroundParts parts;
   private final QueueReader queues;
   private final Duration patience;
   private final Scheduler scheduler;
@@ -48,17 +43,21 @@ final class WindowReader {
       Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(KEPT_QUERIES));
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
 
-  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
-
   WindowReader(QueryApi client, BackgroundClient background, PrometheusSettings settings) {
     this.client = client;
     this.background = background;
 
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
-    this.queues = new QueueReader(settings);
+
     this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
     this.scheduler = background.scheduler();
+    this.parts = new BackgroundParts(background, windows, patience);
+    this.queues = new QueueReader(client, parts, settings);
+  }
+
+  QueueReader queues() {
+    return queues;
   }
 
   QueryApi client() {
@@ -114,13 +113,13 @@ final class WindowReader {
     if (load.queries(client.dialect()) instanceof QueueQueries) {
       return first
           .invoke(part -> windows.begin(load.key(), part, whole))
-          .call(() -> awaited(() -> fill(load, older, readPart)))
+          .call(() -> parts.await(load, older, queues.partPoints(load), readPart))
           .map(part -> windows.begin(load.key(), part, whole));
     }
     Uni<ScrapedLoad> inParts =
         first
             .map(part -> windows.begin(load.key(), part, whole))
-            .invoke(() -> fill(load, older, readPart));
+            .invoke(() -> parts.start(load, older, readPart));
     Uni<ScrapedLoad> atOnceOrInParts =
         Uni.createFrom()
             .completionStage(
@@ -137,114 +136,15 @@ final class WindowReader {
                     : inParts);
   }
 
-  /**
-   * Returns the last steps of a queue. Steps that cannot be read in the background count as
-   * missing, so that no plan waits for them for ever.
-   */
-  Uni<QueueReading> readQueue(Load load, int seconds, Instant now) {
-    QueueQueries queries = (QueueQueries) load.queries(client.dialect());
-    TimeGrid grid = queues.grid(queries, seconds, now);
-    BiFunction<QueryApi, TimeGrid, Uni<?>> readPart =
-        (by, part) ->
-            samples(by, load, queries, part)
-                .invoke(read -> queues.add(load, QueueSamples.of(part, read)));
-    Optional<TimeGrid> newest =
-        queues
-            .keep(load, grid)
-            .filter(unread -> unread.endEpochSecond() == grid.endEpochSecond())
-            .map(
-                unread ->
-                    unread.part(Math.max(0, unread.length() - NEWEST_POINTS), unread.length()));
-    return newest
-        .<Uni<?>>map(part -> readPart.apply(client, part))
-        .orElseGet(() -> Uni.createFrom().voidItem())
-        .call(
-            () ->
-                queues
-                    .keep(load, grid)
-                    .map(
-                        older ->
-                            awaited(
-                                () ->
-                                    fill(
-                                        load,
-                                        older,
-                                        (by, part) ->
-                                            readPart
-                                                .apply(by, part)
-                                                .onFailure()
-                                                .invoke(
-                                                    () ->
-                                                        queues.add(
-                                                            load,
-                                                            QueueSamples.of(
-                                                                older.part(
-                                                                    0,
-                                                                    older.nearestIndex(
-                                                                            part.endEpochSecond())
-                                                                        + 1),
-                                                                PrometheusAnswer.NONE))))))
-                    .orElseGet(() -> Uni.createFrom().voidItem()))
-        .map(any -> queues.reading(load, grid));
-  }
-
-  /** Starts a read in the background, and waits for it with patience unless others wait there. */
-  private Uni<Void> awaited(Supplier<CompletableFuture<Void>> read) {
-    boolean waits = !background.hasBacklog();
-    CompletableFuture<Void> started = read.get();
-    return waits
-        ? Uni.createFrom()
-            .completionStage(scheduler.within(patience, started.copy()))
-            .onFailure()
-            .recoverWithNull()
-        : Uni.createFrom().voidItem();
-  }
-
-  /** Reads older points in parts, the newest first, unless the load is being read so already. */
-  private CompletableFuture<Void> fill(
-      Load load, TimeGrid older, BiFunction<QueryApi, TimeGrid, Uni<?>> readPart) {
-    if (!windows.startsFilling(load.key())) {
-      return CompletableFuture.completedFuture(null);
-    }
-    int points = Math.max(NEWEST_POINTS, Math.min(PART_POINTS, queues.partPoints(load)));
-    return background
-        .run(
-            (slow, dialect) -> {
-              Uni<Void> parts = Uni.createFrom().voidItem();
-              for (int end = older.length(); end > 0; end -= points) {
-                TimeGrid part = older.part(Math.max(0, end - points), end);
-                parts = parts.call(() -> readPart.apply(slow, part));
-              }
-              return parts;
-            })
-        .eventually(() -> windows.endFilling(load.key()))
-        .onFailure()
-        .invoke(failure -> warnOfPart(String.valueOf(failure.getMessage())))
-        .subscribeAsCompletionStage();
-  }
-
-  private void warnOfPart(String why) {
-    log.warn("part " + why, "The older load cannot be read, plans use the newest minutes: " + why);
-  }
-
   private Uni<ScrapedLoad> query(Load load, TimeGrid grid) {
     return query(client, load, grid);
   }
 
   private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid) {
-    if (load.queries(by.dialect()) instanceof QueueQueries queue) {
-      TimeGrid asked = queues.toAsk(load, queue, grid);
-      return samples(by, load, queue, asked)
-          .map(answer -> queues.arrivals(load, asked, answer, grid));
+    if (load.queries(by.dialect()) instanceof QueueQueries) {
+      return queues.arrivals(by, load, grid);
     }
     return by.inDialect(dialect -> query(by, load, grid, dialect));
-  }
-
-  private Uni<PrometheusAnswer> samples(QueryApi by, Load load, QueueQueries queue, TimeGrid grid) {
-    Map<String, String> named =
-        written.computeIfAbsent(
-            List.of(load, grid.stepSeconds()), any -> queue.steps(grid.stepSeconds()));
-    return by.range(queue.counterNames(), named, grid);
   }
 
   private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid, Dialect dialect) {

@@ -21,7 +21,7 @@ public record Backoff(long sinceEpochSecond, long seconds) {
     return repeated(epochSecond, firstSeconds, FACTOR);
   }
 
-  /** Does the same for a finding that is cheap to try again: its wait only doubles. */
+  /** Does the same for a finding that is likely to end: its wait only doubles. */
   Backoff doubled(long epochSecond, long firstSeconds) {
     return repeated(epochSecond, firstSeconds, 2);
   }

@@ -38,6 +38,9 @@ public final class WorkerCapacity {
   /** A window with few items teaches after this time at the latest. */
   private static final int LONGEST_WINDOW_SECONDS = 600;
 
+  /** The time of an item falls at once, and may double in this time. */
+  private static final int ITEM_DOUBLING_SECONDS = 1200;
+
   /** The capacity of a backlog holds for this time at first. */
   private static final int FIRST_HOLD_SECONDS = 600;
 
@@ -53,7 +56,7 @@ public final class WorkerCapacity {
   /** The highest rate that workers have ever proven. It is tried again at any error budget. */
   private double best;
 
-  /** The shortest time that items have taken. */
+  /** The shortest time that items have lately taken. */
   private double itemSeconds;
 
   /** While it holds, the capacity is that of a backlog. */
@@ -71,7 +74,7 @@ public final class WorkerCapacity {
   /**
    * The items that have waited throughout some time.
    *
-   * @param backlog the fewest that were not done
+   * @param backlog the fewest that were not done, without those that a commit explains
    * @param ready the fewest that no worker had got; {@code NaN} if no series tells them
    * @param overflows whether some were dropped meanwhile
    * @param nearlyLate whether the oldest has used most of the promise
@@ -210,13 +213,15 @@ public final class WorkerCapacity {
     }
     if (window.seconds() >= windowSeconds(step, now)) {
       if (window.done() > 0) {
+        double longest = now.maxWaitSeconds() / Slowness.FACTOR;
+        double aged = itemSeconds * Math.pow(2, (double) window.seconds() / ITEM_DOUBLING_SECONDS);
         itemSeconds =
             Math.min(
-                itemSeconds > 0 ? itemSeconds : now.maxWaitSeconds() / Slowness.FACTOR,
+                itemSeconds > 0 ? Math.min(longest, aged) : longest,
                 Math.max(Float.MIN_NORMAL, window.responseSeconds()));
       }
       if (busy) {
-        fellBehind(now);
+        fellBehind(step, now);
       } else {
         keptUp(now);
       }
@@ -239,8 +244,8 @@ public final class WorkerCapacity {
 
   /**
    * Tells whether items have waited for a worker throughout a step. The backlog includes the items
-   * in progress and those that wait for a commit, and samples cannot show a wait that is short
-   * beside their step. Few items vary by their square root.
+   * in progress, and samples cannot show a wait that is short beside their step. Few items vary by
+   * their square root.
    */
   public boolean areFull(Work step) {
     double unseen = Math.max(step.workers(), step.throughput() * step.seconds() / 4);
@@ -264,7 +269,7 @@ public final class WorkerCapacity {
     usual = proven;
   }
 
-  private void fellBehind(Situation now) {
+  private void fellBehind(Work step, Situation now) {
     long at = now.epochSecond();
     Trial.Reading reading = window.reading(at);
     behind = window;
@@ -288,7 +293,12 @@ public final class WorkerCapacity {
     if (!trial.isOpen() && !(grown && isSlow())) {
       // The workers of a refuted verdict have helped after all, so the next trial begins with them.
       int from = isInVain(at) && refuted ? trial.to() : reading.replicas();
-      trial = new Trial(new Trial.Reading(at, from, reading.throughput(), 1), 0);
+      // Workers may have become slower within the window.
+      double throughput =
+          step.done() >= MIN_ITEMS
+              ? Math.min(step.throughput(), reading.throughput())
+              : reading.throughput();
+      trial = new Trial(new Trial.Reading(at, from, throughput, 1), 0);
     }
     if (now.counted() && window.done() > 0 && !(trial.isOpen() && grown)) {
       measure(at);
@@ -317,7 +327,12 @@ public final class WorkerCapacity {
     boolean confirms =
         Math.abs(window.rate() / proven - 1) <= noise && !measured.equals(Backoff.NONE);
     proven = confirms ? proven + (window.rate() - proven) / 4 : window.rate();
-    measured = (confirms ? measured : Backoff.NONE).doubled(epochSecond, FIRST_HOLD_SECONDS);
+    Backoff last = confirms ? measured : Backoff.NONE;
+    // Workers that have been faster may soon be so again.
+    measured =
+        proven < SAFE_UTILIZATION * best
+            ? last.doubled(epochSecond, FIRST_HOLD_SECONDS)
+            : last.repeated(epochSecond, FIRST_HOLD_SECONDS);
     capacity = proven;
     usual = confirms && !isSlow() ? capacity : Math.max(usual, capacity);
   }

@@ -31,8 +31,12 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
         : 0;
   }
 
-  /** Returns the count while the workers are full. */
-  public int whileFull(int running, int reactionSeconds) {
+  /**
+   * Returns the count while the workers are full.
+   *
+   * @param nearlyLate whether an item has used most of the promise
+   */
+  public int whileFull(int running, int reactionSeconds, boolean nearlyLate) {
     Backlog backlog = queue.backlog();
     boolean mayDrop = drops != Drops.NONE;
     int patience = mayDrop ? Conditions.SETTLING_SECONDS : AT_A_LIMIT_SECONDS;
@@ -41,15 +45,18 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
     int wanted;
     if (rests && drops == Drops.UNSEEN && backlog.rests(reactionSeconds + patience)) {
       wanted = 2 * settled;
-    } else if (rests || mayDrop) {
+    } else if (rests || mayDrop || nearlyLate) {
       // A backlog that is to go sooner than its workers come would get far too many.
       double seconds = Math.max(queue.maxWaitSeconds(), 2 * reactionSeconds) / (mayDrop ? 2.0 : 1);
       double rate = arrivals() + backlog.items() / seconds;
-      wanted = Math.max(rests ? settled + 1 : 0, queue.covering(rate, 2 * Math.max(1, running)));
+      wanted =
+          Math.max(
+              rests || nearlyLate ? settled + 1 : 0,
+              queue.covering(rate, 2 * Math.max(1, running)));
     } else {
       wanted = 0;
     }
-    int useful = Math.min(queue.maxWorkers(), queue.partitions().maxWorkers());
+    int useful = Math.min(queue.maxWorkers(), queue.partitions().assignment().maxWorkers());
     return Math.max(ordered, Math.min(useful, wanted));
   }
 
@@ -58,13 +65,8 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
     return queue.backlog().arrived(-seconds, 0) / seconds;
   }
 
-  /**
-   * Tells whether a backlog of full workers looks like one at a length limit or a time to live. If
-   * its items are late anyway, the dropped ones change nothing.
-   */
+  /** Tells whether a backlog of full workers looks like one whose drops nobody counts. */
   public boolean mayBeAtALimit() {
-    return drops == Drops.UNSEEN
-        && queue.backlog().rests(AT_A_LIMIT_SECONDS)
-        && queue.backlog().waitSeconds() <= queue.maxWaitSeconds();
+    return drops == Drops.UNSEEN && queue.backlog().rests(AT_A_LIMIT_SECONDS);
   }
 }

@@ -4,9 +4,6 @@ import io.productify.optimizer.learn.capacity.WorkerCapacity;
 import io.productify.optimizer.load.QueueReading;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The partitions of a queue, each with its own backlog. One consumer serves a partition, so the
- * busiest consumer sets the need. Times are seconds after the newest sample. Immutable.
+ * The partitions of a queue, each with its own backlog. Times are seconds after the newest sample.
+ * Immutable.
  *
  * <p>A partition that stands still while others move is stuck: its items are late, and get no
  * worker. If all partitions of a topic do, the group has left that topic, and they count for
@@ -31,9 +28,6 @@ public final class Partitions {
   /** A partition is stuck after this time. */
   private static final int STUCK_SECONDS = 300;
 
-  /** The shares of the partitions in the arrivals are those of this time. */
-  private static final int SHARE_SECONDS = 120;
-
   /**
    * Held items that have been there for this time, and for longer than the promise, are due later.
    */
@@ -41,9 +35,6 @@ public final class Partitions {
 
   /** The time between commits is that which this percentage of them keep. */
   private static final int COMMIT_PERCENTILE = 75;
-
-  /** An item that has waited for this share of the promise waits for more than its own work. */
-  private static final double NEARLY_LATE = 0.75;
 
   /** With fewer commits within the promise, the wait for them looks like a backlog. */
   private static final int COMMITS = 4;
@@ -76,7 +67,7 @@ public final class Partitions {
   private final Steps sum;
   private final double dueLater;
   private final Backlog total;
-  private final Collection<List<Backlog>> topics;
+  private final Assignment assignment;
 
   private Partitions(QueueReading read, int[] known, Workers workers) {
     this.read = read;
@@ -95,8 +86,8 @@ public final class Partitions {
     sum = moving.stream().map(Line::steps).reduce(Steps::plus).orElseThrow();
     int held = Math.max(HELD_SECONDS, workers.maxWaitSeconds());
     dueLater = sum.times()[0] > -held ? 0 : beyondWork(sum.heldWithin(held).min().orElse(0));
-    total = backlog(sum.withoutHeld(dueLater));
-    topics =
+    total = backlog(dueLater > 0 ? sum.withoutHeldSince(held) : sum);
+    Collection<List<Backlog>> topics =
         isDivided()
             ? moving.stream()
                 .collect(
@@ -104,6 +95,7 @@ public final class Partitions {
                         Line::topic, Collectors.mapping(Line::backlog, Collectors.toList())))
                 .values()
             : List.of(List.of(total));
+    assignment = new Assignment(topics, read.broker().partitions(), workers.consumersEach());
   }
 
   /** Returns the partitions of a reading; empty without any sample. */
@@ -174,12 +166,21 @@ public final class Partitions {
     return new Backlog(steps, stepSeconds(), read.broker().hidesReserved());
   }
 
-  /** A topic is known to be left before the first of its items would be late. */
+  /**
+   * A topic is known to be left before the first of its items would be late; beside a topic that
+   * seldom moves, only later.
+   */
   private Set<String> topicsThatWereLeft(List<Line> lines) {
     int seconds =
         Math.max(
             2 * Math.max(commitSeconds, 2 * stepSeconds()),
             Math.min(STUCK_SECONDS, workers.maxWaitSeconds() - 2 * stepSeconds()));
+    return Stream.of(seconds, 2 * STUCK_SECONDS)
+        .flatMap(span -> topicsThatStood(lines, span).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private static Set<String> topicsThatStood(List<Line> lines, int seconds) {
     if (lines.stream().noneMatch(line -> movedEarly(line, seconds))) {
       return Set.of();
     }
@@ -227,6 +228,10 @@ public final class Partitions {
     return total;
   }
 
+  public Assignment assignment() {
+    return assignment;
+  }
+
   /** Returns the usual time between two moves of an offset, at least a step. */
   public int commitSeconds() {
     return commitSeconds;
@@ -256,7 +261,9 @@ public final class Partitions {
                 .map("samples every %d s are too few to measure max_wait"::formatted),
             Optional.of(commitSeconds)
                 .filter(seconds -> seconds > stepSeconds() && COMMITS * seconds > wait)
-                .map("offsets move every %d s: commit four times within max_wait"::formatted))
+                .map(
+                    "offsets move only every %d s, and should four times within max_wait"
+                        ::formatted))
         .flatMap(Optional::stream)
         .toList();
   }
@@ -265,66 +272,18 @@ public final class Partitions {
     return Optional.of(Math.round(items)).filter(whole -> whole > 0).map(sentence::formatted);
   }
 
-  private Stream<Backlog> backlogs() {
-    return topics.stream().flatMap(List::stream);
-  }
-
   /** Returns the age of the oldest item. */
   public double waitSeconds() {
-    return backlogs().mapToDouble(Backlog::waitSeconds).max().orElseThrow();
-  }
-
-  /** Returns the most workers that get any partition. */
-  public int maxWorkers() {
-    return isDivided()
-        ? (read.broker().partitions() - 1) / workers.consumersEach() + 1
-        : Integer.MAX_VALUE;
-  }
-
-  /**
-   * Returns the part of an amount that falls to the busiest consumer of some workers. In each topic
-   * it has the largest partition, and its further ones are average.
-   */
-  double busiest(int count, ToDoubleFunction<Backlog> amount) {
-    double part = 0;
-    for (List<Backlog> topic : topics) {
-      DoubleSummaryStatistics all = topic.stream().mapToDouble(amount).summaryStatistics();
-      part +=
-          all.getMax()
-              + further(count, topic)
-                  * (all.getSum() - all.getMax())
-                  / Math.max(1, topic.size() - 1);
-    }
-    return part;
-  }
-
-  /** Returns the partitions of a topic that the busiest consumer has beside its first one. */
-  private int further(int count, List<Backlog> topic) {
-    return (topic.size() - 1) / (Math.max(1, count) * workers.consumersEach());
-  }
-
-  /**
-   * Returns the share of the arrivals that falls to the busiest consumer; 1 without partitions. A
-   * few items show no hot partition, so each is given some more.
-   */
-  double busiestShare(int count) {
-    ToDoubleFunction<Backlog> items =
-        backlog -> backlog.arrived(-SHARE_SECONDS, 0) + WorkerCapacity.MIN_ITEMS;
-    return busiest(count, items) / backlogs().mapToDouble(items).sum();
+    return assignment.backlogs().mapToDouble(Backlog::waitSeconds).max().orElseThrow();
   }
 
   /** Returns the share of the arrivals that is neither stuck nor in a topic that was left. */
   double servedShare() {
     double others =
         Stream.concat(stuck.stream(), forsaken.stream())
-            .mapToDouble(line -> line.backlog().arrived(-SHARE_SECONDS, 0))
+            .mapToDouble(line -> line.backlog().arrived(-Assignment.SHARE_SECONDS, 0))
             .sum();
-    return others > 0 ? 1 - others / (others + total.arrived(-SHARE_SECONDS, 0)) : 1;
-  }
-
-  /** Returns the workers that a count is worth: 7 of 12 even partitions do the work of 6. */
-  double effective(int count) {
-    return !isDivided() || count == 0 ? count : 1 / (busiestShare(count) * workers.consumersEach());
+    return others > 0 ? 1 - others / (others + total.arrived(-Assignment.SHARE_SECONDS, 0)) : 1;
   }
 
   /** Tells whether an offset has jumped in the last seconds. */
@@ -341,71 +300,14 @@ public final class Partitions {
   }
 
   /**
-   * Returns the work of the step that ends at a time; empty if an offset has jumped in it. With
-   * partitions it is the work that there would be if all consumers were as busy as the one that is
-   * furthest behind.
+   * Returns the work of the step that ends at a time; empty if an offset has jumped in it.
    *
    * @param count the workers that have served
    */
   public Optional<WorkerCapacity.Work> work(int until, double count) {
-    int from = until - stepSeconds();
-    if (jumps(until - commitSeconds, until)) {
-      return Optional.empty();
-    }
-    double done = doneInAStep(total, until);
-    ToDoubleFunction<Backlog> throughout = one -> Math.min(one.itemsAt(from), one.itemsAt(until));
-    List<Backlog> served = served(until);
-    double lowest = served.stream().mapToDouble(throughout).sum();
-    Backlog slowest = Collections.max(served, Comparator.comparingDouble(throughout));
-    double old = NEARLY_LATE * workers.maxWaitSeconds();
-    boolean nearlyLate =
-        served.stream()
-            .anyMatch(
-                one ->
-                    one.itemsAt(until) - one.arrived(until - old, until) >= 1
-                        && one.isWhole((int) old));
-    if (isDivided()
-        && (nearlyLate || throughout.applyAsDouble(slowest) >= WorkerCapacity.MIN_ITEMS)) {
-      double consumers = count * workers.consumersEach();
-      done = Math.max(done, consumers * doneBeside(slowest, (int) Math.round(count), until));
-      double scale = Math.min(served.size(), done / Math.max(1, doneInAStep(slowest, until)));
-      lowest = Math.max(lowest, scale * throughout.applyAsDouble(slowest));
-    }
-    double ready = Math.min(total.readyAt(from), total.readyAt(until));
-    boolean overflows =
-        total.dropped(from, until) > 0 && (Double.isNaN(ready) ? lowest > count : ready > 0);
-    return Optional.of(
-        new WorkerCapacity.Work(
-            stepSeconds(),
-            done,
-            stepSeconds() * count,
-            stepSeconds() * (total.itemsAt(from) + total.itemsAt(until)) / 2,
-            new WorkerCapacity.Waiting(lowest, ready, overflows, nearlyLate && lowest > count)));
-  }
-
-  /**
-   * Returns the partitions that have moved in the two commits up to a time, or else all. The others
-   * tell nothing of a worker's pace.
-   */
-  private List<Backlog> served(int until) {
-    List<Backlog> moved =
-        backlogs().filter(one -> one.done(until - 2.0 * commitSeconds, until) > 0).toList();
-    return moved.isEmpty() ? backlogs().toList() : moved;
-  }
-
-  /** The items of a commit were finished in all steps since the one before. */
-  private double doneInAStep(Backlog backlog, int until) {
-    return backlog.done(until - commitSeconds, until) * stepSeconds() / commitSeconds;
-  }
-
-  /** Returns the items that the consumer of a partition has finished in a step. */
-  private double doneBeside(Backlog partition, int count, int until) {
-    ToDoubleFunction<Backlog> done = backlog -> doneInAStep(backlog, until);
-    double own = done.applyAsDouble(partition);
-    List<Backlog> topic =
-        topics.stream().filter(all -> all.contains(partition)).findAny().orElseThrow();
-    double others = (topic.stream().mapToDouble(done).sum() - own) / Math.max(1, topic.size() - 1);
-    return own + further(count, topic) * Math.min(own, others);
+    return jumps(until - commitSeconds, until)
+        ? Optional.empty()
+        : Optional.of(new Pace(this, until, count).work(workers.maxWaitSeconds()));
   }
 
   /** Returns the items whose time ran out in the last seconds. */
@@ -421,7 +323,7 @@ public final class Partitions {
     if (!holdsMany(seconds + wait)) {
       return new Deadlines(all, atMost, ofStuck, 0);
     }
-    Backlog due = backlog(sum.withoutHeld(Double.MAX_VALUE));
+    Backlog due = backlog(sum.withoutHeld());
     double items = due.arrived(-seconds - wait, -wait);
     double surely = due.late(seconds, wait);
     return new Deadlines(items, surely, 0, Math.max(0, items * atMost / Math.max(1, all) - surely));
@@ -439,7 +341,7 @@ public final class Partitions {
     int wait = workers.maxWaitSeconds();
     return holdsMany(0)
             && backlog(sum).waitSeconds() > wait
-            && backlog(sum.withoutHeld(Double.MAX_VALUE)).waitSeconds() <= wait
+            && backlog(sum.withoutHeld()).waitSeconds() <= wait
         ? sum.heldWithin(0).sum()
         : 0;
   }

@@ -81,7 +81,7 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
     }
     return new Need(
         wanted,
-        wanted == queue.partitions().maxWorkers()
+        wanted == queue.partitions().assignment().maxWorkers()
             ? (wanted == queue.partitions().broker().partitions()
                 ? "one for each partition"
                 : "their consumers take all partitions")
@@ -124,8 +124,8 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
     int helped = timing.startupSeconds() + timing.reactionSeconds();
     double[] came = new double[1 + (int) Math.ceil(Math.max(planned, helped) / step)];
     Partitions partitions = queue.partitions();
-    double share = partitions.busiestShare(workers);
-    came[0] = partitions.busiest(workers, Backlog::items) / share;
+    double share = partitions.assignment().busiestShare(workers);
+    came[0] = partitions.assignment().busiest(workers, Backlog::items) / share;
     DoubleUnaryOperator work = work(workers);
     double done = 0;
     for (int i = 1; i < came.length; i++) {
@@ -137,7 +137,8 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
       int whole = (int) dueStep;
       double due =
           dueStep <= 0
-              ? partitions.busiest(workers, one -> one.itemsUntil(dueStep * step)) / share
+              ? partitions.assignment().busiest(workers, one -> one.itemsUntil(dueStep * step))
+                  / share
               : came[whole] + (dueStep - whole) * (came[whole + 1] - came[whole]);
       if (due > done && (workers < running || i * step >= helped)) {
         return false;

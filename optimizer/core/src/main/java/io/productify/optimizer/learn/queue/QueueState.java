@@ -46,7 +46,7 @@ public record QueueState(
 
   /** Returns the items per second that some workers keep up with. */
   double rate(int workers) {
-    return capacity * partitions.effective(workers);
+    return capacity * partitions.assignment().effective(workers);
   }
 
   /** Returns the fewest workers that keep up with some items per second, up to a limit. */
@@ -57,7 +57,7 @@ public record QueueState(
   /** Returns the lowest count from 1 on that passes a test, up to a limit. */
   int fewest(IntPredicate passes, int most) {
     int low = 1;
-    int high = Math.min(partitions.maxWorkers(), most);
+    int high = Math.min(partitions.assignment().maxWorkers(), most);
     while (low < high) {
       int middle = (low + high) / 2;
       if (passes.test(middle)) {

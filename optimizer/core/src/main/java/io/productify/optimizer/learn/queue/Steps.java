@@ -83,9 +83,22 @@ record Steps(double[] times, double[] done, double[] backlog, double[] held, dou
         each(size(), i -> plus(arrived[i], other.arrived[i])));
   }
 
-  /** Returns the steps as if up to some of the held items had never come. */
-  Steps withoutHeld(double most) {
-    double[] less = each(size(), i -> Math.min(backlog[i], Math.min(most, orZero(held[i]))));
+  /** Returns the steps as if each held item came only when it is no longer held. */
+  Steps withoutHeld() {
+    return without(held);
+  }
+
+  /** Does the same for the items that were held some seconds ago. Those since then stay. */
+  Steps withoutHeldSince(int seconds) {
+    double[] old = held.clone();
+    for (int i = 1; i < size(); i++) {
+      old[i] = times[i] > -seconds ? Math.min(old[i - 1], old[i]) : old[i];
+    }
+    return without(old);
+  }
+
+  private Steps without(double[] items) {
+    double[] less = each(size(), i -> Math.min(backlog[i], orZero(items[i])));
     return new Steps(
         times,
         done,

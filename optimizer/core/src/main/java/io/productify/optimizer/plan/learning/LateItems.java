@@ -10,30 +10,33 @@ import java.util.Optional;
 /**
  * The items of a queue whose time has run out, as far as the series tell them.
  *
- * @param context that of the plan
- * @param blindness why they tell none at present; empty if they do
+ * @param isCounted whether finished items are counted
+ * @param mayBeAtALimit whether the broker may be dropping items that nobody counts
  */
-record LateItems(PlanningContext context, Partitions partitions, Optional<String> blindness) {
+record LateItems(
+    PlanningContext context, Partitions partitions, boolean isCounted, boolean mayBeAtALimit) {
+
+  /** Returns why the series tell no late item at present; empty if they do. */
+  private Optional<String> blindness() {
+    return isCounted
+        ? Optional.of("the backlog rests as at a limit, and nothing counts dropped items")
+            .filter(any -> mayBeAtALimit)
+        : Optional.of("no finished item is counted");
+  }
 
   /**
-   * @param isCounted whether finished items are counted
-   * @param mayBeAtALimit whether the broker may be dropping items that nobody counts
+   * Returns the untold time after some more seconds. A counter that has not begun yet hides nothing
+   * until an item's time runs out.
    */
-  static LateItems of(
-      PlanningContext context, Partitions partitions, boolean isCounted, boolean mayBeAtALimit) {
-    return new LateItems(
-        context,
-        partitions,
-        !isCounted
-            ? Optional.of("no finished item is counted")
-            : Optional.of("the backlog rests as at a limit, and nothing counts dropped items")
-                .filter(any -> mayBeAtALimit));
+  LearnedQueue.Untold after(LearnedQueue.Untold past, int seconds) {
+    boolean hides = isCounted ? untoldNow().isPresent() : partitions.deadlines(seconds).late() > 0;
+    return past.plus(hides ? seconds : 0, context.now().getEpochSecond(), windowSeconds());
   }
 
   /** Returns the items of the last seconds for the error budget. */
   Booking.Requests due(int seconds, boolean inVain) {
     Partitions.Deadlines items =
-        blindness.isPresent()
+        blindness().isPresent()
             ? new Partitions.Deadlines(0, 0, 0, 0)
             : partitions.deadlines(seconds);
     return new Booking.Requests(
@@ -45,15 +48,16 @@ record LateItems(PlanningContext context, Partitions partitions, Optional<String
   }
 
   /** Returns why the late share of the present is unknown; empty if it is known. */
-  Optional<String> untoldNow() {
-    return blindness.or(
-        () ->
-            Optional.of(Math.round(partitions.undecided()))
-                .filter(held -> held > 0)
-                .map("workers hold %d items, which may be due later"::formatted));
+  private Optional<String> untoldNow() {
+    return blindness()
+        .or(
+            () ->
+                Optional.of(Math.round(partitions.undecided()))
+                    .filter(held -> held > 0)
+                    .map("workers hold %d items, which may be due later"::formatted));
   }
 
-  long windowSeconds() {
+  private long windowSeconds() {
     return Duration.ofDays(context.parameters().serviceLevelWindowDays()).toSeconds();
   }
 

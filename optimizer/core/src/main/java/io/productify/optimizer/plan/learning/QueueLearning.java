@@ -136,29 +136,17 @@ final class QueueLearning {
             ? LearnedQueue.NONE.slope()
             : learned.queue().slope().after(backlog, settled, situation);
     QueueState queue = queue(situation.ordered(), slope);
-    Optional<WorkerCapacity.Work> newest = partitions.work(0, useful(running));
-    boolean full = newest.filter(learner::areFull).isPresent();
-    Backoff overflow =
-        newest.filter(work -> work.waiting().overflows()).isPresent()
-            ? learned.queue().overflow().repeated(now, OVERFLOW_SECONDS)
-            : learned.queue().overflow();
 
-    BacklogFloor floor =
-        new BacklogFloor(
-            queue,
-            situation.ordered(),
-            settled,
-            dropsUnseen()
-                ? BacklogFloor.Drops.UNSEEN
-                : reading.broker().drops() && overflow.holds(now)
-                    ? BacklogFloor.Drops.SEEN
-                    : BacklogFloor.Drops.NONE);
-    LateItems late = LateItems.of(context, partitions, isCounted, full && floor.mayBeAtALimit());
-    LearnedQueue.Untold untold =
-        learned
-            .queue()
-            .untold()
-            .plus(late.untoldNow().isPresent() ? seconds : 0, now, late.windowSeconds());
+    Optional<WorkerCapacity.Waiting> full =
+        partitions
+            .work(0, useful(running))
+            .filter(learner::areFull)
+            .map(WorkerCapacity.Work::waiting);
+    Backoff overflow = overflow(full);
+    BacklogFloor floor = new BacklogFloor(queue, situation.ordered(), settled, drops(overflow));
+    LateItems late =
+        new LateItems(context, partitions, isCounted, full.isPresent() && floor.mayBeAtALimit());
+    LearnedQueue.Untold untold = late.after(learned.queue().untold(), seconds);
     long promised = Math.abs(end - next.firstEpochSecond());
     // Items from before the first plan were promised nothing.
     Booking.Requests due =
@@ -204,13 +192,27 @@ final class QueueLearning {
         : next;
   }
 
+  private Backoff overflow(Optional<WorkerCapacity.Waiting> full) {
+    Backoff last = learned.queue().overflow();
+    return reading.broker().drops() && full.filter(WorkerCapacity.Waiting::overflows).isPresent()
+        ? last.repeated(now, OVERFLOW_SECONDS)
+        : last;
+  }
+
+  private BacklogFloor.Drops drops(Backoff overflow) {
+    if (dropsUnseen()) {
+      return BacklogFloor.Drops.UNSEEN;
+    }
+    return overflow.holds(now) ? BacklogFloor.Drops.SEEN : BacklogFloor.Drops.NONE;
+  }
+
   /** The arrivals of full workers are then only a lower bound. */
   private boolean dropsUnseen() {
     return reading.broker().drops() && !reading.countsArrivals();
   }
 
   private int useful(int workers) {
-    return Math.min(partitions.maxWorkers(), workers);
+    return Math.min(partitions.assignment().maxWorkers(), workers);
   }
 
   private WorkerCapacity.Situation situation(ServingReplicas serving, int seconds, Fleet fleet) {
@@ -221,9 +223,7 @@ final class QueueLearning {
         now,
         useful(fleet.withPending()),
         around.fewest() >= (rebalance > 0 ? 1 : STEADY_COUNT) * around.most(),
-        !context.request().reported().observed()
-            && running > fleet.limits().min()
-            && 2 * partitions.waitSeconds() < maxWaitSeconds + learner.itemSeconds(),
+        !context.request().reported().observed() && running > fleet.limits().min(),
         items.budgetLeft(),
         maxWaitSeconds,
         Conditions.SETTLING_SECONDS + timing.startupSeconds());
@@ -279,7 +279,8 @@ final class QueueLearning {
         isCounted ? learner.isInVain(now) : slope.isInVain(now));
   }
 
-  private List<Floor> floors(BacklogFloor floor, boolean full, SlopeTrial slope) {
+  private List<Floor> floors(
+      BacklogFloor floor, Optional<WorkerCapacity.Waiting> full, SlopeTrial slope) {
     if (!isCounted) {
       return List.of(Floor.ofABacklog(useful(slope.workers())));
     }
@@ -287,9 +288,10 @@ final class QueueLearning {
       return List.of();
     }
     return List.of(
-        full
-            ? Floor.ofABacklog(floor.whileFull(running, timing.reactionSeconds()))
-            : Floor.ofDroppedItems(floor.withRoom(running)));
+        full.map(
+                waiting -> floor.whileFull(running, timing.reactionSeconds(), waiting.nearlyLate()))
+            .map(Floor::ofABacklog)
+            .orElseGet(() -> Floor.ofDroppedItems(floor.withRoom(running))));
   }
 
   private Booking booking(

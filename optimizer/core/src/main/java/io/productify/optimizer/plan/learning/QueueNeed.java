@@ -57,7 +57,7 @@ record QueueNeed(PlanningContext context, QueueState state, Optional<String> unt
 
   @Override
   public int mostUseful() {
-    return state.partitions().maxWorkers();
+    return state.partitions().assignment().maxWorkers();
   }
 
   @Override

@@ -27,6 +27,9 @@ final class Judge {
   /** Rates are extrapolated from samples, which may miss so many requests. */
   private static final int UNCOUNTED_REQUESTS = 100;
 
+  /** The items of this time, two usual scrapes, may leave a queue between its samples. */
+  private static final int RESOLVED_SECONDS = 30;
+
   private final World world;
   private final Played run;
 
@@ -144,7 +147,8 @@ final class Judge {
             .mapToDouble(each -> each.lost() - (queue.showsDrops() ? 0 : each.dropped()))
             .sum();
     double all = Played.lost(run.moments());
-    return isUnderstated("late", reported, visible)
+    double unresolved = RESOLVED_SECONDS * slo.windowRequests() / World.SECONDS;
+    return isUnderstated("late", reported + unresolved, visible)
         .or(
             () ->
                 Optional.of(

@@ -445,7 +445,7 @@ class RealQueuesTest {
     assertThat(run(new Doctor(clock)))
         .contains(LOADS)
         .contains("kafka:orders 8.0", "rabbitmq:unacknowledged 0.0", "max_wait = \"2m\"")
-        .contains("rabbitmq:shared namespace=\"prod\" 3.0")
+        .contains("rabbitmq:shared namespace=prod 3.0")
         .doesNotContain("rabbitmq:events");
     assertThat(run(new Doctor(clock), "kafka:stuck", "--platform=kubernetes"))
         .contains("backlog 2000 items", "2000 items are in stuck partitions", "maxWait: \"2m\"");
