@@ -31,6 +31,7 @@ class Sender(socketserver.StreamRequestHandler):
 
 
 if __name__ == "__main__":
+    socketserver.ThreadingTCPServer.allow_reuse_address = True
     with socketserver.ThreadingTCPServer(("127.0.0.1", int(sys.argv[1])), Sender) as server:
-        print("ready", flush=True)
+        print("listening", flush=True)
         server.serve_forever()

@@ -174,9 +174,10 @@ class BrokersTest {
     assertThat(reportedPercent()).as("%s", plan).isCloseTo(latePercent(), within(5.0));
   }
 
+  /** An exporter that has lost an event shows its item for some minutes. */
   private boolean isOver() {
     return paced.get() + burst.get() == 0
-        && plan.at("/queue/backlog").asInt() == 0
+        && plan.at("/queue/backlog").asInt() < Broker.PREFETCH * MAX_WORKERS
         && System.nanoTime() - Collections.max(waited.keySet())
             > maxWait.plus(scrape.multipliedBy(3)).toNanos();
   }

@@ -72,7 +72,7 @@ final class Celery implements Broker {
             "--host=127.0.0.1",
             "--port=" + metricsPort)
         .awaitLine(0, "Started celery-exporter");
-    python("sender", "-m", "orders", "" + senderPort).awaitLine(0, "ready");
+    python("sender", "-m", "orders", "" + senderPort).awaitLine(0, "^listening");
   }
 
   private ChildProcess python(String name, String... arguments) {

@@ -207,45 +207,36 @@ final class QueueColumns {
         none);
   }
 
-  /**
-   * A counter that begins may have counted for long, so it only explains items that are missing.
-   */
   private QueueReading.Partition ofCounters(BitSet points) {
     List<String> copies = queries.series().targets().copyLabels();
-    QueueCounters finished = QueueCounters.of(counters, copies, grid);
     double[] arrived = QueueCounters.of(ownership.arrivals(), copies, grid).whileRising();
     double[] waiting = sum(values(gauges));
     double[] inProgress = inProgress(copies);
     double[] backlog =
         each(point -> points.get(point) ? orZero(waiting[point]) + inProgress[point] : Double.NaN);
-    double[] done = finished.increases();
-    double[] hidden = new double[grid.length()];
-    double came = 0;
-    for (int point = 1, known = points.get(0) ? 0 : -1; point < done.length; point++) {
-      came += orZero(arrived[point]) - orZero(done[point]);
-      if (points.get(point)) {
-        double missing = known < 0 ? 0 : came - backlog[point] + backlog[known];
-        double explained = Math.min(finished.first()[point], Math.max(0, missing));
-        done[point] = explained > 0 ? orZero(done[point]) + explained : done[point];
-        boolean hides =
-            known >= 0
-                && queue.inProgress().active().isPresent()
-                && arrived[point] >= 0
-                && done[point] >= 0;
-        hidden[point] = hides ? Math.max(0, hidden[known] + missing - explained) : 0;
-        came = 0;
-        known = point;
-      }
+    double[] done = QueueCounters.of(counters, copies, grid).withFirstValues(backlog, arrived);
+    if (queue.inProgress().active().isEmpty()) {
+      return new QueueReading.Partition(
+          "", done, backlog, sum(values(samples.of(QueueExpressions.HELD))), arrived);
     }
-
+    double[] hidden = hidden(backlog, done, arrived);
     return new QueueReading.Partition(
-        "",
-        done,
-        each(point -> backlog[point] + hidden[point]),
-        queue.inProgress().active().isPresent()
-            ? hidden
-            : sum(values(samples.of(QueueExpressions.HELD))),
-        arrived);
+        "", done, each(point -> backlog[point] + hidden[point]), hidden, arrived);
+  }
+
+  /**
+   * Returns the items that have come since the first point, and are neither in the backlog nor
+   * done.
+   */
+  private double[] hidden(double[] backlog, double[] done, double[] arrived) {
+    double[] hidden = new double[grid.length()];
+    double unfinished = Double.NaN;
+    for (int point = 0; point < hidden.length; point++) {
+      unfinished += arrived[point] - done[point];
+      unfinished = Double.isNaN(unfinished) ? backlog[point] : unfinished;
+      hidden[point] = orZero(unfinished - backlog[point]);
+    }
+    return hidden;
   }
 
   /** A worker has neither counter before its first item, and only one during it. */

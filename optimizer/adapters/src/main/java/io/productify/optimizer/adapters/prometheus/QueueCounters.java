@@ -90,6 +90,25 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
     }
   }
 
+  /**
+   * Returns the increases of counters of finished items, with the first values of those that begin.
+   * A first value above the items that there were is from earlier times, and so it only explains
+   * those that are missing.
+   */
+  double[] withFirstValues(double[] backlog, double[] arrived) {
+    double[] done = increases.clone();
+    for (int point = 1; point < done.length; point++) {
+      double counted = done[point] > 0 ? done[point] : 0;
+      double open = backlog[point - 1] + (arrived[point] > 0 ? arrived[point] : 0);
+      double begun =
+          first[point] <= open
+              ? first[point]
+              : Math.min(first[point], open - counted - backlog[point]);
+      done[point] = begun > 0 ? counted + begun : done[point];
+    }
+    return done;
+  }
+
   /** Returns the increases, without the points at which a counter went back. */
   double[] whileRising() {
     double[] rising = increases.clone();

@@ -207,6 +207,9 @@ public final class WorkerCapacity {
             && Math.abs(step.workers() / window.workers() - 1) > 1 - CLEARLY_FEWER;
     window = busy == full && !resumes && !rescaled ? window.plus(step) : step;
     full = busy;
+    if (!busy && now.counted() && step.done() >= MIN_ITEMS && !isMeasured(now.epochSecond())) {
+      capacity = Math.max(capacity, SAFE_UTILIZATION * step.rate());
+    }
     if (!busy) {
       behind = Work.NONE;
       trial = Trial.NONE;
