@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Plans queues of 2,000 series every 15 s within the default time limits, and measures the
@@ -28,6 +29,12 @@ public final class LargeQueues {
   private static final int STEP_SECONDS = 15;
   private static final int PAST_SECONDS = 5 * 3600;
   private static final int WORKERS = 20;
+  private static final int EARLIER_REQUESTS = 10;
+
+  private static final List<Line> SMALL_QUEUE =
+      List.of(
+          new Line("rabbitmq_queue_messages", "queue=small", 0),
+          new Line("rabbitmq_queue_messages_acked_total", "queue=small", 10));
 
   private LargeQueues() {}
 
@@ -139,8 +146,13 @@ public final class LargeQueues {
                 "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
                 "600"));
     Contest contest = new Contest(queue, optimizer, servers.get(0), servers.get(1), servers.get(2));
+    // The queue is not the first application of this optimizer.
+    for (int request = 0; request < EARLIER_REQUESTS; request++) {
+      plan(optimizer, "rabbitmq:small");
+      TimeUnit.MILLISECONDS.sleep(500);
+    }
     long start = System.nanoTime();
-    boolean planned = plan(contest);
+    boolean planned = plan(optimizer, queue.load());
     Bench.print(
         queue.load() + ", first request",
         "%s after %d ms"
@@ -155,8 +167,9 @@ public final class LargeQueues {
     Server server = new Server(WrittenFleet.emptyPrometheus(scene, host), "http://" + host);
     SampleWriter writer = new SampleWriter(server.address());
     long first = (Instant.now().getEpochSecond() - PAST_SECONDS) / STEP_SECONDS * STEP_SECONDS - 5;
-    for (int number = 0; number < queue.series().size(); number++) {
-      Line line = queue.series().get(number);
+    List<Line> all = Stream.concat(SMALL_QUEUE.stream(), queue.series().stream()).toList();
+    for (int number = 0; number < all.size(); number++) {
+      Line line = all.get(number);
       SampleWriter.Series series =
           writer.series(line.metric(), "job=exporter,instance=one," + line.labels());
       for (long second = first; second < until; second += STEP_SECONDS) {
@@ -177,7 +190,7 @@ public final class LargeQueues {
     long start = System.nanoTime();
     for (int round = 1; round <= rounds; round++) {
       for (Contest contest : contests) {
-        failed += plan(contest) ? 0 : 1;
+        failed += plan(contest.optimizer(), contest.queue().load()) ? 0 : 1;
         Http.get(
             contest.plain().address()
                 + "/api/v1/query?query="
@@ -189,16 +202,15 @@ public final class LargeQueues {
     return failed;
   }
 
-  private static boolean plan(Contest contest) throws IOException {
+  private static boolean plan(OptimizerService optimizer, String load) throws IOException {
     String body =
         """
         {"check": {"name": "load", "source": "prometheus", "load": "%s"}, "current_replicas": %d,
          "min_replicas": 1, "max_replicas": 100, "plan_interval_seconds": 15,
          "overrides": {"service_level": 99, "max_wait": "2m"}}
         """
-            .formatted(contest.queue().load(), WORKERS);
-    return Throughput.isPlan(
-        Http.postJson(contest.optimizer().address() + "/optimize", Bench.TOKEN, body));
+            .formatted(load, WORKERS);
+    return Throughput.isPlan(Http.postJson(optimizer.address() + "/optimize", Bench.TOKEN, body));
   }
 
   /** Returns the processor time of the servers of plans and of plain queries. */

@@ -21,12 +21,15 @@ import java.util.function.BiFunction;
  * than half of the time limit for a whole window, or refuses it, the plan gets the newest minutes,
  * and the rest follows in parts in the background. The same holds while other whole windows are
  * being read: after a restart, thousands of them would all take too long. A queue is always read in
- * parts, and its plan waits for them for that half.
+ * parts.
  */
 final class WindowReader {
 
   static final int NEWEST_POINTS = 20;
   private static final int WHOLE_READS_AT_ONCE = 3;
+
+  /** A default window has so many parts. */
+  private static final int QUICK_PARTS = 5;
 
   /** Enough for the applications without a batch, which ask in each step. */
   private static final int KEPT_QUERIES = 256;
@@ -111,10 +114,7 @@ final class WindowReader {
         (by, part) -> query(by, load, part).invoke(read -> windows.fill(load.key(), read));
     Uni<ScrapedLoad> first = Uni.createFrom().deferred(() -> query(load, newest));
     if (load.queries(client.dialect()) instanceof QueueQueries) {
-      return first
-          .invoke(part -> windows.begin(load.key(), part, whole))
-          .call(() -> parts.await(load, older, queues.partPoints(load), readPart))
-          .map(part -> windows.begin(load.key(), part, whole));
+      return Uni.createFrom().deferred(() -> newestFirst(load, whole, first, readPart));
     }
     Uni<ScrapedLoad> inParts =
         first
@@ -134,6 +134,25 @@ final class WindowReader {
                 !background.hasBacklog() && wholeReads.tryAcquire()
                     ? atOnceOrInParts.onTermination().invoke(() -> wholeReads.release())
                     : inParts);
+  }
+
+  /** The plan waits for the older parts only if the newest one was so quick that they may come. */
+  private Uni<ScrapedLoad> newestFirst(
+      Load load,
+      TimeGrid whole,
+      Uni<ScrapedLoad> first,
+      BiFunction<QueryApi, TimeGrid, Uni<?>> readPart) {
+    long start = scheduler.nanoTime();
+    TimeGrid older = whole.part(0, whole.length() - NEWEST_POINTS);
+    return first
+        .invoke(part -> windows.begin(load.key(), part, whole))
+        .call(
+            () -> {
+              boolean quick = (scheduler.nanoTime() - start) * QUICK_PARTS < patience.toNanos();
+              Uni<Void> rest = parts.await(load, older, queues.partPoints(load), readPart);
+              return quick ? rest : Uni.createFrom().voidItem();
+            })
+        .map(part -> windows.begin(load.key(), part, whole));
   }
 
   private Uni<ScrapedLoad> query(Load load, TimeGrid grid) {
