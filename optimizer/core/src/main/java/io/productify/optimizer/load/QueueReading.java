@@ -1,6 +1,5 @@
 package io.productify.optimizer.load;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,19 +35,7 @@ public record QueueReading(
    * @param arrived the items that the broker has counted since the known point before
    */
   public record Partition(
-      String topic, double[] done, double[] backlog, double[] held, double[] arrived) {
-
-    /** Creates a partition that tells neither held items nor arrivals. */
-    public Partition(String topic, double[] done, double[] backlog) {
-      this(topic, done, backlog, missing(done.length), missing(done.length));
-    }
-
-    private static double[] missing(int length) {
-      double[] column = new double[length];
-      Arrays.fill(column, Double.NaN);
-      return column;
-    }
-  }
+      String topic, double[] done, double[] backlog, double[] held, double[] arrived) {}
 
   /**
    * The ways of a broker.

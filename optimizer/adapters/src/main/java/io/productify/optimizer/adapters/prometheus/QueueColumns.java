@@ -195,9 +195,7 @@ final class QueueColumns {
     List<String> labels = queue.partitioning().labels();
     return new QueueReading.Partition(
         String.join("/", gauge.labels(labels.subList(0, Math.max(0, labels.size() - 1)))),
-        QueueCounters.ofOffsets(
-                List.of(each(point -> offset[point] - passed.applyAsDouble(point))), grid)
-            .increases(),
+        QueueCounters.movesOf(each(point -> offset[point] - passed.applyAsDouble(point)), grid),
         each(
             point ->
                 points.get(point)

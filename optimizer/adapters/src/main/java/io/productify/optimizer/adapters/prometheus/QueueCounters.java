@@ -39,11 +39,11 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
     return sum;
   }
 
-  /** Adds up offsets. One that goes back tells no work. */
-  static QueueCounters ofOffsets(List<double[]> offsets, TimeGrid grid) {
-    QueueCounters sum = none(grid);
-    offsets.forEach(values -> sum.add(values, grid, (before, now) -> Math.max(0, now - before)));
-    return sum;
+  /** Returns the moves of an offset. One that goes back tells no work. */
+  static double[] movesOf(double[] offset, TimeGrid grid) {
+    QueueCounters moves = none(grid);
+    moves.add(offset, grid, (before, now) -> Math.max(0, now - before));
+    return moves.increases;
   }
 
   private static QueueCounters none(TimeGrid grid) {

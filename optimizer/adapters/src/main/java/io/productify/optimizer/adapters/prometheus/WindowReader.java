@@ -29,7 +29,7 @@ final class WindowReader {
   private static final int WHOLE_READS_AT_ONCE = 3;
 
   /** A default window has so many parts. */
-  private static final int QUICK_PARTS = 5;
+  private static final int USUAL_PARTS = 5;
 
   /** Enough for the applications without a batch, which ask in each step. */
   private static final int KEPT_QUERIES = 256;
@@ -148,7 +148,7 @@ final class WindowReader {
         .invoke(part -> windows.begin(load.key(), part, whole))
         .call(
             () -> {
-              boolean quick = (scheduler.nanoTime() - start) * QUICK_PARTS < patience.toNanos();
+              boolean quick = (scheduler.nanoTime() - start) * USUAL_PARTS < patience.toNanos();
               Uni<Void> rest = parts.await(load, older, queues.partPoints(load), readPart);
               return quick ? rest : Uni.createFrom().voidItem();
             })

@@ -11,6 +11,12 @@ public record Backoff(long sinceEpochSecond, long seconds) {
   /** Each repetition multiplies the wait by eight, up to a day. */
   private static final int FACTOR = 8;
 
+  private static final long LONGEST_SECONDS = Duration.ofDays(1).toSeconds();
+
+  boolean isLongest() {
+    return seconds >= LONGEST_SECONDS;
+  }
+
   /** It ends also if the clock is set back. */
   public boolean holds(long epochSecond) {
     return Math.abs(epochSecond - sinceEpochSecond) < seconds;
@@ -27,7 +33,7 @@ public record Backoff(long sinceEpochSecond, long seconds) {
   }
 
   private Backoff repeated(long epochSecond, long firstSeconds, int factor) {
-    long longer = Math.min(Duration.ofDays(1).toSeconds(), factor * seconds);
+    long longer = Math.min(LONGEST_SECONDS, factor * seconds);
     return holds(epochSecond) ? this : new Backoff(epochSecond, Math.max(firstSeconds, longer));
   }
 

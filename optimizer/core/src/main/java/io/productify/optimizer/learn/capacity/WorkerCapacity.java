@@ -53,7 +53,10 @@ public final class WorkerCapacity {
   /** The rate that workers had proven when they last kept up, or a higher one since. */
   private double usual;
 
-  /** The highest rate that workers have ever proven. It is tried again at any error budget. */
+  /**
+   * The highest rate that workers have proven. It is tried again at any error budget, until a lower
+   * one has been confirmed for about two days.
+   */
   private double best;
 
   /** The shortest time that items have lately taken. */
@@ -336,6 +339,7 @@ public final class WorkerCapacity {
         proven < SAFE_UTILIZATION * best
             ? last.doubled(epochSecond, FIRST_HOLD_SECONDS)
             : last.repeated(epochSecond, FIRST_HOLD_SECONDS);
+    best = measured.isLongest() ? proven : best;
     capacity = proven;
     usual = confirms && !isSlow() ? capacity : Math.max(usual, capacity);
   }

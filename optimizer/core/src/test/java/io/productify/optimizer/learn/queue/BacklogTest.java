@@ -22,10 +22,11 @@ class BacklogTest {
       new QueueReading.Broker(0, 0, false, false, true, false, "");
 
   private static Partitions partitions(double[] done, double... backlog) {
+    double[] missing = Arrays.stream(done).map(any -> Double.NaN).toArray();
     return Partitions.of(
             new QueueReading(
                 new TimeGrid(0, 10, done.length),
-                List.of(new QueueReading.Partition("", done, backlog)),
+                List.of(new QueueReading.Partition("", done, backlog, missing, missing)),
                 BROKER,
                 0,
                 Optional.empty(),
