@@ -28,7 +28,7 @@ test-all: scenario-tests test store-tests ## also run the checkers, real servers
 	@e2e/parts check
 	@.ci/summary
 
-e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, pods or stores)
+e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, pods, cpu or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
 
 simulate: ## search random worlds for harm (SEED=random SEEDS=10); with HOURS, check the invariants instead

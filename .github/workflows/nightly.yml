@@ -37,6 +37,7 @@ jobs:
       - run: make simulate SEEDS=50 HOURS=24
       # The chart and the images on a real kubelet.
       - run: make e2e PLATFORM=pods
+      - run: make e2e PLATFORM=cpu
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images
       # The search for harm, on fresh random worlds. It reports only, because the optimizer is below

@@ -79,6 +79,11 @@ services:
             # The duration of a stream is its lifetime, not a response time.
             metric_relabel_configs:
               - {source_labels: [__name__, protocol], regex: 'traefik_.*_duration_seconds_.*;(websocket|sse)', action: drop}
+          - job_name: cadvisor
+            dns_sd_configs: [{names: [tasks.cadvisor], type: A, port: 8080}]
+            metric_relabel_configs:
+              - {source_labels: [__name__], regex: 'container_cpu_usage_seconds_total|container_spec_cpu_(quota|period)', action: keep}
+              - {regex: '__name__|job|instance|id|cpu|container_label_com_docker_swarm_(service_name|task_id)', action: labelkeep}
           - job_name: optimizer
             static_configs: [{targets: ['optimizer:8080']}]
           - job_name: swarmctl

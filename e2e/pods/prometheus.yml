@@ -15,3 +15,14 @@ scrape_configs:
       - {action: labelmap, regex: __meta_kubernetes_pod_(container)_name}
       - {action: labelmap, regex: __meta_kubernetes_(endpoint)_port_name}
       - {source_labels: [service], target_label: job}
+  # The kubelet's cAdvisor, with the interval and the drop rules of kube-prometheus-stack.
+  - job_name: kubelet
+    scrape_interval: 10s
+    scheme: https
+    tls_config: {insecure_skip_verify: true}
+    metrics_path: /metrics/cadvisor
+    static_configs: [{targets: ['10.214.0.1:10250'], labels: {metrics_path: /metrics/cadvisor, node: worker}}]
+    metric_relabel_configs:
+      - {action: drop, source_labels: [__name__], regex: 'container_cpu_(cfs_throttled_seconds_total|load_average_10s|system_seconds_total|user_seconds_total)'}
+      - {action: drop, source_labels: [__name__], regex: 'container_spec.*'}
+      - {action: drop, source_labels: [id, pod], regex: '.+;'}

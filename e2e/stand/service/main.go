@@ -10,6 +10,7 @@ import (
 	"math"
 	"math/rand"
 	"net/http"
+	"runtime"
 	"sync"
 	"syscall"
 	"time"
@@ -25,6 +26,8 @@ const work = 200 * time.Millisecond
 type pool struct {
 	places  chan struct{}
 	workers chan struct{}
+	// The processor time of a request.
+	cpu time.Duration
 }
 
 func (p pool) serve(http.ResponseWriter) int {
@@ -36,6 +39,7 @@ func (p pool) serve(http.ResponseWriter) int {
 	}
 	p.workers <- struct{}{}
 	defer func() { <-p.workers }()
+	spin(p.cpu)
 	time.Sleep(time.Duration(float64(work) * math.Exp(spread*(rand.NormFloat64()-spread/2))))
 	return http.StatusOK
 }
@@ -94,15 +98,26 @@ func (t *timer) export(writer http.ResponseWriter) int {
 // burn uses a tenth of a core for a time. It counts processor time, so it gets its share on a busy machine too.
 func burn(length time.Duration) {
 	for start := time.Now(); time.Since(start) < length; {
-		if processorTime() > time.Since(start)/10 {
+		if processorTime(syscall.RUSAGE_SELF) > time.Since(start)/10 {
 			time.Sleep(50 * time.Millisecond)
 		}
 	}
 }
 
-func processorTime() time.Duration {
+// spin uses an amount of processor time, however long that takes.
+func spin(amount time.Duration) {
+	if amount == 0 {
+		return
+	}
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	for end := processorTime(syscall.RUSAGE_THREAD) + amount; processorTime(syscall.RUSAGE_THREAD) < end; {
+	}
+}
+
+func processorTime(of int) time.Duration {
 	var usage syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &usage); err != nil {
+	if err := syscall.Getrusage(of, &usage); err != nil {
 		log.Fatal(err)
 	}
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
@@ -115,13 +130,14 @@ func main() {
 	queue := flag.Int("queue", 6, "requests that may wait for a worker")
 	warmUp := flag.Duration("warm-up", 0, "time from the start until it listens")
 	busy := flag.Duration("busy", 0, "time after the start in which it uses the processor, as a JVM does")
+	cpu := flag.Duration("cpu", 0, "processor time that a request uses on top")
 	flag.Parse()
 	if *workers < 1 || *queue < 0 {
 		log.Fatalf("workers must be at least 1 and queue at least 0, were %d and %d", *workers, *queue)
 	}
 
 	requests := timer{application: *application, totals: map[series]total{}}
-	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers)}.serve)
+	requests.handle("/", pool{make(chan struct{}, *workers+*queue), make(chan struct{}, *workers), *cpu}.serve)
 	requests.handle("/actuator/health", func(http.ResponseWriter) int { return http.StatusOK })
 	requests.handle("/actuator/prometheus", requests.export)
 	go burn(*busy)

@@ -33,6 +33,8 @@ spec:
         - {name: Recommended, type: integer, jsonPath: .status.recommendedReplicas}
         - {name: Hours, type: number, jsonPath: .status.observation.replicaHours}
         - {name: Recommended-Hours, type: number, jsonPath: .status.observation.recommendedReplicaHours}
+        - {name: Cores, type: number, jsonPath: .status.cpuCores, priority: 1}
+        - {name: CPU, type: integer, jsonPath: .status.cpuPercent, priority: 1}
         - {name: Reason, type: string, jsonPath: .status.reason, priority: 1}
       schema:
         openAPIV3Schema:
@@ -91,18 +93,23 @@ spec:
                 load:
                   description: Plans the fewest replicas that keep a service level.
                   type: object
-                  required: [serviceLevel]
                   x-kubernetes-validations:
+                    - rule: has(self.serviceLevel) || (has(self.name) && self.name == 'cpu')
+                      fieldPath: .serviceLevel
+                      reason: FieldValueRequired
+                      message: only the load cpu has a default
+                    - rule: "!has(self.maxCpuUtilization) || (has(self.name) && self.name == 'cpu')"
+                      message: 'maxCpuUtilization needs name: cpu'
                     - rule: has(self.name) != has(self.query)
                       message: set exactly one of name and query
                     - rule: '!has(self.query) || !has(self.matchers)'
                       message: 'matchers cannot narrow a query: write them into it'
                   properties:
                     name:
-                      description: Where the requests are counted, as SOURCE:NAME. optimizer doctor lists the loads in Prometheus.
+                      description: Where the requests are counted, as SOURCE:NAME; or cpu. optimizer doctor lists the loads in Prometheus.
                       type: string
                       maxLength: 512
-                      pattern: '^[a-z0-9_-]+:.+$'
+                      pattern: '^(cpu|[a-z0-9_-]+:.+)$'
                     matchers:
                       description: Label matchers that narrow the load, with commas.
                       type: string
@@ -113,7 +120,7 @@ spec:
                       minLength: 1
                       maxLength: 2048
                     serviceLevel:
-                      description: Percent of the requests that must be good, or of the items that must be done within maxWait.
+                      description: Percent of the requests that must be good, of the items that must be done within maxWait, or of the work that must stay below the CPU ceiling.
                       type: number
                       minimum: 1
                       # The message of maximum would round this limit.
@@ -123,6 +130,11 @@ spec:
                       description: For a queue, the time within which an item must be done, such as 2m.
                       type: string
                       maxLength: 32
+                    maxCpuUtilization:
+                      description: For the load cpu, the percentage of its request that a pod should not exceed. By default what pods have run at.
+                      type: number
+                      minimum: 1
+                      maximum: 10000
                     parameters:
                       description: Planning parameters, such as latency_ms, startup_delay or schedule.
                       type: object
@@ -171,6 +183,8 @@ spec:
                 requestsPerSecond: {type: number, description: 'The load in requests or items, within a tenth.'}
                 backlog: {type: integer, description: The items of a queue that are not done.}
                 waitSeconds: {type: integer, description: The age of the oldest of them.}
+                cpuCores: {type: number, description: 'For the load cpu, the use of the pods that serve, within a tenth.'}
+                cpuPercent: {type: integer, description: 'That of a warm pod, in percent of its request.'}
                 servedPercent: {type: number, description: Good requests in the window of the service level.}
                 measured: {type: boolean, description: False if servedPercent is an estimate.}
                 errorBudgetLeftPercent: {type: number, description: Below 0 if it is overspent.}

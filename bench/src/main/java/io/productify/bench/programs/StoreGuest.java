@@ -84,7 +84,7 @@ final class StoreGuest {
 
   /** Sends the request of a service, and does not wait for the answer. */
   void ask(int number) {
-    WrittenService service = fleet.services.get(number);
+    WrittenWorkload service = fleet.services.get(number);
     HttpRequest.Builder request =
         optimizer.map(running -> plan(running, service)).orElseGet(() -> query(service));
     var unused =
@@ -114,31 +114,20 @@ final class StoreGuest {
   }
 
   /** It accepts a compressed answer, as the HTTP client of Go does. */
-  private HttpRequest.Builder query(WrittenService service) {
-    String query =
-        "sum(rate(traefik_router_requests_total{service=\"%s@nomad\"}[1m]))"
-            .formatted(service.name());
+  private HttpRequest.Builder query(WrittenWorkload service) {
     return HttpRequest.newBuilder(
             URI.create(
                 fleet.address
                     + "/api/v1/query?query="
-                    + URLEncoder.encode(query, StandardCharsets.UTF_8)))
+                    + URLEncoder.encode(service.plainQuery(), StandardCharsets.UTF_8)))
         .header("Accept-Encoding", "gzip");
   }
 
-  private static HttpRequest.Builder plan(OptimizerService optimizer, WrittenService service) {
-    String body =
-        """
-        {"check": {"name": "load", "source": "prometheus", "load": "traefik:%1$s@nomad",
-                   "namespace": "default", "job": "%1$s", "group": "web"},
-         "current_replicas": %2$d, "min_replicas": 2, "max_replicas": 100,
-         "plan_interval_seconds": 15, "overrides": {"service_level": 99.9}}
-        """
-            .formatted(service.name(), service.running());
+  private static HttpRequest.Builder plan(OptimizerService optimizer, WrittenWorkload service) {
     return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
         .header("Authorization", "Bearer " + Bench.TOKEN)
         .header("Content-Type", "application/json")
-        .POST(HttpRequest.BodyPublishers.ofString(body));
+        .POST(HttpRequest.BodyPublishers.ofString(service.request()));
   }
 
   /**

@@ -26,30 +26,38 @@ public final class StoreLoad {
 
   private final Scene scene;
   private final int applications;
+  private final WrittenFleet.Kind kind;
   private final WrittenFleet unread;
 
   /** The sums of each guest at the end of each minute. */
   private final Map<StoreGuest, List<Map<Figure, Long>>> sums = new LinkedHashMap<>();
 
-  private StoreLoad(Scene scene, int applications) throws IOException, InterruptedException {
+  private StoreLoad(Scene scene, int applications, WrittenFleet.Kind kind)
+      throws IOException, InterruptedException {
     this.scene = scene;
     this.applications = applications;
-    this.unread = new WrittenFleet(scene, applications);
+    this.kind = kind;
+    this.unread = new WrittenFleet(scene, applications, kind);
   }
 
   /**
    * Measures.
    *
    * @param arguments applications, minutes before the measurement, its minutes, and perhaps a built
-   *     checkout to compare with
+   *     checkout to compare with, or {@code cpu} for pods that are scaled by their CPU
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Parts parts = Parts.fromSystemProperties();
     try (Scene scene = new Scene(parts, "bench-stores-" + arguments[0])) {
-      StoreLoad bench = new StoreLoad(scene, Integer.parseInt(arguments[0]));
+      boolean cpu = arguments.length > 3 && arguments[3].equals("cpu");
+      StoreLoad bench =
+          new StoreLoad(
+              scene, Integer.parseInt(arguments[0]), cpu ? WrittenPods::new : WrittenService::new);
       if (arguments.length > 3) {
-        Path other = Path.of(arguments[3]);
         bench.add("plain", parts, (own, fleet) -> StoreGuest.plain(fleet));
+      }
+      if (arguments.length > 3 && !cpu) {
+        Path other = Path.of(arguments[3]);
         bench.add(
             "other",
             new Parts(other, parts.work()),
@@ -65,7 +73,7 @@ public final class StoreLoad {
   private void add(String name, Parts parts, BiFunction<Scene, WrittenFleet, StoreGuest> guest)
       throws IOException, InterruptedException {
     Scene own = scene.own(new Scene(parts, "bench-stores-%d-%s".formatted(applications, name)));
-    sums.put(guest.apply(own, new WrittenFleet(own, applications)), new ArrayList<>());
+    sums.put(guest.apply(own, new WrittenFleet(own, applications, kind)), new ArrayList<>());
   }
 
   private void measure(int before, int minutes) throws IOException {

@@ -17,13 +17,19 @@ import java.util.concurrent.TimeUnit;
 /** A Prometheus with services whose samples keep coming. It ends with its scene. */
 final class WrittenFleet {
 
-  final List<WrittenService> services = new ArrayList<>();
+  final List<WrittenWorkload> services = new ArrayList<>();
   final ChildProcess prometheus;
   final String address;
 
   private final SampleWriter writer;
 
-  WrittenFleet(Scene scene, int size) throws IOException, InterruptedException {
+  /** Writes the past of a workload. */
+  interface Kind {
+
+    WrittenWorkload create(int number, SampleWriter writer, long epochSecond);
+  }
+
+  WrittenFleet(Scene scene, int size, Kind kind) throws IOException, InterruptedException {
     String host = "127.0.0.1:" + FreePorts.next();
     address = "http://" + host;
     prometheus = emptyPrometheus(scene, host);
@@ -32,7 +38,7 @@ final class WrittenFleet {
     // Samples are five seconds older than the end of a step.
     long scraped = now - (now + 5) % WrittenService.STEP_SECONDS;
     for (int number = 0; number < size; number++) {
-      services.add(new WrittenService(number, writer, scraped));
+      services.add(kind.create(number, writer, scraped));
       writer.write();
     }
     ScheduledExecutorService scrapes = Executors.newSingleThreadScheduledExecutor();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Its load has waves of a day and of two hours, and noise. Its replicas follow that load until
  * somebody orders a count.
  */
-final class WrittenService {
+final class WrittenService implements WrittenWorkload {
 
   static final int STEP_SECONDS = 15;
 
@@ -91,21 +91,38 @@ final class WrittenService {
     scrapeUntil(epochSecond);
   }
 
-  String name() {
+  @Override
+  public String plainQuery() {
+    return "sum(rate(traefik_router_requests_total{service=\"%s@nomad\"}[1m]))".formatted(name());
+  }
+
+  @Override
+  public String request() {
+    return """
+        {"check": {"name": "load", "source": "prometheus", "load": "traefik:%1$s@nomad",
+                   "namespace": "default", "job": "%1$s", "group": "web"},
+         "current_replicas": %2$d, "min_replicas": 2, "max_replicas": 100,
+         "plan_interval_seconds": 15, "overrides": {"service_level": 99.9}}
+        """
+        .formatted(name(), running());
+  }
+
+  private String name() {
     return name;
   }
 
-  int running() {
+  private int running() {
     return running;
   }
 
-  /** Sets the count of the next scrape, and tells whether that is a change. */
-  boolean order(int count) {
+  @Override
+  public boolean order(int count) {
     ordered = count;
     return count != running;
   }
 
-  void scrapeUntil(long epochSecond) {
+  @Override
+  public void scrapeUntil(long epochSecond) {
     while (until + STEP_SECONDS <= epochSecond) {
       scrapeAfter(STEP_SECONDS);
     }

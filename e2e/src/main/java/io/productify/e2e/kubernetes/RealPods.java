@@ -33,7 +33,7 @@ public final class RealPods {
     node = new RealNode(scene);
     plane = node.plane;
     shop = new Workload(plane.api, "default", "Deployment", "shop").awaitReady(4);
-    shoppers = scene.own(new Shoppers(shop, 50));
+    shoppers = scene.own(new Shoppers(shop, 50, Shoppers.RATE_OF_A_POD));
   }
 
   public static void main(String[] arguments) throws IOException, GeneralSecurityException {

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,15 +25,17 @@ final class Shoppers implements AutoCloseable {
   static final double RATE_OF_A_POD = 20;
 
   private final Workload shop;
+  private final double rateOfAPod;
   private final Client client;
   private final Random random = new Random(1);
   private final List<String> faults = new CopyOnWriteArrayList<>();
   private volatile double rate;
 
-  Shoppers(Workload shop, double rate) {
+  Shoppers(Workload shop, double rate, double rateOfAPod) {
     String address = "http://" + RealNode.ADDRESS + "/";
     Await.until("an answer of the shop", () -> Http.answers(address));
     this.shop = shop;
+    this.rateOfAPod = rateOfAPod;
     this.rate = rate;
     this.client = Client.start(address, Stream.iterate(Instant.now(), this::next).iterator());
   }
@@ -64,6 +67,16 @@ final class Shoppers implements AutoCloseable {
    * need.
    */
   void judge(String name, double allowedShare, Runnable step) {
+    judge(name, allowedShare, () -> 2 * need(), step);
+  }
+
+  /** Runs a step in which the load falls, and the count may follow it later. */
+  void judgeFall(String name, double allowedShare, Runnable step) {
+    int most = 2 * need();
+    judge(name, allowedShare, () -> most, step);
+  }
+
+  private void judge(String name, double allowedShare, IntSupplier most, Runnable step) {
     Instant begin = Instant.now();
     CompletableFuture<Void> running =
         CompletableFuture.runAsync(step, work -> new Thread(work, name).start());
@@ -72,7 +85,7 @@ final class Shoppers implements AutoCloseable {
       int count = shop.replicas();
       if (count != last) {
         counts.add(count);
-        expect(count <= 2 * need(), name + ": " + count + " pods are at most twice the need");
+        expect(count <= most.getAsInt(), name + ": " + count + " pods are at most twice the need");
       }
       last = count;
     }
@@ -100,7 +113,7 @@ final class Shoppers implements AutoCloseable {
    * overflow.
    */
   private int need() {
-    return (int) (rate / RATE_OF_A_POD) + 1;
+    return (int) (rate / rateOfAPod) + 1;
   }
 
   void expect(boolean holds, String claim) {

@@ -52,6 +52,23 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
         "load = \"%s\"\nservice_level = 99.9\n".formatted(load));
   }
 
+  /**
+   * Returns a check by CPU. The agent adds group and job to its query, which names the replicas.
+   */
+  public String byCpu(int percent) {
+    return """
+        check "cpu" {
+          source = "nomad-apm"
+          query  = "avg_cpu"
+          strategy "productify-scaler" {
+            load                = "cpu"
+            max_cpu_utilization = %d
+          }
+        }
+        """
+        .formatted(percent);
+  }
+
   /** Returns a check for the workers of a queue, with a promise of 99 %. */
   public String workers(String load, Duration maxWait, Duration startup) {
     return check(

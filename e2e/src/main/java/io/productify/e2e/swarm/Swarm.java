@@ -309,19 +309,24 @@ public final class Swarm {
 
   /** Starts a Prometheus that scrapes each second, and returns its address. */
   String prometheus(String... targets) {
+    return prometheusWith(
+        "{job_name: traefik, scrape_interval: 1s, static_configs: [{targets: ['%s']}]}"
+            .formatted(String.join("', '", targets)));
+  }
+
+  /** Does the same with one job of scrapes. */
+  String prometheusWith(String job) {
     String address = "127.0.0.1:" + FreePorts.next();
     Path config =
         scene.write(
-            "prometheus.yml",
-            "scrape_configs: [{job_name: traefik, scrape_interval: 1s, static_configs: [{targets: ['%s']}]}]"
-                .formatted(String.join("', '", targets)));
+            "prometheus-" + address.replace(':', '-') + ".yml", "scrape_configs: [" + job + "]");
     scene.start(
         "prometheus",
         List.of(
             "prometheus",
             "--config.file=" + config,
             "--web.listen-address=" + address,
-            "--storage.tsdb.path=" + scene.path("tsdb")),
+            "--storage.tsdb.path=" + scene.path("tsdb-" + address.replace(':', '-'))),
         Map.of());
     return "http://" + address;
   }

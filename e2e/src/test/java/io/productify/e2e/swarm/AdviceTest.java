@@ -3,6 +3,8 @@ package io.productify.e2e.swarm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
@@ -15,6 +17,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -207,6 +210,48 @@ class AdviceTest {
         () -> swarmctl("doctor " + name).contains("Prometheus has the load"));
     assertThat(swarmctl("doctor " + name)).doesNotContain("is ignored");
     assertThat(PORTS).allMatch(each -> Http.answers(url(each, name)));
+  }
+
+  /** Prometheus has the stack's job for cAdvisor, with the addresses of this swarm. */
+  @Test
+  void theStacksPrometheusHasTheCpuThatAServiceIsPlannedBy() throws IOException {
+    YAMLMapper yaml = new YAMLMapper();
+    String config =
+        yaml.readTree(SCENE.parts().home().resolve("deploy/swarm/swarmctl.yml").toFile())
+            .at("/services/prometheus/environment/CONFIG")
+            .asText()
+            .replaceAll("\\$\\{[^}]*}", "1");
+    ObjectNode job =
+        (ObjectNode)
+            yaml.readTree(config).findParents("job_name").stream()
+                .filter(one -> one.path("job_name").asText().equals("cadvisor"))
+                .findAny()
+                .orElseThrow();
+    job.remove("dns_sd_configs");
+    ArrayNode targets =
+        job.put("scrape_interval", "1s").putArray("static_configs").addObject().putArray("targets");
+    List.of(1, 2, 3).forEach(node -> targets.add(swarm.address(node) + ":8080"));
+    OptimizerService byCpu =
+        OptimizerService.start(
+            SCENE.own(new Scene(SCENE.parts(), "swarm-advice-cpu")),
+            Swarm.TOKEN,
+            Map.of("OPTIMIZER_PROMETHEUS_URL", swarm.prometheusWith(job.toString())));
+    swarm.create("reserved", "--reserve-cpu 0.05 --limit-cpu 0.5 +enable=true +load=cpu");
+    swarm.create("unreserved", "+enable=true +load=cpu");
+
+    Map.of(
+            "reserved", "replicas? of 0.050 cores",
+            "unreserved", "set deploy.resources.reservations.cpus")
+        .forEach(
+            (service, words) ->
+                Await.until(
+                    "the plan of " + service,
+                    () -> {
+                      ChildProcess doctor = swarm.start(byCpu, "doctor " + service);
+                      doctor.awaitExit();
+                      return Pattern.compile(words).matcher(doctor.log().tail(100)).find();
+                    }));
+    swarm.docker("service rm reserved unreserved");
   }
 
   private static boolean hasRate(String service) {

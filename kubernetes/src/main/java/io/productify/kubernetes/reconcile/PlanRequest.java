@@ -65,9 +65,12 @@ record PlanRequest(
     body.put("observe", observes);
     observation.ifPresent(account -> body.put("observation", account.inRequest()));
     if (resource.followsLoad()) {
-      // Without a size, the optimizer would look for that of a Nomad allocation.
-      double cpus = workload.size().cpus() > 0 ? workload.size().cpus() : 1;
-      body.put("allocation", Map.of("cpus", cpus, "memory_bytes", workload.size().memoryBytes()));
+      // Without a size, the optimizer would look for that of a Nomad allocation. But CPU as a load
+      // is measured against the request, so there none is made up.
+      if (workload.size().cpus() > 0 || !resource.spec().text("load/name").equals("cpu")) {
+        double cpus = workload.size().cpus() > 0 ? workload.size().cpus() : 1;
+        body.put("allocation", Map.of("cpus", cpus, "memory_bytes", workload.size().memoryBytes()));
+      }
       body.put("order_interval_seconds", interval.toSeconds());
       body.put(
           "order_refused",
@@ -101,6 +104,8 @@ record PlanRequest(
             "load/serviceLevel",
             "max_wait",
             "load/maxWait",
+            "max_cpu_utilization",
+            "load/maxCpuUtilization",
             "node_static_servers",
             "static/numServers",
             "node_percentage",

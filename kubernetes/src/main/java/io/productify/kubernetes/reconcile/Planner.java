@@ -38,7 +38,9 @@ public final class Planner {
           "overrides.service_level",
           "load.serviceLevel",
           "overrides.max_wait",
-          "load.maxWait");
+          "load.maxWait",
+          "overrides.max_cpu_utilization",
+          "load.maxCpuUtilization");
 
   private final OptimizerClient client;
   private final Duration interval;
@@ -78,6 +80,11 @@ public final class Planner {
     }
     if (resource.spec().has("load/parameters/max_wait")) {
       throw new NotReady(Reason.INVALID_SPEC, "set load.maxWait, not load.parameters.max_wait");
+    }
+    if (resource.spec().has("load/parameters/max_cpu_utilization")) {
+      throw new NotReady(
+          Reason.INVALID_SPEC,
+          "set load.maxCpuUtilization, not load.parameters.max_cpu_utilization");
     }
     Decision decision = ask(request.body(interval, nodes), false);
     Plan plan = decision.plan();

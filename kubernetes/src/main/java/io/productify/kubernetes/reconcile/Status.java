@@ -60,7 +60,9 @@ record Status(
       OptionalDouble budget,
       boolean measured,
       OptionalDouble backlog,
-      OptionalDouble waitSeconds) {
+      OptionalDouble waitSeconds,
+      OptionalDouble cores,
+      OptionalDouble cpuPercent) {
 
     static final Figures UNKNOWN = of(Json.parse(""));
 
@@ -78,7 +80,9 @@ record Status(
               .findAny(),
           answer.is("service_level/measured"),
           answer.decimal("queue/backlog"),
-          answer.decimal("queue/wait_seconds"));
+          answer.decimal("queue/wait_seconds"),
+          answer.decimal("cpu/used").stream().map(used -> Math.rint(1000 * used) / 1000).findAny(),
+          answer.decimal("cpu/percent").stream().map(Math::rint).findAny());
     }
 
     private boolean isNear(Figures other) {
@@ -88,9 +92,14 @@ record Status(
           && backlog.isPresent() == other.backlog.isPresent()
           && Math.abs(waitSeconds.orElse(0) - other.waitSeconds.orElse(0))
               <= 1 + LOAD_TOLERANCE * other.waitSeconds.orElse(0)
-          && load.isPresent() == other.load.isPresent()
-          && Math.abs(load.orElse(0) - other.load.orElse(0))
-              <= LOAD_TOLERANCE * other.load.orElse(0);
+          && isNear(load, other.load)
+          && isNear(cores, other.cores)
+          && isNear(cpuPercent, other.cpuPercent);
+    }
+
+    private static boolean isNear(OptionalDouble value, OptionalDouble written) {
+      return value.isPresent() == written.isPresent()
+          && Math.abs(value.orElse(0) - written.orElse(0)) <= LOAD_TOLERANCE * written.orElse(0);
     }
   }
 
@@ -165,6 +174,8 @@ record Status(
     figures.budget().ifPresent(left -> body.put("errorBudgetLeftPercent", left));
     figures.backlog().ifPresent(items -> body.put("backlog", Math.round(items)));
     figures.waitSeconds().ifPresent(seconds -> body.put("waitSeconds", Math.round(seconds)));
+    figures.cores().ifPresent(used -> body.put("cpuCores", used));
+    figures.cpuPercent().ifPresent(used -> body.put("cpuPercent", Math.round(used)));
     scaling.ifPresent(state -> body.put("scaling", state.body()));
     observation.ifPresent(
         account -> {
@@ -222,7 +233,9 @@ record Status(
             written.decimal("errorBudgetLeftPercent"),
             written.is("measured"),
             written.decimal("backlog"),
-            written.decimal("waitSeconds"));
+            written.decimal("waitSeconds"),
+            written.decimal("cpuCores"),
+            written.decimal("cpuPercent"));
     return followsLoad
         ? figures.isNear(old) && withoutLoad(own).equals(withoutLoad(written))
         : withoutTime(own).equals(withoutTime(written));

@@ -3,8 +3,9 @@
 import * as api from './api.js';
 import * as capacity from './capacity.js';
 import * as chart from './chart.js';
+import * as cpu from './cpu.js';
 import * as decisions from './decisions.js';
-import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, render, seconds, unit } from './format.js';
+import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, rateUnit, render, seconds, unit } from './format.js';
 import * as observation from './observation.js';
 import * as queue from './queue.js';
 import * as whatIf from './what-if.js';
@@ -12,6 +13,12 @@ import * as words from './words.js';
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;
+
+const WORDS = {
+  requests: { excess: 'Not served', promise: 'load is served' },
+  items: { excess: 'Adds to the backlog', promise: 'items are done in time' },
+  cpu: { excess: 'Above the ceiling', promise: 'work stays below the ceiling' },
+};
 
 let page;
 let scene;
@@ -23,9 +30,9 @@ export const read = (application) => api.get(`/applications${api.pathOf(applicat
 export function show(newest) {
   const another = !page || api.pathOf(page.summary) !== api.pathOf(newest.summary);
   page = newest;
-  chooseUnit(Boolean(page.queue));
-  element('unit').textContent = `${unit}/s`;
-  element('excess').textContent = page.queue ? 'Adds to the backlog' : 'Not served';
+  chooseUnit(page);
+  element('unit').textContent = rateUnit;
+  element('excess').textContent = WORDS[unit].excess;
   const { summary } = page;
   render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
     ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);
@@ -34,7 +41,7 @@ export function show(newest) {
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);
-  render('capacity', page.queue ? queue.card(page) : capacity.card(page.capacity, summary.service_level?.promised));
+  render('capacity', replicaCard(page));
   render('budget', html`<h2>Error budget</h2>${budget(page)}`);
   render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
@@ -42,6 +49,13 @@ export function show(newest) {
   whatIf.follow(page, another);
   decisions.follow(page, another).then(draw);
   draw();
+}
+
+function replicaCard(shown) {
+  if (shown.cpu) {
+    return cpu.card(shown.cpu);
+  }
+  return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised);
 }
 
 function draw() {
@@ -79,7 +93,7 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
-    <p>You promise that ${level(promise.promised)} of the ${page.queue ? 'items are done in time' : 'load is served'} over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
+    <p>You promise that ${level(promise.promised)} of the ${WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
     <p class="quiet">Not served, by day (UTC). The line is the promise.</p>
     ${limited > 0 ? html`<p>A rate limiter refuses ${number(limited)} requests/s. They are no load, and spend no budget.</p>` : ''}

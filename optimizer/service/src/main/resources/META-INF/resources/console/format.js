@@ -54,12 +54,17 @@ export const whole = (count) => count.toLocaleString('en');
 /** The unit of the shown application's load. */
 export let unit = 'requests';
 
-/** @param {boolean} isQueue */
-export function chooseUnit(isQueue) {
-  unit = isQueue ? 'items' : 'requests';
+/** The same for a rate; CPU is one already. */
+export let rateUnit = 'requests/s';
+
+/** @param {{ queue?: object, cpu?: { unit: string } }} page */
+export function chooseUnit({ queue, cpu }) {
+  const counts = queue ? 'items' : 'requests';
+  unit = cpu ? 'cpu' : counts;
+  rateUnit = cpu ? cpu.unit : `${counts}/s`;
 }
 
-export const rate = (value) => `${number(value)} ${unit}/s`;
+export const rate = (value) => `${number(value)} ${rateUnit}`;
 
 export const counted = (count, noun) => `${whole(count)} ${noun}${count === 1 ? '' : 's'}`;
 

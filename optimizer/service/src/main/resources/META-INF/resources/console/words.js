@@ -1,6 +1,6 @@
 // The sentences that explain an application. A page is the answer of GET /applications/{group}/{app}.
 
-import { clock, counted, duration, html, level, number, percent, rate, seconds, unit } from './format.js';
+import { clock, counted, duration, html, level, number, percent, rate, rateUnit, seconds, unit } from './format.js';
 
 /** Word, tone and sign of each status. */
 export const STATUS = {
@@ -98,7 +98,7 @@ export function errors({ summary, accuracy }) {
   return accuracy.horizons.filter((at) => at.mean_absolute_error !== null).map((at) => ({
     ahead: duration(at.steps * summary.ahead.step_seconds),
     error: at.mean_absolute_error,
-    share: at.mean_absolute_error / Math.max(1, mean || 0),
+    share: at.mean_absolute_error / (unit === 'cpu' ? mean || 1 : Math.max(1, mean || 0)),
     coverage: at.coverage,
   }));
 }
@@ -139,7 +139,7 @@ export const whyUnknown = () => (unit === 'items'
 /** The served share, and whether it is measured. */
 export function served({ served: share, measured, lost, latency }) {
   if (!measured) {
-    return `${level(share)} served (estimated)`;
+    return `${level(share)} ${unit === 'cpu' ? 'of the work below the ceiling' : 'served'} (estimated)`;
   }
   if (unit === 'items') {
     return `${level(share)} in time, ${percent(lost / 100)} late for lack of workers`;
@@ -200,8 +200,8 @@ export function why({ summary, accuracy, startup_seconds: startup, startup_learn
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
   const timing = next > now ? `ordered ${duration(startup)} before${learned ? ', as learned' : ''}` : 'as long as the load stays so';
   return [
-    ['Load now', number(loadNow(summary) ?? load), `${unit}/s, in the last minute`],
-    [`Expected at ${clock(at)}`, number(load), `${unit}/s; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
+    ['Load now', number(loadNow(summary) ?? load), `${rateUnit}, in the last minute`],
+    [`Expected at ${clock(at)}`, number(load), `${rateUnit}; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
     ['Needed', needed, `replicas of ${rate(summary.requests_per_second_per_replica)}${headroom}`],
     ['Your limits', max ? `${min} to ${max}` : `${min} or more`, limited === needed ? 'allow that' : `change that to ${limited}`],
     [`Replicas at ${clock(seconds(nextAt))}`, next, next === limited ? timing : 'after the ramp, the prices and the safety rules'],

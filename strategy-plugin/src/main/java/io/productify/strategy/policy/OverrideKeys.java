@@ -37,6 +37,8 @@ final class OverrideKeys {
           "milp_time_limit_ms",
           "latency_percent",
           "max_wait",
+          "max_cpu_utilization",
+          "cpu_witness",
           "learn_capacity",
           "refusals_are_overload",
           "vanished_load_hold",

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -166,7 +167,7 @@ public record StrategyConfig(
     // The agent expands a short Nomad APM query to
     // taskgroup_<op>_<metric>/<group>/<job>@<namespace>.
     private static final Pattern NOMAD_QUERY =
-        Pattern.compile("taskgroup_[^/]+/([A-Za-z0-9_.:-]{1,256})/.+@[^@]+");
+        Pattern.compile("taskgroup_[^/]+/([A-Za-z0-9_.:-]{1,256})/(.+)@([^@]+)");
 
     /**
      * The application to scale. A text that is not set is empty.
@@ -174,7 +175,7 @@ public record StrategyConfig(
      * @param metricAppName the {@code app} label of its metrics; required without {@code load}
      * @param group its Nomad task group
      * @param task its Nomad task
-     * @param load its load: {@code SOURCE:NAME} or {@code query}
+     * @param load its load: {@code SOURCE:NAME}, {@code cpu} or {@code query}
      * @param loadMatchers label matchers that narrow the load
      * @param namespace its Nomad namespace
      * @param job its Nomad job
@@ -199,26 +200,40 @@ public record StrategyConfig(
         this(metricAppName, group, task, "", "", "", "");
       }
 
-      /** Returns the name that the optimizer gives it: that of its series, or of a query's job. */
+      /** Returns the name that the optimizer gives it: that of its series, or else of its job. */
       public String name() {
         if (!metricAppName.isEmpty()) {
           return metricAppName;
         }
-        return load.equals("query") && !job.isEmpty() ? job : load.substring(load.indexOf(':') + 1);
+        return (load.equals("query") || isCpu()) && !job.isEmpty()
+            ? job
+            : load.substring(load.indexOf(':') + 1);
       }
 
-      private Application in(String otherGroup) {
-        return new Application(metricAppName, otherGroup, task, load, loadMatchers, namespace, job);
+      private boolean isCpu() {
+        return load.equalsIgnoreCase("cpu");
+      }
+
+      /** Other loads get no job and namespace, because these would change their identity. */
+      private Application completedBy(MatchResult query) {
+        return new Application(
+            metricAppName,
+            group.isEmpty() ? query.group(1) : group,
+            task,
+            load,
+            loadMatchers,
+            namespace.isEmpty() && isCpu() ? query.group(3) : namespace,
+            job.isEmpty() && isCpu() ? query.group(2) : job);
       }
     }
 
-    /** Returns the key of a check. A missing group is read from a Nomad APM query. */
+    /**
+     * Returns the key of a check. A Nomad APM query tells a missing group and, for CPU, the job.
+     */
     public static CheckIdentity of(Check check, Application application) {
       Matcher expanded = NOMAD_QUERY.matcher(check.query());
-      if (!application.group().isEmpty() || !expanded.matches()) {
-        return new CheckIdentity(check, application);
-      }
-      return new CheckIdentity(check, application.in(expanded.group(1)));
+      return new CheckIdentity(
+          check, expanded.matches() ? application.completedBy(expanded) : application);
     }
   }
 }

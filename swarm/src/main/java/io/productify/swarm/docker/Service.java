@@ -94,6 +94,11 @@ public record Service(
     return nanos > 0 ? nanos / 1e9 : 1;
   }
 
+  /** Returns the reservation, else the limit; 0 without both. */
+  public double reservedCpus() {
+    return (reservation().nanoCpus() > 0 ? reservation() : limit()).nanoCpus() / 1e9;
+  }
+
   public List<Constraint> constraints() {
     return spec.list("TaskTemplate/Placement/Constraints").stream()
         .map(text -> Constraint.parse(text.text()))

@@ -129,11 +129,15 @@ public final class Labels {
   }
 
   /**
-   * Returns the name of the engine. Workers with a backlog are meant to be busy, so they get no
-   * reactive rules by default.
+   * Returns the name of the engine. Workers with a backlog are meant to be busy, and CPU as a load
+   * has its own ceiling, so they get no reactive rules by default.
    */
   public String engine() {
-    return get("engine").orElse(get("max_wait").isPresent() ? "milp" : "hybrid");
+    return get("engine").orElse(get("max_wait").isPresent() || scalesByCpu() ? "milp" : "hybrid");
+  }
+
+  public boolean scalesByCpu() {
+    return get("load").filter("cpu"::equalsIgnoreCase).isPresent();
   }
 
   /** Tells whether the optimizer may plan no replica: by the nodes, or for an idle queue. */

@@ -67,7 +67,10 @@ public final class Optimizer {
       body.put("engine", labels.engine());
       body.put("overrides", labels.overrides());
       body.put("signals", Map.of("values", signals));
-      body.put("allocation", Map.of("cpus", service.cpus(), "memory_bytes", memory));
+      double cpus = labels.scalesByCpu() ? service.reservedCpus() : service.cpus();
+      if (cpus > 0) {
+        body.put("allocation", Map.of("cpus", cpus, "memory_bytes", memory));
+      }
       body.put("count_reset", countReset);
       if (labels.followsNodes()) {
         body.put("nodes", nodes());

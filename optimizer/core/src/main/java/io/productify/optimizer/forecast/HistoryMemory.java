@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /** A cache for the load of the last weeks of each application. Thread-safe. */
 public final class HistoryMemory {
@@ -68,7 +69,17 @@ public final class HistoryMemory {
     int first = firstToRead(target, whole, old);
     return source
         .history(target, whole.part(first, whole.length()))
-        .thenApply(read -> first == 0 ? historyOf(read) : joined(old, read, whole));
+        .thenApply(
+            read -> {
+              BiFunction<LoadHistory, Series, LoadHistory> after =
+                  (known, series) ->
+                      first == 0 || known.isEmpty()
+                          ? historyOf(read, series)
+                          : joined(known, historyOf(read, series), read.grid(), whole);
+              return after
+                  .apply(old, Series.REQUEST_RATE)
+                  .servedBy(after.apply(old.replicas(), Series.READY_REPLICAS));
+            });
   }
 
   /** A history of less than a day is cheap, and is always read whole. */
@@ -88,21 +99,20 @@ public final class HistoryMemory {
         epochSecond / settings.refreshSeconds() + target.app().hashCode(), READS_OF_A_ROUND);
   }
 
-  private static LoadHistory historyOf(MetricsWindow window) {
+  private static LoadHistory historyOf(MetricsWindow window, Series series) {
     return window
-        .column(Series.REQUEST_RATE)
-        .map(rates -> LoadHistory.fromFirstRate(window.grid(), rates))
+        .column(series)
+        .map(values -> LoadHistory.fromFirstRate(window.grid(), values))
         .orElse(LoadHistory.NONE);
   }
 
   /** The first point of a read has none before it to be checked against, so its old value stays. */
-  private static LoadHistory joined(LoadHistory old, MetricsWindow read, TimeGrid whole) {
-    LoadHistory newest = historyOf(read);
+  private static LoadHistory joined(
+      LoadHistory old, LoadHistory newest, TimeGrid read, TimeGrid whole) {
     double[] rates = new double[whole.length()];
     for (int i = 0; i < rates.length; i++) {
       long at = whole.epochSecondAt(i);
-      LoadHistory from = at > read.grid().startEpochSecond() ? newest : old;
-      rates[i] = from.rateAt(from.grid().nearestIndex(at));
+      rates[i] = (at > read.startEpochSecond() ? newest : old).at(at);
     }
     return LoadHistory.fromFirstRate(whole, rates);
   }

@@ -3,6 +3,8 @@ package io.productify.optimizer.forecast;
 import io.productify.optimizer.load.ShortFloat;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The request rate of the last days or weeks on a coarse grid. Each point is the mean over the step
@@ -18,6 +20,12 @@ public final class LoadHistory {
   private final TimeGrid grid;
   private final char[] requestsPerSecond;
 
+  /** The replicas that served a load of CPU; null for other loads. */
+  private final @Nullable LoadHistory replicas;
+
+  /** The last result of {@link #lessOfEachReplica}, so that it too stays the same object. */
+  private volatile Map.@Nullable Entry<Double, LoadHistory> lessened;
+
   /**
    * Copies the rates.
    *
@@ -25,6 +33,11 @@ public final class LoadHistory {
    * @param requestsPerSecond {@code NaN} where missing; as long as the grid, or empty for none
    */
   public LoadHistory(TimeGrid grid, double[] requestsPerSecond) {
+    this(grid, requestsPerSecond, null);
+  }
+
+  private LoadHistory(TimeGrid grid, double[] requestsPerSecond, @Nullable LoadHistory replicas) {
+    this.replicas = replicas;
     if (requestsPerSecond.length != 0 && requestsPerSecond.length != grid.length()) {
       throw new IllegalArgumentException(
           "a history must have none or one rate for each of "
@@ -53,6 +66,39 @@ public final class LoadHistory {
     return new LoadHistory(
         new TimeGrid(grid.epochSecondAt(first), grid.stepSeconds(), length),
         Arrays.copyOfRange(requestsPerSecond, first, requestsPerSecond.length));
+  }
+
+  /** Returns this history with that of the replicas that served it. */
+  public LoadHistory servedBy(LoadHistory counts) {
+    return isEmpty() || counts.isEmpty()
+        ? this
+        : new LoadHistory(grid, requestsPerSecond(), counts);
+  }
+
+  /** Returns the replicas that served it; {@link #NONE} unless the load is CPU. */
+  public LoadHistory replicas() {
+    return replicas == null ? NONE : replicas;
+  }
+
+  /** Returns this history without an amount for each replica, and never below 0. */
+  public LoadHistory lessOfEachReplica(double amount) {
+    if (amount == 0 || isEmpty()) {
+      return this;
+    }
+    Map.Entry<Double, LoadHistory> known = lessened;
+    if (known == null || known.getKey() != amount) {
+      double[] left = requestsPerSecond();
+      Arrays.setAll(
+          left, i -> Math.max(0, left[i] - amount * replicas().at(grid.epochSecondAt(i))));
+      known = Map.entry(amount, new LoadHistory(grid, left));
+      lessened = known;
+    }
+    return known.getValue();
+  }
+
+  /** Returns the value that is nearest to a time; {@code NaN} if there is none. */
+  public double at(long epochSecond) {
+    return rateAt(grid.nearestIndex(epochSecond));
   }
 
   /** Returns the time of each rate; meaningless if there is no history. */

@@ -13,6 +13,11 @@ public record Allocation(double cpuMhz, double memoryBytes) {
     requireSize("memoryBytes", memoryBytes);
   }
 
+  /** Returns the processor in cores, of which the API takes one for 1000 MHz. */
+  public double cores() {
+    return cpuMhz / 1000;
+  }
+
   private static void requireSize(String name, double value) {
     if (!(value >= 0) || Double.isInfinite(value)) {
       throw new IllegalArgumentException(name + " must be finite and at least 0, was " + value);

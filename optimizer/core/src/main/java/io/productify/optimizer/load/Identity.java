@@ -38,10 +38,8 @@ public record Identity(
 
   /** Returns the name of an application whose policy gives none. */
   public static String nameFor(NamedLoad load, String job) {
-    String name = load.isQuery() ? job : load.name();
-    return name.isEmpty()
-        ? load.source()
-        : inRoute(name.substring(0, Math.min(256, name.length())));
+    String name = load.isQuery() || load.isCpu() ? job : load.name();
+    return name.isEmpty() ? load.text() : inRoute(name.substring(0, Math.min(256, name.length())));
   }
 
   /** Tells whether it has more than a name. */

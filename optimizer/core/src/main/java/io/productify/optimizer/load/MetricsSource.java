@@ -38,6 +38,14 @@ public interface MetricsSource {
   }
 
   /**
+   * Reads the last minutes of a load that is CPU, as a witness beside another load. The stage never
+   * fails, and is empty without such series.
+   */
+  default CompletionStage<Optional<MetricsWindow>> readWitness(ScalingTarget cpu, Instant now) {
+    return CompletableFuture.completedStage(Optional.empty());
+  }
+
+  /**
    * A query for the load window and the allocation of an application.
    *
    * @param target the application and its task

@@ -1,6 +1,10 @@
 package io.productify.optimizer.load;
 
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,29 @@ public record ScalingTarget(
         !identity.job().isEmpty() || (identity.load().isPresent() && !group.isEmpty());
     return new ScalingTarget(
         group, identity.key(), task.isEmpty() && !selected ? identity.name() : task, identity);
+  }
+
+  public boolean isCpu() {
+    return identity.loadOrDefault().isCpu();
+  }
+
+  /**
+   * Returns the target whose load is the CPU of these replicas; empty unless the names tell them
+   * from all others.
+   */
+  public Optional<ScalingTarget> cpuOn(Orchestrator orchestrator) {
+    Identity ofCpu =
+        new Identity(
+            name(),
+            identity.namespace(),
+            identity.job(),
+            Optional.of(NamedLoad.cpu(orchestrator)),
+            List.of());
+    return Optional.of(of(group, ofCpu, task))
+        .filter(
+            any ->
+                !group.isEmpty()
+                    && (orchestrator == Orchestrator.SWARM || !identity.job().isEmpty()));
   }
 
   public ScalingTarget withRefusalsApart() {

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * is absent is not in use.
  */
 public enum Series {
-  /** Requests per second. */
+  /** Requests per second; for another kind of load, its items per second or its cores. */
   REQUEST_RATE(
       weight("request", 0.05, "Demand units per request in progress"),
       counter("total-requests", "pfy_total_requests", "Counter of requests")),
@@ -66,7 +66,25 @@ public enum Series {
       gauge(
           "activator-pending-requests",
           "pfy_activator_pending_requests",
-          "Gauge of requests held through a cold start"));
+          "Gauge of requests held through a cold start")),
+
+  /** The mean cores of a warm replica. This and the next ones come only with a load of CPU. */
+  WARM_CPU,
+
+  /** The replicas whose CPU is measured, also those that start. */
+  MEASURED_REPLICAS,
+
+  /** The replicas that get requests. */
+  READY_REPLICAS,
+
+  /** The cores that a replica has requested or reserved. */
+  CPU_REQUEST,
+
+  /** The cores that a replica can use, if each of its containers has a limit. */
+  CPU_LIMIT,
+
+  /** The share of its limit that the fullest container of the warm replicas uses. */
+  LIMIT_SHARE;
 
   private final Optional<Weight> weight;
   private final List<Metric> metrics;
@@ -120,6 +138,11 @@ public enum Series {
   /** Returns the weight in the demand; empty for a series that adds nothing to it. */
   public Optional<Weight> weight() {
     return weight;
+  }
+
+  /** Returns the default series: those that an application exports itself. */
+  public static List<Series> exported() {
+    return Arrays.stream(values()).filter(series -> !series.metrics.isEmpty()).toList();
   }
 
   /** Returns the metrics of all series. */

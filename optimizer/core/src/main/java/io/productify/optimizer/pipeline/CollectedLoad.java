@@ -28,7 +28,10 @@ public record CollectedLoad(
     LoadKind.Evidence evidence,
     Objectives objectives) {
 
-  /** Returns this load with the defects that a lesson shows, and the requests that were shed. */
+  /**
+   * Returns this load as a lesson shows it: with its defects and the requests that were shed, and
+   * without idle use.
+   */
   CollectedLoad with(Lesson lesson) {
     ShedLoad shed = lesson.next().shed();
     MeasuredLoad offered =
@@ -39,7 +42,12 @@ public record CollectedLoad(
             load.past(),
             load.quality());
     return new CollectedLoad(
-        offered.with(lesson.quality()), levels, allocation, present, evidence, objectives);
+        lesson.need().work(offered).with(lesson.quality()),
+        levels,
+        allocation,
+        present,
+        evidence,
+        objectives);
   }
 
   /** Returns this load with further defects. */

@@ -72,13 +72,13 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
     return answer.orElseThrow(error::orElseThrow);
   }
 
-  /** Only a load with outcomes learns a startup time, and probes. */
+  /** Only a load with outcomes or of CPU learns a startup time. */
   private static StateChanges.Learning learning(
       ApplicationState read, Decision answer, Lesson lesson) {
     Learned next = lesson.next();
     return new StateChanges.Learning(
         read.learned(),
-        lesson.measurement().isPresent()
+        lesson.measurement().isPresent() || lesson.need().cpu().isPresent()
             ? next.with(
                 after(answer, next.startup()), withoutOverruledProbe(answer, next.capacity()))
             : next,

@@ -2,6 +2,7 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.control.Floors;
 import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
@@ -195,6 +196,11 @@ public record Decision(
   /** Returns the backlog, if the load is a queue. */
   public Optional<QueueState.Figures> queue() {
     return load.flatMap(expected -> expected.lesson().need().queue()).map(QueueState::figures);
+  }
+
+  /** Returns the CPU, if that is the load. */
+  public Optional<CpuFigures> cpu() {
+    return load.flatMap(expected -> expected.lesson().need().cpu());
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */

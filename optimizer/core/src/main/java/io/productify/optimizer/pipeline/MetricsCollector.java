@@ -22,6 +22,7 @@ import io.productify.optimizer.load.quality.LoadImputation;
 import io.productify.optimizer.load.quality.ReadingRules;
 import io.productify.optimizer.plan.demand.DemandModel.Levels;
 import io.productify.optimizer.plan.engine.Engine.Need;
+import io.productify.optimizer.plan.learning.CpuWitness;
 import io.productify.optimizer.plan.learning.LoadKind;
 import io.productify.optimizer.plan.learning.ResponseTimes;
 import io.productify.optimizer.plan.request.PlanRequest;
@@ -29,6 +30,7 @@ import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -101,7 +103,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     }
     LoadKind kind = LoadKind.of(context, sources.windows(), state.learned());
     MetricsQuery query = sources.signals().withWarmUp(query(context, kind), context.request());
-    CompletionStage<MetricsReading> window = sources.windows().read(query);
+    CompletionStage<MetricsReading> window =
+        sources.windows().read(query).thenApply(kind::withLoad);
     CompletionStage<SignalCollector.Collected> signals =
         query.signals()
             ? window.thenCompose(read -> sources.signals().collect(context, state, read.signals()))
@@ -187,21 +190,49 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, learned, context.now());
+    CompletionStage<Optional<CpuWitness.Read>> witness =
+        kind.witness()
+            .map(cpu -> witness(cpu, context.now()))
+            .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
     return window.thenCompose(
         read ->
-            kind.read(read.reading(), responseTimes(context, read), further(context, state, read))
+            kind.read(
+                    read.reading(),
+                    responseTimes(context, read),
+                    further(context, state, read, witness))
                 .thenCompose(
                     evidence ->
                         past.thenCombine(
                             objectives, (known, own) -> measured(read, evidence, known, own))));
   }
 
-  private LoadKind.Sources further(PlanningContext context, ApplicationState state, Admitted read) {
+  /** The history is read only of replicas that have series. */
+  private CompletionStage<Optional<CpuWitness.Read>> witness(ScalingTarget cpu, Instant now) {
+    return sources
+        .windows()
+        .readWitness(cpu, now)
+        .thenCompose(
+            window ->
+                window.isEmpty()
+                    ? CompletableFuture.completedStage(Optional.empty())
+                    : sources
+                        .histories()
+                        .history(cpu, now)
+                        .thenApply(
+                            history -> Optional.of(new CpuWitness.Read(window.get(), history))));
+  }
+
+  private LoadKind.Sources further(
+      PlanningContext context,
+      ApplicationState state,
+      Admitted read,
+      CompletionStage<Optional<CpuWitness.Read>> witness) {
     PlanningParameters parameters = context.parameters();
     return new LoadKind.Sources(
         sources.windows(),
         sources.objectives(),
         () -> sources.signals().cpuPercent(context, read.reading().signals()),
+        witness,
         state
             .learners()
             .headroom()
@@ -241,8 +272,9 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     MetricsReading admitted =
         rules.admit(
             query, reading.with(joined, request.reported().allocation().or(reading::allocation)));
-    return new Admitted(
-        query, admitted, reading.window().present(), known.after(admitted, whole.next()));
+    Set<Series> present = reading.window().present();
+    present.retainAll(Series.exported());
+    return new Admitted(query, admitted, present, known.after(admitted, whole.next()));
   }
 
   private double baselineSeconds(Admitted read) {

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param startupLearned whether that time was learned
  * @param capacity missing unless it is learned
  * @param queue missing unless the load is a queue
+ * @param cpu missing unless the load is CPU
  * @param rateLimited requests per second that a rate limiter refuses; they are no load, and spend
  *     no error budget
  * @param blindSpots which requests the source of the load counts otherwise than their clients saw
@@ -62,6 +63,7 @@ public record ApplicationBody(
     boolean startupLearned,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BacklogBody queue,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CpuBody cpu,
     double rateLimited,
     List<String> blindSpots,
     List<EventBody> events,
@@ -149,6 +151,7 @@ public record ApplicationBody(
         view.filter(ApplicationView::startupLearned).isPresent(),
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
         view.flatMap(told -> told.counting().queue()).map(BacklogBody::of).orElse(null),
+        view.flatMap(told -> told.counting().cpu()).map(CpuBody::of).orElse(null),
         view.map(told -> told.counting().rateLimited()).orElse(0.0),
         view.map(told -> told.counting().blindSpots()).orElse(List.of()),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),

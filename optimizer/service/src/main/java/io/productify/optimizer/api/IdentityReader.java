@@ -4,6 +4,7 @@ import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.view.Excerpt;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +46,15 @@ record IdentityReader(OptimizeRequest.Check check, List<Violation> violations) {
   }
 
   private NamedLoad readable(String given, LoadSources sources) {
-    NamedLoad load = NamedLoad.parse(given, text(check.query()));
+    NamedLoad load =
+        NamedLoad.parse(given, text(check.query())).on(Orchestrator.ofSource(text(check.source())));
     sources.requireReadable(load);
+    if (load.isCpu()
+        && (text(check.group()).isEmpty()
+            || (text(check.job()).isEmpty() && load.orchestrator() != Orchestrator.SWARM))) {
+      throw new IllegalArgumentException(
+          "is cpu, and the agent does not tell whose: set job and group, or give the check the source nomad-apm and the query avg_cpu");
+    }
     return load;
   }
 

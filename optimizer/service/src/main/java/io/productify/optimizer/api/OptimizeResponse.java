@@ -55,6 +55,9 @@ public record OptimizeResponse(
     @Schema(description = "The backlog. Missing unless the load is a queue.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable BacklogBody queue,
+    @Schema(description = "The CPU of the replicas. Missing unless it is the load.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable CpuBody cpu,
     @Schema(description = "The nodes that the application needs. Missing if it needs none.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable HostsBody hosts,
@@ -136,9 +139,14 @@ public record OptimizeResponse(
         health.regime(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
-        decision.load().map(expected -> expected.collected().load().latest()).orElse(null),
+        decision
+            .load()
+            .filter(any -> decision.cpu().isEmpty())
+            .map(expected -> expected.collected().load().latest())
+            .orElse(null),
         decision.slo().map(ServiceLevelBody::of).orElse(null),
         decision.queue().map(BacklogBody::of).orElse(null),
+        decision.cpu().map(CpuBody::of).orElse(null),
         decision
             .ruleInput()
             .map(ruleInput -> ruleInput.policy().pool())

@@ -78,7 +78,7 @@ final class RequestReader {
   private final Validator validator;
   private final Outcomes outcomes;
   private final LoadSources sources;
-  private final QueueSettings queues;
+  private final LoadSettings loadSettings;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
   RequestReader(
@@ -87,7 +87,7 @@ final class RequestReader {
       Outcomes outcomes,
       LoadSources sources,
       PlanningSettings settings) {
-    this.queues = new QueueSettings(sources, settings.configured());
+    this.loadSettings = new LoadSettings(sources, settings.configured());
     this.sources = sources;
     this.tokens = tokens;
     this.validator = validator;
@@ -147,7 +147,7 @@ final class RequestReader {
     }
     OptimizeRequest request = parse(body, OptimizeRequest.class);
     PlanRequest valid = request.toPlanRequest(violations(request), sources);
-    List<Violation> unfit = queues.violations(valid);
+    List<Violation> unfit = loadSettings.violations(valid);
     if (!unfit.isEmpty()) {
       throw ApiException.validationFailed(unfit);
     }

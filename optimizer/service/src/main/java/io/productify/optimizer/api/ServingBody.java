@@ -11,7 +11,6 @@ import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ShadowPlan;
 import io.productify.optimizer.view.serving.ServingState;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -166,7 +165,7 @@ public record ServingBody(
     }
 
     private static List<String> names(Predicate<Series> chosen) {
-      return Arrays.stream(Series.values())
+      return Series.exported().stream()
           .filter(chosen)
           .map(series -> series.name().toLowerCase(Locale.ROOT))
           .toList();

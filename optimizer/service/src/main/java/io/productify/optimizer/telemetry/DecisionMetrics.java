@@ -75,7 +75,7 @@ public final class DecisionMetrics implements DecisionListener {
     Arrays.stream(Stage.values()).map(Stage::label).forEach(this::timer);
     timer(TOTAL);
     timer(RECORD);
-    Arrays.stream(Series.values()).forEach(this::missing);
+    Series.exported().stream().forEach(this::missing);
     Arrays.stream(Correction.Kind.values()).forEach(this::corrections);
     Arrays.stream(Plan.Note.Kind.values()).filter(DecisionMetrics::isRemark).forEach(this::remarks);
     engines.names().forEach(this::replaced);
@@ -119,7 +119,7 @@ public final class DecisionMetrics implements DecisionListener {
   }
 
   private Stream<Counter> absent(Set<Series> present) {
-    return Arrays.stream(Series.values())
+    return Series.exported().stream()
         .filter(series -> !present.contains(series))
         .map(this::missing);
   }

@@ -74,7 +74,7 @@ class ServingResourceTest {
                 .plusSeconds(15L * desired.size()));
     List<String> series = new ArrayList<>(shown.getList("series.present", String.class));
     series.addAll(shown.getList("series.absent", String.class));
-    assertThat(series).doesNotHaveDuplicates().hasSize(Series.values().length);
+    assertThat(series).doesNotHaveDuplicates().hasSize(Series.exported().size());
   }
 
   @Test

@@ -41,6 +41,10 @@ public final class Cluster {
     return replicas.ready();
   }
 
+  int starting() {
+    return replicas.asked() - replicas.ready();
+  }
+
   int desired() {
     return desired;
   }

@@ -10,6 +10,7 @@ import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.DecisionListener;
@@ -22,6 +23,7 @@ import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.prometheus.CpuScrapes;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.prometheus.SimulatedPrometheus;
 import io.productify.optimizer.simulation.service.QueueService;
@@ -127,6 +129,25 @@ public final class Installation {
 
   /** Returns the application as its policy names it. */
   public ScalingTarget target() {
+    return scrapes.setup().cpu().map(this::withCpu).orElseGet(this::withoutCpu);
+  }
+
+  /** Returns the orchestrator whose series of CPU there are; without any, it is of no account. */
+  Orchestrator orchestrator() {
+    return scrapes.setup().nomad() || scrapes.cpu().isEmpty()
+        ? Orchestrator.NOMAD
+        : Orchestrator.KUBERNETES;
+  }
+
+  private ScalingTarget withCpu(CpuScrapes.Setup cpu) {
+    NamedLoad load =
+        cpu.isLoad() ? NamedLoad.cpu(orchestrator()) : new NamedLoad("traefik", "shop");
+    String job = scrapes.setup().nomad() ? "shop" : "deployment";
+    return ScalingTarget.of(
+        "web", new Identity("shop", "default", job, Optional.of(load), List.of()), "");
+  }
+
+  private ScalingTarget withoutCpu() {
     Optional<NamedLoad> load =
         Optional.of(
                 new NamedLoad(

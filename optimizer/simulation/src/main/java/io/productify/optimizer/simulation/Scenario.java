@@ -13,6 +13,7 @@ import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Events;
+import io.productify.optimizer.simulation.prometheus.CpuScrapes;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.service.BrokerProfile;
 import io.productify.optimizer.simulation.service.PlayedTrace;
@@ -85,6 +86,7 @@ public final class Scenario {
   private boolean nomad = true;
   private boolean deployments;
   private boolean hybrid;
+  private boolean byCpu;
   private long seed = 1;
   private BrokerProfile broker = new BrokerProfile();
   private Optional<ReplicaKind> coarse = Optional.empty();
@@ -132,6 +134,12 @@ public final class Scenario {
    */
   public Scenario queue(String maxWait) {
     return proxies(1).policy(Parameter.SERVICE_LEVEL, 99).policy(Parameter.MAX_WAIT, maxWait);
+  }
+
+  /** Makes the load of the policy the CPU, which the profile of the service must have. */
+  public Scenario byCpu() {
+    byCpu = true;
+    return this;
   }
 
   /** Sets the broker of that queue. */
@@ -232,7 +240,8 @@ public final class Scenario {
                     100,
                     Optional.of(service)
                         .filter(QueueService.class::isInstance)
-                        .map(QueueService.class::cast)),
+                        .map(QueueService.class::cast),
+                    profile.cpu().map(cpu -> new CpuScrapes.Setup(cpu, byCpu, startupSeconds))),
                 service.bucketBounds(),
                 all),
             all);
@@ -377,6 +386,7 @@ public final class Scenario {
     return "%s; %s, startup %d s, %d proxies scraped every %d s, %s"
             .formatted(profile, limits, startupSeconds, proxies, scrapeSeconds, policy)
         + (queueSetup().isPresent() ? ", " + broker : "")
+        + (byCpu ? ", by CPU" : "")
         + (hybrid ? ", hybrid" : "")
         + (deployments ? ", deployments block orders" : "")
         + ", history of %d s".formatted(historySeconds)

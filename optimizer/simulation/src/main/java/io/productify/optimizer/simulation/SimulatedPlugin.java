@@ -72,7 +72,8 @@ public final class SimulatedPlugin implements Autoscaler {
     this.serviceLevel =
         new PlanningParameters(installation.planning().configured(), options.overrides())
             .serviceLevel();
-    this.check = new Check("load", "prometheus", new PluginSamples("", List.of()));
+    this.check =
+        new Check("load", installation.orchestrator().label(), new PluginSamples("", List.of()));
   }
 
   /** A simulated replica counts as running only when it serves. */

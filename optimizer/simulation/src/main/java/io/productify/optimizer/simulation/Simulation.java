@@ -1,6 +1,7 @@
 package io.productify.optimizer.simulation;
 
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.SimulatedService;
 import io.productify.optimizer.simulation.service.Traffic;
 import io.productify.optimizer.view.baseline.Snapshot;
@@ -45,6 +46,9 @@ public final class Simulation {
     Traffic traffic = service.play(begin, stepSeconds, cluster.ready());
     installation.ifPresent(parts -> parts.scrapes().count(traffic.counted(), stepSeconds));
     now += stepSeconds;
+    installation
+        .flatMap(parts -> parts.scrapes().cpu())
+        .ifPresent(cpu -> cpu.count(service.cpu(), cluster.starting(), now));
     return new Step(
         begin,
         stepSeconds,
@@ -58,6 +62,11 @@ public final class Simulation {
   /** Tells whether the orchestrator has refused an order in the last step. */
   public boolean hasRefusedAnOrder() {
     return cluster.hasRefusedAnOrderAt(now - stepSeconds);
+  }
+
+  /** Returns the cores that the serving replicas have truly used in the last step. */
+  public double cores() {
+    return service.cpu().stream().mapToDouble(CpuProfile.Use::cores).sum();
   }
 
   /** Returns the beginning of the next step. */

@@ -137,6 +137,8 @@ final class RandomScenario {
           OPTIMIZER_CRASH,
           FAILOVER ->
           1;
+      case RESIZE -> random.nextDouble(0.5, 2);
+      case BUSY_LOOP -> random.nextDouble(2);
     };
   }
 

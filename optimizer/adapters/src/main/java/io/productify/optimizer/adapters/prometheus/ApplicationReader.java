@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -39,6 +40,7 @@ final class ApplicationReader {
   private final ConventionFinder conventions;
   private final WindowReader windows;
   private final FleetReader fleet;
+  private final WitnessReader witnesses;
   private final SignalReader signals;
   private final PresentReader presents;
   private final Map<ScalingTarget, Load> loads;
@@ -62,6 +64,7 @@ final class ApplicationReader {
     this.windows = new WindowReader(client, background, settings);
     this.signals = new SignalReader(settings, signalNames);
     this.fleet = new FleetReader(windows, settings, queue, this::refresh);
+    this.witnesses = new WitnessReader(settings, windows, fleet, queue);
     this.presents = new PresentReader(client, settings, signals, rhythms);
     this.loads =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
@@ -88,6 +91,12 @@ final class ApplicationReader {
 
   Uni<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
     return Uni.createFrom().deferred(() -> windows.queues().read(known(target), seconds, now));
+  }
+
+  CompletionStage<Optional<MetricsWindow>> readWitness(ScalingTarget cpu, Instant now) {
+    Load load = known(cpu);
+    Instant end = Instant.ofEpochSecond(settings.windowAt(now).endEpochSecond());
+    return witnesses.read(load, now, () -> refresh(List.of(load), end));
   }
 
   /**

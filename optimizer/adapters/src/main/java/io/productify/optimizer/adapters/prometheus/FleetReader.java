@@ -81,6 +81,8 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
    */
   private record Kind(
       Optional<LoadSource> source,
+      Optional<Object> ofCpu,
+      int points,
       boolean namespaced,
       List<LabelMatcher> matchers,
       List<LabelMatcher> requestMatchers,
@@ -137,6 +139,10 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     Identity identity = load.target().identity();
     return new Kind(
         load.series().sources().named(identity.loadOrDefault().source()),
+        load.queries(client.dialect()) instanceof CpuQueries cpu
+            ? Optional.of(cpu.series().kind())
+            : Optional.empty(),
+        question.window().length(),
         !identity.namespace().isEmpty(),
         identity.matchers(),
         load.series().requestMatchers(),

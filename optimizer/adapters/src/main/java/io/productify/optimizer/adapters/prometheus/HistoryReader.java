@@ -39,10 +39,21 @@ final class HistoryReader {
             (client, dialect) ->
                 ConventionFinder.within(client, load, grid)
                     .flatMap(found -> rhythms.within(client, found, grid))
-                    .flatMap(found -> read(client, found, grid, dialect)))
-        .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)))
+                    .flatMap(found -> window(client, found, grid, dialect)))
         .onFailure()
         .invoke(this::warn);
+  }
+
+  private static Uni<MetricsWindow> window(
+      QueryApi client, Load load, TimeGrid grid, Dialect dialect) {
+    if (load.queries(dialect) instanceof CpuQueries cpu) {
+      int span = Math.max(grid.stepSeconds(), load.spans().seconds());
+      return client
+          .range(cpu.counterNames(), cpu.means(span), grid)
+          .map(answer -> cpu.history(answer, grid));
+    }
+    return read(client, load, grid, dialect)
+        .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)));
   }
 
   static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {

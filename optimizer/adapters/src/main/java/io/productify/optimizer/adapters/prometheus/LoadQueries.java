@@ -14,7 +14,8 @@ import java.util.function.Function;
  * The queries for the loads of a list of applications, which differ only in name and namespace.
  * Every span is that of a rate, in seconds, and holds at least two scrapes.
  */
-sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQueries, CheckQuery {
+sealed interface LoadQueries
+    permits DefaultSeriesQueries, SourceQueries, QueueQueries, CpuQueries, CheckQuery {
 
   Series.Metric REQUESTS = Series.REQUEST_RATE.metrics().get(0);
   Series.Metric RESPONSE_SECONDS = Series.RESPONSE_TIME.metrics().get(0);
@@ -28,6 +29,9 @@ sealed interface LoadQueries permits DefaultSeriesQueries, SourceQueries, QueueQ
   static LoadQueries of(SeriesSettings settings, List<ScalingTarget> targets, CounterRates rates) {
     NamedLoad load = targets.get(0).identity().loadOrDefault();
     settings.sources().requireReadable(load);
+    if (load.isCpu()) {
+      return new CpuQueries(new CpuSeries(settings, targets), rates);
+    }
     if (load.isQuery()) {
       return new CheckQuery(load.name(), rates);
     }

@@ -6,17 +6,24 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A window in about 7 kB, because the service may hold ten thousand. Only the request rate is
- * forecast, so of the other series the newest samples are enough. Immutable.
+ * A window in about 7 kB, because the service may hold ten thousand. Only the load is forecast, so
+ * of the other series the newest samples are enough. Immutable.
  */
 final class PackedWindow {
 
   private static final int NEWEST_SAMPLES = 80;
+
+  /** The series that make up the load. */
+  private static final Set<Series> WHOLE =
+      EnumSet.of(
+          Series.REQUEST_RATE, Series.WARM_CPU, Series.MEASURED_REPLICAS, Series.READY_REPLICAS);
 
   /** The samples of a series up to its newest one. */
   private record Column(long startEpochSecond, float[] values) {}
@@ -34,7 +41,7 @@ final class PackedWindow {
     for (Series series : window.present()) {
       double[] all = window.column(series).orElseThrow();
       int end = 1 + grid.nearestIndex(window.newestSampleEpochSecond(series).orElseThrow());
-      int start = series == Series.REQUEST_RATE ? 0 : Math.max(0, end - NEWEST_SAMPLES);
+      int start = WHOLE.contains(series) ? 0 : Math.max(0, end - NEWEST_SAMPLES);
       float[] values = new float[end - start];
       for (int i = start; i < end; i++) {
         values[i - start] = (float) all[i];

@@ -98,7 +98,7 @@ public record PrometheusAnswer(
   /** Returns the answer to the joined queries of an application's load. */
   MetricsWindow window(SeriesSettings names, TimeGrid grid) {
     Map<Series, double[]> columns = new EnumMap<>(Series.class);
-    for (Series each : Series.values()) {
+    for (Series each : Series.exported()) {
       List<double[]> metrics =
           each.metrics().stream()
               .map(metric -> SampleSeries.sum(series(names.nameOf(metric)), grid))

@@ -100,6 +100,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   @Override
+  public CompletionStage<Optional<MetricsWindow>> readWitness(ScalingTarget cpu, Instant now) {
+    return applications.readWitness(cpu, now);
+  }
+
+  @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
     return readHistory(target, grid)
         .invoke(

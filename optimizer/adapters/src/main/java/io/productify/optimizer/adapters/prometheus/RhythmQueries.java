@@ -37,6 +37,9 @@ record RhythmQueries(
 
   /** Returns the first queries of a load, by their names. */
   static Map<String, String> first(LoadQueries load) {
+    if (load instanceof CpuQueries cpu) {
+      return cpu.scrapeInterval().map(query -> Map.of(SCRAPE_INTERVAL, query)).orElse(Map.of());
+    }
     return load instanceof QueueQueries queue
         ? Map.of(SCRAPE_INTERVAL, queue.scrapeInterval())
         : of(load).first();

@@ -257,7 +257,9 @@ final class SignalQueries {
 
   private void application(Map<Signal, String> queries, ScalingTarget target, int span) {
     LoadQueries load = load(target);
-    queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.rateOfAll(span)));
+    if (!target.isCpu()) {
+      queries.put(Signal.REQUEST_RATE, "sum(%s)".formatted(load.rateOfAll(span)));
+    }
     // Quick refusals would hide slow answers.
     load(target.withRefusalsApart())
         .responseTime(span)

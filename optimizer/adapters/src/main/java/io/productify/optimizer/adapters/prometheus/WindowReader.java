@@ -180,6 +180,9 @@ final class WindowReader {
 
   /** Returns the queries of all series of a window, by their names. */
   static Map<String, String> queries(SeriesSettings names, LoadQueries ofLoad) {
+    if (ofLoad instanceof CpuQueries cpu) {
+      return cpu.points();
+    }
     Map<String, String> queries = new LinkedHashMap<>();
     ofLoad
         .window(ofLoad.rates().spans().seconds())
@@ -195,6 +198,9 @@ final class WindowReader {
   }
 
   private ScrapedLoad scraped(Load load, TimeGrid grid, PrometheusAnswer answer) {
+    if (load.queries(client.dialect()) instanceof CpuQueries cpu) {
+      return cpu.window(answer, grid);
+    }
     ScrapedLoad read =
         ScrapedLoad.of(
             answer, load.series(), grid, load.spans(), windows.pointBefore(load.key(), grid));

@@ -53,7 +53,7 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
     TimeGrid grid = TimeGrid.endingAt(query.now(), settings.stepSeconds(), settings.points());
     Recording recording = recordingOf(query.target());
     Map<Series, double[]> columns = new EnumMap<>(Series.class);
-    for (Series series : Series.values()) {
+    for (Series series : Series.exported()) {
       columns.put(series, column(recording, series, grid));
     }
     Optional<Allocation> allocation =

@@ -30,7 +30,7 @@ public final class Recording {
   private final double[] memoryBytes;
 
   private Recording(Table table) {
-    for (Series series : Series.values()) {
+    for (Series series : Series.exported()) {
       columns.put(
           series, table.doubleColumn(series.name().toLowerCase(Locale.ROOT)).asDoubleArray());
     }

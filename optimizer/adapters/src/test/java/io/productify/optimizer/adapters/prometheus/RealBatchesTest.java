@@ -130,7 +130,7 @@ class RealBatchesTest {
   }
 
   /** Notes each query, and may spoil it. */
-  private record Watched(QueryApi real, UnaryOperator<String> watch) implements QueryApi {
+  record Watched(QueryApi real, UnaryOperator<String> watch) implements QueryApi {
     @Override
     public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
       return real.range(asked, watch.apply(promQl), grid);

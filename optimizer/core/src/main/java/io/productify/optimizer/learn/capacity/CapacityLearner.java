@@ -41,6 +41,7 @@ public final class CapacityLearner {
   private Shortage shortage = Shortage.NONE;
   private Verdict verdict = Verdict.NONE;
   private Probe probe = Probe.NONE;
+  private RequestCost cost = RequestCost.NONE;
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
   /** The samples since the last lesson. */
@@ -70,6 +71,7 @@ public final class CapacityLearner {
     copy.shortage = shortage;
     copy.verdict = verdict;
     copy.probe = probe;
+    copy.cost = cost;
     copy.drop = drop;
     copy.window = window;
     copy.limited = limited;
@@ -86,6 +88,7 @@ public final class CapacityLearner {
     shortage = shortage.exchange(state.part("shortage"));
     verdict = verdict.exchange(state.part("verdict"));
     probe = probe.exchange(state.part("probe"));
+    cost = cost.exchange(state.part("cost"));
     drop =
         new Capacity.Drop(
             state.whole("drop.at", drop.epochSecond()),
@@ -114,7 +117,8 @@ public final class CapacityLearner {
         shortage.trial().newestEpochSecond(),
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
-        probe);
+        probe,
+        cost.factor());
   }
 
   /**
@@ -136,6 +140,7 @@ public final class CapacityLearner {
       boolean known = Double.isFinite(given);
       shortage = Shortage.NONE;
       window = Sample.NONE;
+      cost = RequestCost.NONE;
       model = new CapacityModel();
       model.begin(
           known ? given : rate, known ? given : keeping, conditions.usualSeconds(), epochSecond);
@@ -190,6 +195,42 @@ public final class CapacityLearner {
     return shortage.isOpen()
         ? duringATrial(sample, turnover, shedShare, conditions)
         : Causes.ofNewest(shedShare, lost);
+  }
+
+  /** Lets the capacity follow the CPU of a request. */
+  public void weigh(Optional<RequestCost.Reading> reading, long epochSecond) {
+    RequestCost.Weighed weighed = cost.after(reading, model, shortage.isOpen(), epochSecond);
+    if (weighed.model().capacity() != model.capacity()) {
+      probe = probe.ended(epochSecond);
+      window = Sample.NONE;
+    }
+    cost = weighed.cost();
+    model = weighed.model();
+  }
+
+  /** Ties the cost of a request to a rate that was proven since an earlier state. */
+  public void noteCost(CapacityLearner earlier, Optional<RequestCost.Reading> reading) {
+    if (model.evidence().sinceEpochSecond() != earlier.model.evidence().sinceEpochSecond()
+        && earlier.model.hasBegun()) {
+      cost = cost.proving(model.proven() / earlier.model.proven(), reading);
+    }
+  }
+
+  public RequestCost cost() {
+    return cost;
+  }
+
+  /** Drops the verdict, because replicas have reached their CPU limit since. */
+  public void voidVerdict(long epochSecond) {
+    verdict = verdict.limited() > 0 ? verdict.onlyOnRefusals() : Verdict.NONE;
+    probe = probe.ended(epochSecond);
+  }
+
+  /** Learns that a replica serves no more than a rate. */
+  public void servesAtMost(double rate, long epochSecond) {
+    if (model.hasBegun() && rate > 0 && rate < model.capacity()) {
+      model.fallTo(Math.min(rate, model.proven()), epochSecond);
+    }
   }
 
   /** Ends what the last sample has shown, because an interval has had no request. */

@@ -31,7 +31,10 @@ final class CapacityModel {
   /** The share by which the capacity, and a probe, may go beyond the proven rate. */
   static final double MARGIN = 0.1;
 
-  /** One window raises the proven rate to at most this multiple of the capacity. */
+  /**
+   * One window raises the proven rate to at most this multiple of the capacity, unless CPU shows
+   * more room.
+   */
   static final double MAX_RISE = 1.25;
 
   /** A replica serves well at this share of what it answered when it was full. */
@@ -296,7 +299,10 @@ final class CapacityModel {
     double rate =
         Math.min(
             Math.min(
-                window.rate(), Math.min(MAX_RISE * capacity(), conditions.objective().ceiling())),
+                window.rate(),
+                Math.min(
+                    Math.max(MAX_RISE * capacity(), conditions.lightRate()),
+                    conditions.objective().ceiling())),
             limit.backoff().holds(now) ? limit.rate() / SAME_RATE : Double.POSITIVE_INFINITY);
     if (conditions.seesOverload()) {
       double before = capacity();
@@ -454,6 +460,23 @@ final class CapacityModel {
     stretch = 1;
     prove(rate, epochSecond);
     setCapacity(rate);
+  }
+
+  /**
+   * Returns a copy for requests that take some times the work of those of another model. Slower
+   * responses may have told of that already, and do not count again.
+   *
+   * @param addedSeconds the time that this work adds to a response
+   */
+  CapacityModel atMost(CapacityModel other, double work, double addedSeconds) {
+    CapacityModel copy = copy();
+    double usual = other.unloaded.seconds();
+    double seconds = Math.max(unloaded.seconds(), Math.min(work * usual, usual + addedSeconds));
+    copy.measure(new Unloaded(unloaded.usual().withResponseSeconds(seconds)));
+    copy.highestRate = Math.min(highestRate, other.proven() / work);
+    copy.formerRate = 0;
+    copy.setCapacity(Math.min(capacity(), other.capacity() / work));
+    return copy;
   }
 
   /** Learns from replicas that are known to be short, and to which none can be added. */

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param seesOverload whether too high a rate would show
  * @param withoutLossMargin whether so few requests were lost that they ask for no margin
  * @param released whether the replicas were replaced shortly before
+ * @param lightRate the rate up to which CPU shows a replica to have room; 0 if it does not
  */
 public record Conditions(
     Objective objective,
@@ -27,7 +28,8 @@ public record Conditions(
     boolean measuresRate,
     boolean seesOverload,
     boolean withoutLossMargin,
-    boolean released) {
+    boolean released,
+    double lightRate) {
 
   /** Time in which a queue builds up or drains, and a rate shows it. */
   public static final int SETTLING_SECONDS = 60;
@@ -46,7 +48,8 @@ public record Conditions(
         false,
         seesOverload,
         withoutLossMargin,
-        released);
+        released,
+        lightRate);
   }
 
   Conditions blindToOverload() {
@@ -61,7 +64,8 @@ public record Conditions(
         measuresRate,
         false,
         withoutLossMargin,
-        released);
+        released,
+        lightRate);
   }
 
   /**

@@ -87,7 +87,9 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
       return ended(now.epochSecond);
     }
     int step = (int) Math.ceil(reach.probeStep() * now.running);
-    int next = Math.min(replicasFor(now, model.proven()), now.running - step);
+    int next =
+        Math.min(
+            replicasFor(now, Math.max(model.proven(), reach.byCpu(served))), now.running - step);
     return new Probe(Math.max(fewest, next), now.epochSecond, now.peak);
   }
 

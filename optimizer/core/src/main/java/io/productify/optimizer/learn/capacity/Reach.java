@@ -27,11 +27,26 @@ record Reach(CapacityModel model, Conditions conditions) {
    * run so near saturation that only the window's own waiting tells how much room is left.
    */
   double after(Sample window) {
-    double reach = highest(model.isRegaining() ? window.load() : 0, window.endEpochSecond());
+    double reach =
+        Math.max(
+            byCpu(window),
+            highest(model.isRegaining() ? window.load() : 0, window.endEpochSecond()));
     double own = room(Math.max(1, model.knee(conditions.objective()).stretch(window)));
     return conditions.objective().latency().isPresent()
         ? Math.min(reach, Math.max(model.proven(), window.rate() * (1 + own)))
         : reach;
+  }
+
+  /**
+   * Returns the rate to which a probe may go in one step, because CPU shows room. A pool may fill
+   * first, so the step is shorter the longer requests wait.
+   */
+  double byCpu(Sample window) {
+    double stretch = Math.max(model.stretch(), model.knee(conditions.objective()).stretch(window));
+    long now = window.endEpochSecond();
+    return Math.min(
+        Math.min(conditions.lightRate(), window.rate() * (1 + 2 * room(stretch))),
+        Math.min(model.suspect().clearlyBelow(now), model.limit().reach(model.proven(), 0, now)));
   }
 
   /** Returns the highest rate that the plan may scale down to. */

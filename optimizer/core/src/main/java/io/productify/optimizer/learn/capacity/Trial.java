@@ -131,7 +131,7 @@ public record Trial(
     return new Trial(before, replicas, completeEpochSecond, epochSecond, given);
   }
 
-  Trial exchange(Checkpoint state) {
+  public Trial exchange(Checkpoint state) {
     return new Trial(
         new Reading(
             state.whole("since", before.epochSecond),

@@ -44,6 +44,11 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
         (repeats ? backoff : Backoff.NONE).repeated(now, firstSeconds));
   }
 
+  /** Returns this verdict as one that explains no harm, and still knows its rate limiter. */
+  Verdict onlyOnRefusals() {
+    return new Verdict(Sample.NONE, Sample.NONE, limited, backoff);
+  }
+
   /** Drops the errors of this verdict once a sample has far fewer. */
   Verdict after(Sample sample, Objective objective) {
     return new Knee(harm, objective).failsFarLess(sample)

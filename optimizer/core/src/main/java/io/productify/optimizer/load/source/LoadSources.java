@@ -32,7 +32,9 @@ public record LoadSources(List<LoadSource> all, boolean queryAllowed) {
           "must not be query while optimizer.load-query is false; name one of the sources "
               + names());
     }
-    if (!NamedLoad.BUILT_IN.contains(load.source()) && named(load.source()).isEmpty()) {
+    if (!load.isCpu()
+        && !NamedLoad.BUILT_IN.contains(load.source())
+        && named(load.source()).isEmpty()) {
       throw new IllegalArgumentException(
           "names the unknown source %s; known are %s, and optimizer.load-sources-file adds others"
               .formatted(load.source(), names()));

@@ -7,10 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The load of an application as its policy names it: {@code SOURCE:NAME}, or {@code query}.
+ * The load of an application as its policy names it: {@code SOURCE:NAME}, {@code cpu} or {@code
+ * query}.
  *
  * @param source name of a {@link LoadSource}, {@value #DEFAULT} or {@value #QUERY}
- * @param name value of the label that names the application; for {@value #QUERY} the query
+ * @param name value of the label that names the application; for {@value #QUERY} the query, and for
+ *     CPU the orchestrator
  */
 public record NamedLoad(String source, String name) {
 
@@ -19,6 +21,12 @@ public record NamedLoad(String source, String name) {
 
   /** The load is the result of the check's own query, in requests per second. */
   public static final String QUERY = "query";
+
+  /** The load is the CPU that the replicas use. */
+  public static final String CPU = "cpu";
+
+  /** No source of a user can have this name, so one that is called cpu stays theirs. */
+  private static final String CPU_SOURCE = "CPU";
 
   /** Half of what a request may hold, so that a query which its sender has cut is never run. */
   public static final int LONGEST_QUERY = 2048;
@@ -53,14 +61,26 @@ public record NamedLoad(String source, String name) {
     if (source.equals(QUERY) && parts.length == 1) {
       return ofQuery(checkQuery);
     }
+    if (source.equals(CPU) && parts.length == 1) {
+      return cpu(Orchestrator.NOMAD);
+    }
     if (parts.length == 1
         || parts[1].isBlank()
         || source.equals(QUERY)
         || !SOURCE.matcher(source).matches()) {
       throw new IllegalArgumentException(
-          "must be SOURCE:NAME such as traefik:shop@nomad, or query; was " + text);
+          "must be SOURCE:NAME such as traefik:shop@nomad, or cpu, or query; was " + text);
     }
     return new NamedLoad(source, parts[1].strip());
+  }
+
+  public static NamedLoad cpu(Orchestrator orchestrator) {
+    return new NamedLoad(CPU_SOURCE, orchestrator.label());
+  }
+
+  /** Returns this load for the replicas of an orchestrator, which matters only for CPU. */
+  public NamedLoad on(Orchestrator orchestrator) {
+    return isCpu() ? cpu(orchestrator) : this;
   }
 
   private static NamedLoad ofQuery(String checkQuery) {
@@ -118,8 +138,20 @@ public record NamedLoad(String source, String name) {
     return source.equals(QUERY);
   }
 
+  public boolean isCpu() {
+    return source.equals(CPU_SOURCE);
+  }
+
+  /** Returns the orchestrator of a load that is CPU. */
+  public Orchestrator orchestrator() {
+    return Orchestrator.ofSource(name);
+  }
+
   /** Returns the value of {@code load}. */
   public String text() {
+    if (isCpu()) {
+      return CPU;
+    }
     return isQuery() ? QUERY : source + ":" + name;
   }
 

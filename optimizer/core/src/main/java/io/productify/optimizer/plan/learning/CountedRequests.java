@@ -7,6 +7,8 @@ import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import java.util.Optional;
@@ -38,6 +40,14 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   @Override
   public OptionalInt startupSeconds() {
     return learned.startup().learnedSeconds();
+  }
+
+  @Override
+  public Optional<ScalingTarget> witness() {
+    return asked
+        .target()
+        .cpuOn(Orchestrator.ofSource(asked.request().check().source()))
+        .filter(any -> findsCapacity() && asked.parameters().hasCpuWitness());
   }
 
   /** Asks for the outcomes since those that are known. */
@@ -98,10 +108,15 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
                     recalls(),
                     !sources.lossMargin(),
                     reading.blindSpots()))
-        .thenApply(
-            read ->
+        .thenCombine(
+            sources.witness(),
+            (read, witness) ->
                 (context, fleet, load) ->
-                    new RequestLearning(context, fleet, learned, read)
+                    new RequestLearning(
+                            new CpuWitness.Asked(context, fleet, load.past()),
+                            learned,
+                            read,
+                            witness)
                         .lesson()
                         .holdingAVanishedLoad(context, fleet, load, times.capacity()));
   }

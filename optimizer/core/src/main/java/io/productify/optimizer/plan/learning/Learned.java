@@ -3,6 +3,7 @@ package io.productify.optimizer.plan.learning;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.StartupTime;
+import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
@@ -29,7 +30,8 @@ public record Learned(
     ShedLoad shed,
     Rollback rollback,
     SlowResponses.Memory slowResponses,
-    VanishedLoad vanished) {
+    VanishedLoad vanished,
+    LearnedCpu cpu) {
 
   /** Before the first request. */
   public static final Learned NONE =
@@ -43,7 +45,8 @@ public record Learned(
           ShedLoad.NONE,
           Rollback.NONE,
           SlowResponses.Memory.NONE,
-          VanishedLoad.NONE);
+          VanishedLoad.NONE,
+          LearnedCpu.NONE);
 
   /** A document without this line has version 1. */
   private static final String VERSION = "replica.version";
@@ -61,12 +64,38 @@ public record Learned(
         shed,
         rollback,
         slowResponses,
+        next,
+        cpu);
+  }
+
+  Learned with(LearnedCpu next) {
+    return new Learned(
+        intervals,
+        startup,
+        capacity,
+        recalled,
+        queue,
+        abandonment,
+        shed,
+        rollback,
+        slowResponses,
+        vanished,
         next);
   }
 
   Learned with(SlowResponses.Memory next) {
     return new Learned(
-        intervals, startup, capacity, recalled, queue, abandonment, shed, rollback, next, vanished);
+        intervals,
+        startup,
+        capacity,
+        recalled,
+        queue,
+        abandonment,
+        shed,
+        rollback,
+        next,
+        vanished,
+        cpu);
   }
 
   Learned with(Intervals read, StartupTime started, LearnedQueue next) {
@@ -80,7 +109,8 @@ public record Learned(
         shed,
         rollback,
         slowResponses,
-        vanished);
+        vanished,
+        cpu);
   }
 
   public Learned with(StartupTime started, CapacityLearner next) {
@@ -94,7 +124,8 @@ public record Learned(
         shed,
         rollback,
         slowResponses,
-        vanished);
+        vanished,
+        cpu);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
@@ -105,12 +136,16 @@ public record Learned(
         capacity.revision(),
         queue.revision(),
         rollback.revision(),
-        vanished.vanished());
+        vanished.vanished(),
+        cpu.revision());
   }
 
   /** Adds the state to a document. An application without outcomes has next to none. */
   public void save(Checkpoint document) {
     vanished.save(document.part("safety"));
+    if (cpu.revision() != NONE.cpu.revision()) {
+      cpu.exchange(document.part("cpu"));
+    }
     if (intervals.firstEpochSecond() > 0
         || !startup.seconds().isEmpty()
         || capacity.revision() != NONE.capacity.revision()) {
@@ -145,6 +180,7 @@ public record Learned(
         ShedLoad.NONE,
         Rollback.NONE.exchange(document.part("safety")).keeping(rollback),
         slowResponses,
-        vanished.load(document.part("safety")));
+        vanished.load(document.part("safety")),
+        NONE.cpu.exchange(document.part("cpu")));
   }
 }

@@ -63,7 +63,14 @@ public record Lesson(
     int hold = context.parameters().vanishedLoadHoldSeconds();
     VanishedLoad vanished =
         hold > 0 && fleet.limits().min() > 0
-            ? next.vanished().after(load, fleet.withPending(), hold)
+            ? next.vanished()
+                .after(
+                    load,
+                    fleet.withPending(),
+                    hold,
+                    need.cpu().isPresent()
+                        ? VanishedLoad.Fall.OF_CPU
+                        : VanishedLoad.Fall.OF_REQUESTS)
             : VanishedLoad.NONE;
     Optional<Floor> floor = vanished.floor(load, need.perReplica().orElse(typedCapacity), hold);
     return new Lesson(

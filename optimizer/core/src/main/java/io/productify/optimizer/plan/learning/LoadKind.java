@@ -5,6 +5,7 @@ import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
@@ -15,14 +16,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The kind of an application's load: requests, or the items of a queue. {@link #of} is the only
- * place that tells them apart. A kind says what to read, and turns that into a {@link Lesson},
+ * The kind of an application's load: requests, the items of a queue, or CPU. {@link #of} is the
+ * only place that tells them apart. A kind says what to read, and turns that into a {@link Lesson},
  * whose {@link Need} sizes and explains the count.
  */
-public sealed interface LoadKind permits UncountedRequests, CountedRequests, QueueItems {
+public sealed interface LoadKind permits UncountedRequests, CountedRequests, QueueItems, UsedCpu {
 
   static LoadKind of(PlanningContext context, MetricsSource source, Learned learned) {
     PlanningParameters parameters = context.parameters();
+    if (context.target().isCpu()) {
+      return new UsedCpu(context, learned);
+    }
     if (parameters.maxWaitSeconds().isPresent() && source.isQueue(context.target())) {
       return new QueueItems(context, learned);
     }
@@ -34,6 +38,16 @@ public sealed interface LoadKind permits UncountedRequests, CountedRequests, Que
   /** Returns the question for the outcomes that are read with the load; empty if there are none. */
   default Optional<Outcomes.Query> outcomes() {
     return Optional.empty();
+  }
+
+  /** Returns the target whose CPU is read as a witness; empty if none is wanted. */
+  default Optional<ScalingTarget> witness() {
+    return Optional.empty();
+  }
+
+  /** Returns a reading with the load that its series show, before any rule judges it. */
+  default MetricsReading withLoad(MetricsReading reading) {
+    return reading;
   }
 
   /** Tells whether it finds the capacity of a replica, so that size and history need not. */
@@ -54,6 +68,7 @@ public sealed interface LoadKind permits UncountedRequests, CountedRequests, Que
    * The further sources of a request.
    *
    * @param cpuPercent reads the mean processor use of the replicas
+   * @param witness the CPU of {@link #witness}; empty without its series
    * @param budgetLeft whether the lack of replicas has left some of the error budget
    * @param lossMargin whether lost requests ask for a margin
    */
@@ -61,6 +76,7 @@ public sealed interface LoadKind permits UncountedRequests, CountedRequests, Que
       MetricsSource metrics,
       Objectives.Source histories,
       Supplier<CompletionStage<OptionalDouble>> cpuPercent,
+      CompletionStage<Optional<CpuWitness.Read>> witness,
       boolean budgetLeft,
       boolean lossMargin) {}
 

@@ -1,7 +1,9 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -9,12 +11,15 @@ import io.productify.optimizer.plan.reason.Sized;
 import java.util.Optional;
 
 /** The way in which the count follows from a forecast, for one kind of load. */
-public sealed interface Need permits RequestNeed, QueueNeed {
+public sealed interface Need permits RequestNeed, QueueNeed, CpuNeed {
 
-  /**
-   * Returns the requests or items per second of a replica; empty if its policy or size must tell.
-   */
+  /** Returns the load that a replica serves; empty if its policy or size must tell. */
   Optional<Double> perReplica();
+
+  /** Returns the part of the load that does not depend on the count. */
+  default MeasuredLoad work(MeasuredLoad load) {
+    return load;
+  }
 
   /** Returns the replicas within the limits of this kind. */
   default Fleet limited(Fleet fleet) {
@@ -38,6 +43,10 @@ public sealed interface Need permits RequestNeed, QueueNeed {
   }
 
   default Optional<QueueState> queue() {
+    return Optional.empty();
+  }
+
+  default Optional<CpuFigures> cpu() {
     return Optional.empty();
   }
 

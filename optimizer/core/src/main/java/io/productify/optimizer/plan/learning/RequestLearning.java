@@ -6,6 +6,7 @@ import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.Objective;
 import io.productify.optimizer.learn.capacity.Probe;
+import io.productify.optimizer.learn.capacity.RequestCost;
 import io.productify.optimizer.learn.capacity.Sample;
 import io.productify.optimizer.learn.capacity.Turnover;
 import io.productify.optimizer.learn.headroom.Booking;
@@ -76,13 +77,15 @@ final class RequestLearning {
   private final CapacityLearner learner;
   private final NewestInterval newest;
   private final Conditions conditions;
+  private final CpuWitness witness;
   private final int running;
   private final long end;
 
-  RequestLearning(PlanningContext context, Fleet fleet, Learned learned, Read read) {
-    this.context = context;
+  RequestLearning(
+      CpuWitness.Asked asked, Learned learned, Read read, Optional<CpuWitness.Read> cpu) {
+    this.context = asked.context();
     this.parameters = context.parameters();
-    this.fleet = fleet;
+    this.fleet = asked.fleet();
     this.learned = learned;
     this.read = read;
     this.means = new WindowMeans(read.window);
@@ -97,12 +100,24 @@ final class RequestLearning {
                 read.window,
                 read.outcomes,
                 read.times.baselineSeconds(),
-                conditions(false).coldSeconds()));
+                conditions(false, 0).coldSeconds()));
+
+    this.witness =
+        CpuWitness.of(
+            asked,
+            cpu,
+            learned.cpu(),
+            newest
+                .requests()
+                .map(each -> each.requests() - each.bad())
+                .orElse(read.times.requestsPerSecond()));
     this.conditions =
-        conditions(newest.requests().filter(known -> known.most() > 0).isPresent() && !isShared());
+        conditions(
+            newest.requests().filter(known -> known.most() > 0).isPresent() && !isShared(),
+            witness.lightRate(read.times.requestsPerSecond(), read.times.seconds()));
   }
 
-  private Conditions conditions(boolean measuresRate) {
+  private Conditions conditions(boolean measuresRate, double lightRate) {
     return new Conditions(
         new Objective(
             parameters.serviceLevel(),
@@ -122,7 +137,8 @@ final class RequestLearning {
         context.request().reported().rollingOut()
             || read.outcomes
                 .filter(known -> known.replicas().replacedShare().orElse(0) >= RELEASED_SHARE)
-                .isPresent());
+                .isPresent(),
+        lightRate);
   }
 
   private boolean isShared() {
@@ -152,7 +168,11 @@ final class RequestLearning {
                 .orElse(learned.shed());
     double load = read.times.requestsPerSecond() + shed.at(end);
     Optional<Capacity> capacity = capacity(load);
-    Rollback rollback = rollback(judged, causes);
+    int expensive =
+        witness.expensiveReplicas(
+            capacity.map(Capacity::requestsPerSecond).orElse(0.0)
+                * learner.cost().presentSeconds());
+    Rollback rollback = rollback(judged, causes, expensive > 0);
     int knownGood = rollback.floor(load, end);
     SlowResponses.Finding slow = slowResponses();
     int probe = probe(load, knownGood);
@@ -169,16 +189,19 @@ final class RequestLearning {
             shed,
             rollback,
             slow.next(),
-            learned.vanished()),
+            learned.vanished(),
+            witness.next()),
         new RequestNeed(parameters, capacity, probe, means.peak(), learner.keepsMargin()),
         List.of(
-            Floor.ofATrial(inOneOrder(tried)),
+            Floor.ofATrial(context.inOneOrder(tried, fleet)),
             Floor.ofTheProvenRate(
                 parameters.learnsCapacity()
                     ? Math.min(learner.keptReplicas(load, conditions, end), fleet.withPending())
                     : 0),
             Floor.ofSlowResponses(slow.minReplicas()),
-            Floor.ofARollback(inOneOrder(knownGood))),
+            Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
+            Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
+            Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
         (tried > 0 && read.times.areSlow() ? DataQuality.SATURATED : slow.quality())
             .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
             .and(staleness()),
@@ -213,6 +236,9 @@ final class RequestLearning {
       learner.observeNoRequest();
     }
     read.earlier.ifPresent(earlier -> learner.recall(earlier, conditions, end));
+    Optional<RequestCost.Reading> cost = witness.cost(read.window).filter(any -> !isShared());
+    learner.weigh(cost, end);
+    witness.tell(learner, read.times.requestsPerSecond());
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
     causes =
         causes.plus(
@@ -222,6 +248,7 @@ final class RequestLearning {
                         learner.observe(
                             each, turnover(each.seconds(), each.replicas()), conditions))
                 .orElse(Causes.NONE));
+    learner.noteCost(learned.capacity(), cost);
     if (!newest.isPromised()) {
       learner.forgetLosses();
     }
@@ -256,13 +283,6 @@ final class RequestLearning {
             .judge(fleet, read.cpuPercent);
   }
 
-  /** A count comes in one order, unless the user has limited that. */
-  private int inOneOrder(int replicas) {
-    return parameters.isScaleUpTyped()
-        ? Math.min(replicas, fleet.highestNext())
-        : Math.min(replicas, fleet.limits().ceiling());
-  }
-
   /**
    * No probe goes below the running replicas while their number or their load is in doubt, or if
    * nobody would follow it.
@@ -279,7 +299,11 @@ final class RequestLearning {
             && !reported.rollingOut()
             && read.window.quality().isComplete()
             && read.outcomes.isPresent();
-    int lowest = steady ? Math.max(fleet.limits().min(), knownGood) : running;
+    int lowest =
+        steady
+            ? Math.max(
+                Math.max(fleet.limits().min(), knownGood), witness.lowestProbe(load, means.peak()))
+            : running;
     int replicas =
         learner.probe(
             new Probe.Situation(
@@ -294,8 +318,13 @@ final class RequestLearning {
     return steady ? replicas : 0;
   }
 
-  /** Once a trial has corrected the capacity, the plan takes over from a restored count. */
-  private Rollback rollback(Optional<Interval> judged, Causes causes) {
+  /**
+   * Once a trial has corrected the capacity, the plan takes over from a restored count. Responses
+   * that are long because of their work are no failure.
+   *
+   * @param expectsWork whether expensive requests are due, whose cost may not be measured yet
+   */
+  private Rollback rollback(Optional<Interval> judged, Causes causes, boolean expectsWork) {
     Rollback before =
         causes.corrected() && parameters.learnsCapacity()
             ? learned.rollback().released()
@@ -308,9 +337,9 @@ final class RequestLearning {
                     new Observation(
                         each,
                         span,
-                        turnover(each.seconds(), each.fewest()).mayBeCold()
+                        expectsWork || turnover(each.seconds(), each.fewest()).mayBeCold()
                             ? 0
-                            : read.times.seconds(),
+                            : read.times.seconds() / learner.cost().factor(),
                         each.most() > 0
                                 && learner.trialReplicas(0) == 0
                                 && !learner.isLoadInflated()
@@ -369,17 +398,18 @@ final class RequestLearning {
   }
 
   private List<String> sentences() {
-    return Stream.of(
-            Optional.of(learner.limited()).filter(rate -> rate > 0).map(Symptoms::limiter),
-            Optional.of(
-                    "a canary serves a part of the requests, which stay load and teach no capacity")
-                .filter(any -> isShared()),
-            missingBound(),
-            Optional.of(
-                    "the history has not told a capacity: it needs an hour of load with the counts of replicas")
-                .filter(any -> read.recalls && read.earlier.isEmpty()))
-        .flatMap(Optional::stream)
-        .toList();
+    Stream<String> ofRequests =
+        Stream.of(
+                Optional.of(learner.limited()).filter(rate -> rate > 0).map(Symptoms::limiter),
+                Optional.of(
+                        "a canary serves a part of the requests, which stay load and teach no capacity")
+                    .filter(any -> isShared()),
+                missingBound(),
+                Optional.of(
+                        "the history has not told a capacity: it needs an hour of load with the counts of replicas")
+                    .filter(any -> read.recalls && read.earlier.isEmpty()))
+            .flatMap(Optional::stream);
+    return Stream.concat(ofRequests, witness.sentences(learner.cost())).toList();
   }
 
   private DataQuality staleness() {

@@ -15,8 +15,11 @@ public final class Figures {
 
   private Figures() {}
 
-  /** Says how much of the promise was kept so far, with the words for its two shares. */
-  static String kept(Headroom headroom, String good, String lost) {
+  /**
+   * Says how much of the promise was kept so far, with the words for its counted shares and for an
+   * estimated one.
+   */
+  static String kept(Headroom headroom, String good, String lost, String estimated) {
     SloStatus slo = headroom.slo();
     String learning =
         slo.learning() ? "; still learning: less than two days of load are known" : "";
@@ -44,7 +47,7 @@ public final class Figures {
                                 : ", %s %% within latency_ms"
                                     .formatted(
                                         percent(measured.withinLatency(), RoundingMode.FLOOR))))
-            .orElse("served in %d days (estimated)".formatted(slo.windowDays()));
+            .orElse("%s in %d days (estimated)".formatted(estimated, slo.windowDays()));
     // Rounded down, so that a missed promise never looks kept.
     return "; %s %% %s, %s".formatted(percent(slo.served(), RoundingMode.FLOOR), figures, left)
         + remark

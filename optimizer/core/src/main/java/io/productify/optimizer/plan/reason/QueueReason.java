@@ -36,7 +36,8 @@ public final class QueueReason {
                         + Figures.kept(
                             headroom,
                             "done within %d s".formatted(queue.maxWaitSeconds()),
-                            "late for lack of workers"))
+                            "late for lack of workers",
+                            "served"))
             .orElse("");
   }
 }

@@ -29,6 +29,8 @@ public final class RequestReason {
   /** Other work below this share of the demand is not mentioned. */
   private static final double NOTABLE_WORK = 0.01;
 
+  private static final String UNIT = "requests/s";
+
   private static final String GUESS =
       " (a guess from the replica's size: set requests_per_second_per_replica)";
 
@@ -41,11 +43,7 @@ public final class RequestReason {
   public static String of(Sized plan, Optional<Capacity> capacity) {
     MeasuredLoad load = plan.load();
     PlanProblem problem = plan.problem();
-    String now =
-        plan.surging()
-            ? plain(load.latest()) + " requests/s now, more than forecast"
-            : outlook(load, plan.forecast());
-    return now
+    return outlook(plan, UNIT)
         + otherWork(plan.forecast(), problem, plan.firstStep())
         + problem
             .workload()
@@ -61,19 +59,32 @@ public final class RequestReason {
             .headroom()
             .map(
                 headroom ->
-                    needed(headroom, problem, plan.count())
-                        + Figures.kept(headroom, "good", "lost for lack of replicas"))
+                    needed(headroom, problem, plan.count(), UNIT)
+                        + Figures.kept(headroom, "good", "lost for lack of replicas", "served"))
             .orElse("");
   }
 
   /** Describes the current load and its forecast. */
   public static String outlook(MeasuredLoad load, Forecast forecast) {
+    return outlook(load, forecast, UNIT);
+  }
+
+  static String outlook(Sized plan, String unit) {
+    return plan.surging()
+        ? "%s %s now, more than forecast".formatted(plain(plan.load().latest()), unit)
+        : outlook(plan.load(), plan.forecast(), unit);
+  }
+
+  private static String outlook(MeasuredLoad load, Forecast forecast, String unit) {
     double[] mean = forecast.mean();
     if (forecast.model().name().equals("persistence")) {
       String why = forecast.model().reason();
-      return "no forecast%s, planned for %s requests/s (upper %s)"
+      return "no forecast%s, planned for %s %s (upper %s)"
           .formatted(
-              why.isEmpty() ? "" : " (" + why + ")", plain(mean[0]), plain(forecast.upper()[0]));
+              why.isEmpty() ? "" : " (" + why + ")",
+              plain(mean[0]),
+              unit,
+              plain(forecast.upper()[0]));
     }
     int highest = 0;
     int lowest = 0;
@@ -86,12 +97,13 @@ public final class RequestReason {
     double fall = now - mean[lowest];
     if (Math.max(rise, fall) <= STEADY * now) {
       double upper = forecast.upper()[mean.length - 1];
-      return "%s requests/s now, steady (upper %s)".formatted(plain(now), plain(upper));
+      return "%s %s now, steady (upper %s)".formatted(plain(now), unit, plain(upper));
     }
     int step = rise >= fall ? highest : lowest;
-    return "%s requests/s now, %s%s to %s by %s (upper %s)"
+    return "%s %s now, %s%s to %s by %s (upper %s)"
         .formatted(
             plain(now),
+            unit,
             cause(load, forecast, step),
             rise >= fall ? "rise" : "fall",
             plain(mean[step]),
@@ -186,7 +198,7 @@ public final class RequestReason {
    * Names the promise, and the load of the first step that needs the count: a later one if the ramp
    * must begin now.
    */
-  private static String needed(Headroom headroom, PlanProblem problem, int count) {
+  static String needed(Headroom headroom, PlanProblem problem, int count, String unit) {
     double[] needed = headroom.requestsPerSecond();
     int first = problem.forecastStep(problem.firstStep());
     double each = problem.replica().requestsPerSecond();
@@ -196,10 +208,11 @@ public final class RequestReason {
             .filter(i -> needed[i] > (count - 1 + (i - first) * ramp) * each)
             .findFirst()
             .orElse(first);
-    return "; serving %s %% needs room for %s requests/s (%s)"
+    return "; serving %s %% needs room for %s %s (%s)"
         .formatted(
             BigDecimal.valueOf(headroom.slo().serviceLevel()).stripTrailingZeros().toPlainString(),
             plain(needed[step]),
+            unit,
             headroom.grounds().get(step));
   }
 }

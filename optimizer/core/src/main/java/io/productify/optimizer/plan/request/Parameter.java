@@ -80,6 +80,15 @@ public enum Parameter {
   LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
   /** Time within which the items of a queue must be done, seconds. */
   MAX_WAIT(whole(1, 7200).in(SECONDS), null),
+  /**
+   * Percentage of its CPU request that a replica should not exceed, for the load cpu; by default
+   * learned.
+   */
+  MAX_CPU_UTILIZATION(number(1, 10_000).inPercent(), null),
+
+  /** False leaves out the CPU of the replicas beside counted requests; by default it is read. */
+  CPU_WITNESS(flag(), null),
+
   /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
   LEARN_CAPACITY(flag(), null),
   /**

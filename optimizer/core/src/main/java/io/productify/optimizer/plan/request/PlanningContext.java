@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
+import io.productify.optimizer.plan.engine.Fleet;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -69,6 +70,16 @@ public record PlanningContext(
       throw new LateException(timer.current());
     }
     timer.enter(stage);
+  }
+
+  /** Returns a count as far as one order may reach it: whole, unless the user has limited that. */
+  public int inOneOrder(int replicas, Fleet fleet) {
+    return Math.min(
+        replicas, parameters.isScaleUpTyped() ? fleet.highestNext() : fleet.limits().ceiling());
+  }
+
+  public int startupSeconds() {
+    return parameters.startupDelaySteps() * horizon.stepSeconds();
   }
 
   /** Returns the steps from an order until the next one can take effect. */

@@ -48,6 +48,9 @@ public final class PlanningParameters {
   /** The largest ramp that can be typed. */
   private static final int NO_RAMP = 10_000;
 
+  /** CPU has no prices that could decide, so it has this service level unless one is set. */
+  private static final double CPU_SERVICE_LEVEL = 99.9;
+
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -92,6 +95,15 @@ public final class PlanningParameters {
     fitted.raiseDefault(Parameter.MAX_SCALE_UP, replicas / 2);
     fitted.raiseDefault(Parameter.MAX_SCALE_DOWN, replicas / 10);
     return fitted;
+  }
+
+  /** Returns these parameters for a load that is CPU. */
+  public PlanningParameters forCpu() {
+    PlanningParameters promising = new PlanningParameters(this);
+    if (serviceLevel() == 0) {
+      promising.put(Parameter.SERVICE_LEVEL, CPU_SERVICE_LEVEL, Origin.DEFAULT);
+    }
+    return promising;
   }
 
   /** Returns these parameters with a learned startup delay, unless one is set. */
@@ -302,6 +314,18 @@ public final class PlanningParameters {
   /** Returns the time within which the items of a queue must be done. */
   public Optional<Integer> maxWaitSeconds() {
     return value(Parameter.MAX_WAIT).map(Integer.class::cast);
+  }
+
+  /** Returns the share of its CPU request that a replica should not exceed, if it is typed. */
+  public OptionalDouble maxCpuShare() {
+    return optionalDecimal(Parameter.MAX_CPU_UTILIZATION).stream()
+        .map(percent -> percent / 100)
+        .findAny();
+  }
+
+  /** Tells whether CPU is read beside counted requests. */
+  public boolean hasCpuWitness() {
+    return (Boolean) value(Parameter.CPU_WITNESS).orElse(true);
   }
 
   /** Returns the ramp as far as it is typed, and else without a limit. */

@@ -21,8 +21,9 @@ public record PlanningSettings(
    */
   public PlanningContext context(PlanRequest request, DecisionStamp stamp, StageTimer timer) {
     EngineRoute route = engines.route(request.options().engine(), request.target());
+    PlanningParameters given = new PlanningParameters(configured, request.options().overrides());
     PlanningParameters parameters =
-        new PlanningParameters(configured, request.options().overrides())
+        (request.target().isCpu() ? given.forCpu() : given)
             .inStepsOf(stepSeconds)
             .forCount(request.counts().limits().clamp(request.counts().current()));
     Horizon horizon = Horizon.of(request.options().cacheSeconds(), stepSeconds, parameters);

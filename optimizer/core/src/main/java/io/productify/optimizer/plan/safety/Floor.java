@@ -42,6 +42,19 @@ public record Floor(int replicas, Correction.Kind kind, String reason) {
         workers, Correction.Kind.SLOW_ANSWERS, "with fewer, the broker might drop items");
   }
 
+  public static Floor ofFullCpu(int replicas) {
+    return new Floor(replicas, Correction.Kind.SLOW_ANSWERS, "the CPU limit hides the true load");
+  }
+
+  public static Floor ofTheCeiling(int replicas) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, "fewer would exceed the ceiling now");
+  }
+
+  public static Floor ofExpensiveRequests(int replicas) {
+    return new Floor(
+        replicas, Correction.Kind.REMOVAL, "requests took more CPU at this time on earlier days");
+  }
+
   public static Floor ofARollback(int replicas) {
     return new Floor(
         replicas, Correction.Kind.ROLLBACK, "requests failed, and this count last served well");

@@ -23,15 +23,6 @@ public record VanishedLoad(int replicas, double load, long epochSecond, boolean 
 
   public static final VanishedLoad NONE = new VanishedLoad(0, 0, 0, false);
 
-  /** A load vanishes below this share of the one before, and of the lowest of the recent days. */
-  private static final double FAR_BELOW = 1 / 3.0;
-
-  /** It is back at this share of the lowest of the recent days. */
-  private static final double BACK = 0.5;
-
-  /** A fall that takes longer is no incident. */
-  private static final int FALL_SECONDS = 600;
-
   /** Loads down to this share of each other are the same. */
   private static final double SAME_LOAD = 0.8;
 
@@ -48,8 +39,38 @@ public record VanishedLoad(int replicas, double load, long epochSecond, boolean 
   /** The usual count is that for the load of the next minutes, since replicas must start. */
   private static final int SECONDS_AHEAD = 600;
 
+  /** The fall that is an incident. */
+  public enum Fall {
+    OF_REQUESTS(SAME_LOAD, 600, 1 / 3.0, 0.5),
+
+    /**
+     * Replicas that wait for a dependency use less CPU, and each one that is removed takes its part
+     * along. So a smaller and slower fall counts.
+     */
+    OF_CPU(0.95, 1200, 0.75, 0.95);
+
+    /** It begins below this share of the load before. */
+    private final double begins;
+
+    /** One that takes longer is no incident. */
+    private final int seconds;
+
+    /** The load vanishes below this share of the one before, and of the lowest of recent days. */
+    private final double farBelow;
+
+    /** It is back at this share of the lowest of the recent days. */
+    private final double back;
+
+    Fall(double begins, int seconds, double farBelow, double back) {
+      this.begins = begins;
+      this.seconds = seconds;
+      this.farBelow = farBelow;
+      this.back = back;
+    }
+  }
+
   /** Returns the state after the newest load, which some replicas serve. */
-  public VanishedLoad after(MeasuredLoad measured, int running, int holdSeconds) {
+  public VanishedLoad after(MeasuredLoad measured, int running, int holdSeconds, Fall fall) {
     long now = measured.grid().endEpochSecond();
     long age = Math.abs(now - epochSecond);
     double latest = measured.latest();
@@ -58,8 +79,8 @@ public record VanishedLoad(int replicas, double load, long epochSecond, boolean 
     }
     boolean stays =
         vanished
-            ? age < holdSeconds + STEPS * STEP_SECONDS && isBelowRecentDays(measured, BACK)
-            : age < FALL_SECONDS && latest < SAME_LOAD * load;
+            ? age < holdSeconds + STEPS * STEP_SECONDS && isBelowRecentDays(measured, fall.back)
+            : age < fall.seconds && latest < fall.begins * load;
     if (!stays) {
       return new VanishedLoad(running, latest, now, false);
     }
@@ -67,7 +88,7 @@ public record VanishedLoad(int replicas, double load, long epochSecond, boolean 
         replicas,
         load,
         epochSecond,
-        vanished || (latest < FAR_BELOW * load && isBelowRecentDays(measured, FAR_BELOW)));
+        vanished || (latest < fall.farBelow * load && isBelowRecentDays(measured, fall.farBelow)));
   }
 
   private static boolean isBelowRecentDays(MeasuredLoad measured, double share) {

@@ -6,6 +6,7 @@ import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.view.Excerpt;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -65,13 +66,23 @@ public enum Platform {
     return instruction;
   }
 
+  public Orchestrator orchestrator() {
+    return Orchestrator.valueOf(name());
+  }
+
   /** Returns the spelling of a key of a policy. */
   public String key(String key) {
     return switch (this) {
       case NOMAD -> key;
       case SWARM -> "swarmctl." + key;
       case KUBERNETES ->
-          Map.of("load", "load.name", "load_matchers", "load.matchers")
+          Map.of(
+                  "load",
+                  "load.name",
+                  "load_matchers",
+                  "load.matchers",
+                  "max_cpu_utilization",
+                  "load.maxCpuUtilization")
               .getOrDefault(key, "load.parameters." + key);
     };
   }
@@ -130,7 +141,8 @@ public enum Platform {
   private static String resource(Identity identity, PolicyTerms terms) {
     String name = terms.workload().map(Workload::name).orElse(identity.name());
     boolean stateful =
-        terms.workload().filter(known -> known.kind() == Workload.Kind.STATEFULSET).isPresent();
+        terms.workload().filter(known -> known.kind() == Workload.Kind.STATEFULSET).isPresent()
+            || identity.job().equals("statefulset");
     NamedLoad load = identity.loadOrDefault();
     String lines =
         (load.isQuery() ? field("query", load.name()) : field("name", load.text()))

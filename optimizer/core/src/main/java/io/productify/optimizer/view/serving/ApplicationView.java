@@ -2,6 +2,7 @@ package io.productify.optimizer.view.serving;
 
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.pipeline.Decision;
@@ -48,15 +49,20 @@ public record ApplicationView(
    * @param rateLimited requests per second that a rate limiter refuses
    * @param blindSpots which requests the source counts otherwise than their clients saw them
    * @param queue the items that wait, if the load is a queue
+   * @param cpu the use of the replicas, if that is the load
    */
   public record Counting(
-      double rateLimited, List<String> blindSpots, Optional<QueueState.Figures> queue) {
+      double rateLimited,
+      List<String> blindSpots,
+      Optional<QueueState.Figures> queue,
+      Optional<CpuFigures> cpu) {
 
     static Counting of(Decision decision) {
       return new Counting(
           decision.load().map(load -> load.lesson().remarks().rateLimited()).orElse(0.0),
           decision.load().map(load -> load.lesson().remarks().blindSpots()).orElse(List.of()),
-          decision.queue());
+          decision.queue(),
+          decision.cpu());
     }
   }
 

@@ -28,7 +28,7 @@ class CapacityLearnerTest {
 
   private Conditions conditions() {
     return new Conditions(
-        PROMISE, 0.1, 0.1, 90, 20, Optional.empty(), true, measuresRate, true, true, false);
+        PROMISE, 0.1, 0.1, 90, 20, Optional.empty(), true, measuresRate, true, true, false, 0);
   }
 
   /** Returns the refusals that become known as bad in some steps of 15 s. */

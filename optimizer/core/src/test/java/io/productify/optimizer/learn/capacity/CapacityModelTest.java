@@ -37,7 +37,8 @@ class CapacityModelTest {
         true,
         true,
         withoutLossMargin,
-        false);
+        false,
+        0);
   }
 
   @BeforeEach

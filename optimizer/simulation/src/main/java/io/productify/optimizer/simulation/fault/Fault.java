@@ -65,7 +65,13 @@ public enum Fault {
   /** This share of the items goes to one partition of Kafka, beside its part of the others. */
   HOT_PARTITION,
   /** So many items per second go to a topic of Kafka that the group has left. */
-  LEFT_TOPIC;
+  LEFT_TOPIC,
+
+  /** Replicas have the amount times their workers, and so their CPU request and limit. */
+  RESIZE,
+
+  /** Each replica uses so many cores more without any request, as in a busy loop. */
+  BUSY_LOOP;
 
   /** Returns the kinds that need no queue. */
   public static Set<Fault> ofAnyLoad() {

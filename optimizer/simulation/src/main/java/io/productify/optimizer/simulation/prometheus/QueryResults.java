@@ -48,6 +48,9 @@ record QueryResults(Scrapes scrapes) {
   record Result(Map<String, String> labels, LongToDoubleFunction value) {}
 
   List<Result> of(NamedQuery query) {
+    if (query.name().startsWith("cpu ") || query.text().contains("container_cpu_usage")) {
+      return scrapes.cpu().map(cpu -> cpu.of(query)).orElse(List.of());
+    }
     return scrapes
         .setup()
         .queue()

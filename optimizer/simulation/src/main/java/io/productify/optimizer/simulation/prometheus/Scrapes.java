@@ -49,6 +49,7 @@ public final class Scrapes {
    * @param nomad whether the allocations of Nomad have series
    * @param cpuPercentAtCapacity processor use of a saturated replica
    * @param queue that of a broker, which takes the place of the one proxy
+   * @param cpu empty if the CPU of the replicas has no series
    */
   public record Setup(
       long firstEpochSecond,
@@ -57,9 +58,10 @@ public final class Scrapes {
       int proxies,
       boolean nomad,
       double cpuPercentAtCapacity,
-      Optional<QueueService> queue) {
+      Optional<QueueService> queue,
+      Optional<CpuScrapes.Setup> cpu) {
 
-    /** Creates the setup of a service without a queue. */
+    /** Creates the setup of a service without a queue, and without series of CPU. */
     public Setup(
         long firstEpochSecond,
         int intervalSeconds,
@@ -74,11 +76,13 @@ public final class Scrapes {
           proxies,
           nomad,
           cpuPercentAtCapacity,
+          Optional.empty(),
           Optional.empty());
     }
   }
 
-  private record Scrape(Snapshot snapshot, double[] counters, double[] ofBroker) {}
+  private record Scrape(
+      Snapshot snapshot, double[] counters, double[] ofBroker, Optional<CpuScrapes.Sample> ofCpu) {}
 
   private final Setup setup;
   private final Events events;
@@ -89,6 +93,7 @@ public final class Scrapes {
 
   private final Map<Gauge, TimeSeries> gauges = new EnumMap<>(Gauge.class);
   private final Map<QueueService.Exported, TimeSeries> exported = new LinkedHashMap<>();
+  private final Optional<CpuScrapes> cpu;
   private final ArrayDeque<Scrape> underWay = new ArrayDeque<>();
 
   /** The optimizer reads at multiples of its step, so a coarse step is dated back to one. */
@@ -111,6 +116,7 @@ public final class Scrapes {
     for (TimeSeries[] ofProxy : counters) {
       Arrays.setAll(ofProxy, counter -> newSeries());
     }
+    this.cpu = setup.cpu().map(own -> new CpuScrapes(own, setup.nomad(), this::newSeries));
     setup
         .queue()
         .ifPresent(queue -> queue.exported().forEach(one -> exported.put(one, newSeries())));
@@ -150,7 +156,17 @@ public final class Scrapes {
           new Scrape(
               snapshot,
               totals.clone(),
-              exported.keySet().stream().mapToDouble(one -> one.value().getAsDouble()).toArray()));
+              exported.keySet().stream().mapToDouble(one -> one.value().getAsDouble()).toArray(),
+              cpu.map(
+                  own ->
+                      own.sample(
+                          now,
+                          1
+                              - Math.min(
+                                  1,
+                                  events.amount(Fault.LOST_SCRAPES, now).orElse(0)
+                                      / counters.length),
+                          events.amount(Fault.RESIZE, now - 1).orElse(1)))));
       countedSeconds = 0;
       if (setup.coarse()) {
         Arrays.fill(totals, 0);
@@ -178,6 +194,7 @@ public final class Scrapes {
     for (TimeSeries series : exported.values()) {
       series.set(at, lost > 0 ? Double.NaN : scrape.ofBroker()[number++]);
     }
+    scrape.ofCpu().ifPresent(sample -> cpu.orElseThrow().store(at, sample));
     storeGauges(scrape.snapshot());
   }
 
@@ -190,6 +207,10 @@ public final class Scrapes {
     if (snapshot.waiting() > 0 || has(Gauge.WAITING)) {
       gauge(Gauge.WAITING).set(at, snapshot.waiting());
     }
+  }
+
+  public Optional<CpuScrapes> cpu() {
+    return cpu;
   }
 
   public Setup setup() {

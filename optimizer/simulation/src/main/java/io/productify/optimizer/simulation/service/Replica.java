@@ -35,6 +35,9 @@ final class Replica {
   /** The requests at the head of the queue whose clients have left. */
   private int orphans;
 
+  /** Seconds of work that have begun, and are not counted as CPU yet. */
+  private double uncounted;
+
   /**
    * The properties in which replicas differ.
    *
@@ -68,11 +71,20 @@ final class Replica {
   }
 
   private void begin(Request request, double now) {
+    double spent = work.spentSeconds();
     inProgress.add(
         new InProgress(
             request,
             profile.hidesWaiting ? now : request.sentAt(),
             work.doneAt(now, now - start.readyAt(), start.speed())));
+    uncounted += work.spentSeconds() - spent;
+  }
+
+  /** Returns the mean number of workers that have worked in a step which ends now. */
+  double countBusy(int seconds) {
+    double counted = Math.min(uncounted, (double) seconds * work.workers());
+    uncounted -= counted;
+    return counted / seconds;
   }
 
   private double deadline(Request request) {

@@ -41,6 +41,7 @@ public final class RequestService implements SimulatedService {
   private double nextBatchAt;
   private int steps;
   private double busyReplicas = Double.NaN;
+  private List<CpuProfile.Use> cpu = List.of();
 
   /**
    * @param load requests per second, by the epoch second
@@ -85,8 +86,23 @@ public final class RequestService implements SimulatedService {
     draining.forEach(replica -> replica.advanceTo(end));
     draining.removeIf(Replica::isIdle);
     busyReplicas = Math.min(ready, work.spentSeconds() / seconds / work.workers());
+    profile.cpu.ifPresent(own -> countCpu(own, epochSecond, seconds));
     steps++;
     return clients.endStep(seconds);
+  }
+
+  private void countCpu(CpuProfile own, long epochSecond, int seconds) {
+    double size = events.amount(Fault.RESIZE, epochSecond).orElse(1);
+    double spinning = events.amount(Fault.BUSY_LOOP, epochSecond).orElse(0);
+    cpu =
+        serving.stream()
+            .map(each -> own.use(each.start().readyAt(), each.countBusy(seconds), size, spinning))
+            .toList();
+  }
+
+  @Override
+  public List<CpuProfile.Use> cpu() {
+    return cpu;
   }
 
   private Replica start(double readyAt) {

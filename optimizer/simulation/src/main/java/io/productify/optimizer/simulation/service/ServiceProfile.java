@@ -1,5 +1,7 @@
 package io.productify.optimizer.simulation.service;
 
+import java.util.Optional;
+
 /**
  * The replicas and clients of a service that is played request by request. It begins as a thread
  * pool that serves 16 requests per second when saturated; each method changes it and returns it.
@@ -28,6 +30,7 @@ public final class ServiceProfile {
   double speedSpread;
   double weightSpread;
   double sessionSeconds;
+  Optional<CpuProfile> cpu = Optional.empty();
 
   /** Sets the workers of a replica, and the mean time for which a request holds one. */
   public ServiceProfile workers(int count, double seconds) {
@@ -134,6 +137,16 @@ public final class ServiceProfile {
     return this;
   }
 
+  /** Gives the replicas series of their CPU. */
+  public ServiceProfile cpu(CpuProfile profile) {
+    cpu = Optional.of(profile);
+    return this;
+  }
+
+  public Optional<CpuProfile> cpu() {
+    return cpu;
+  }
+
   /** Returns the requests per second of a saturated replica. */
   public double throughput() {
     return workers / workSeconds;
@@ -154,6 +167,7 @@ public final class ServiceProfile {
         + (worksForLeftClients ? ", works for clients that have left" : "")
         + (speedSpread > 0 ? ", speeds vary by " + speedSpread : "")
         + (weightSpread > 0 ? ", weights vary by " + weightSpread : "")
-        + (sessionSeconds > 0 ? ", sessions of " + sessionSeconds + " s" : "");
+        + (sessionSeconds > 0 ? ", sessions of " + sessionSeconds + " s" : "")
+        + cpu.map(own -> ", " + own).orElse("");
   }
 }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.simulation.service;
 
 import io.productify.optimizer.view.baseline.Snapshot;
+import java.util.List;
 
 /** A simulated service with its clients. */
 public interface SimulatedService {
@@ -10,6 +11,11 @@ public interface SimulatedService {
 
   /** Returns the state that a reactive autoscaler sees before the next step. */
   Snapshot snapshot(long epochSecond, int ready, int asked);
+
+  /** Returns the CPU of each serving replica in the last step; none if it has no profile. */
+  default List<CpuProfile.Use> cpu() {
+    return List.of();
+  }
 
   /** Returns the finite bounds of the histogram of response times, seconds; none without one. */
   double[] bucketBounds();

@@ -36,7 +36,9 @@ final class Work {
 
   void beginStep(Events events, long now, int seconds) {
     speed = events.amount(Fault.RELEASE, now).orElse(1);
-    poolShare = events.amount(Fault.SMALLER_POOL, now).orElse(1);
+    poolShare =
+        events.amount(Fault.SMALLER_POOL, now).orElse(1)
+            * events.amount(Fault.RESIZE, now).orElse(1);
     costlyShare = events.amount(Fault.COSTLY_REQUESTS, now).orElse(0);
     stallSeconds = events.amount(Fault.SLOW_DEPENDENCY, now).orElse(0);
     sharedSeconds = 1 / events.amount(Fault.SHARED_LIMIT, now).orElse(Double.POSITIVE_INFINITY);

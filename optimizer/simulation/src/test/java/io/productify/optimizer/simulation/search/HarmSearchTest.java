@@ -33,6 +33,12 @@ class HarmSearchTest {
     search("queues", QueueWorlds::of);
   }
 
+  @Test
+  @Tag("slow")
+  void withCpuClientsNeverSufferForLongAndNeverUnreported() {
+    search("cpu", CpuWorlds::of);
+  }
+
   private static void search(String kind, LongFunction<World> worlds) {
     long first = Long.getLong("simulation.seed", 1);
     int seeds = Integer.getInteger("simulation.seeds", 6);
@@ -84,7 +90,8 @@ class HarmSearchTest {
             0,
             0,
             List.of(Fault.RELEASE.of(0.4).at("1h").lasting("30m")),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     Finding finding = Finding.of(stuck, new Judge(stuck));
 

@@ -27,7 +27,7 @@ final class Judge {
   /** Rates are extrapolated from samples, which may miss so many requests. */
   private static final int UNCOUNTED_REQUESTS = 100;
 
-  /** The items of this time, two usual scrapes, may leave a queue between its samples. */
+  /** The items or the CPU of this time, two usual scrapes, may be lost between samples. */
   private static final int RESOLVED_SECONDS = 30;
 
   private final World world;
@@ -54,7 +54,7 @@ final class Judge {
           world
               .queue()
               .map(this::wrongLateShare)
-              .orElseGet(() -> hiddenHarm().or(this::unbookedLoss));
+              .orElseGet(() -> world.byCpu() ? hiddenWork() : hiddenHarm().or(this::unbookedLoss));
       case NO_HARM_OF_ITS_OWN ->
           world
               .queue()
@@ -84,7 +84,35 @@ final class Judge {
   }
 
   private boolean isAvoidable(long minute) {
-    return !Played.isHarm(atMax.between(minute, minute + 60)) && !world.isInAnOutage(minute);
+    return !Played.isHarm(atMax.between(minute, minute + 60))
+        && !world.isInAnOutage(minute)
+        && isShown(minute);
+  }
+
+  /** CPU alone shows a harm only while the replicas are above their ceiling. */
+  private boolean isShown(long minute) {
+    return !world.byCpu() || Played.coresAbove(run.between(minute, minute + 60)) > 0;
+  }
+
+  /** The estimate must have the work above the ceiling, in those minutes that lost requests. */
+  private Optional<String> hiddenWork() {
+    SloStatus slo = run.timeline().slo();
+    double above =
+        run.harms().stream()
+            .flatMap(List::stream)
+            .filter(moment -> moment.second() % 60 == 0 && !world.isUnscraped(moment.second()))
+            .mapToDouble(
+                first ->
+                    60
+                        * Math.max(
+                            0, Played.coresAbove(run.between(first.second(), first.second() + 60))))
+            .sum();
+    double reported = slo.windowRequests() * (1 - slo.served() / 100);
+    double unresolved = RESOLVED_SECONDS * slo.windowRequests() / World.SECONDS;
+    return Optional.of(
+            "%.0f core-seconds are reported as above the ceiling, and %.0f were"
+                .formatted(reported, above))
+        .filter(any -> reported + unresolved < 0.9 * above);
   }
 
   private int allowed() {
@@ -222,6 +250,7 @@ final class Judge {
     int count = minute.get(0).step().ready();
     long settled = second - BACKLOG_SECONDS - world.settlingSeconds();
     return Played.isHarm(minute)
+        && isShown(second)
         && run.between(second - 15, second + 60).stream()
             .allMatch(each -> each.step().ready() == count)
         && run.between(settled, second).stream().allMatch(each -> each.step().ready() >= count)

@@ -22,8 +22,10 @@ record Played(List<Moment> moments, Timeline timeline) {
    * @param second its beginning, since the optimizer took over
    * @param refused whether the orchestrator refused an order
    * @param reason that of the newest plan
+   * @param coresAbove the true use of the replicas beyond the ceiling of that plan; below 0 if they
+   *     have room
    */
-  record Moment(long second, Step step, boolean refused, String reason) {
+  record Moment(long second, Step step, boolean refused, String reason, double coresAbove) {
 
     double sent() {
       return step.seconds() * step.traffic().sent();
@@ -44,16 +46,20 @@ record Played(List<Moment> moments, Timeline timeline) {
     List<Moment> moments = new ArrayList<>();
     Timeline timeline = new Timeline();
     String reason = "";
+    double ceiling = Double.POSITIVE_INFINITY;
     while (run.simulation().epochSecond() < first + seconds) {
       Step step = run.step();
       timeline.add(step);
       reason = step.decision().map(Decision::reason).orElse(reason);
+      ceiling =
+          step.decision().flatMap(Decision::cpu).map(cpu -> cpu.ceiling().cores()).orElse(ceiling);
       moments.add(
           new Moment(
               step.epochSecond() - first,
               step.withoutDecision(),
               run.simulation().hasRefusedAnOrder(),
-              reason));
+              reason,
+              run.simulation().cores() - Math.max(1, step.ready()) * ceiling));
     }
     return new Played(moments, timeline);
   }
@@ -71,7 +77,7 @@ record Played(List<Moment> moments, Timeline timeline) {
         steps.stream()
             .map(
                 step ->
-                    new Moment(step.epochSecond() - steps.get(0).epochSecond(), step, false, ""))
+                    new Moment(step.epochSecond() - steps.get(0).epochSecond(), step, false, "", 0))
             .toList(),
         new Timeline());
   }
@@ -86,6 +92,10 @@ record Played(List<Moment> moments, Timeline timeline) {
   /** A single request is no harm, also if it is over 1 % of a small load. */
   static boolean isHarm(List<Moment> minute) {
     return lost(minute) > 1 + 0.01 * minute.stream().mapToDouble(Moment::sent).sum();
+  }
+
+  static double coresAbove(List<Moment> some) {
+    return some.stream().mapToDouble(Moment::coresAbove).average().orElse(0);
   }
 
   static double lost(List<Moment> some) {

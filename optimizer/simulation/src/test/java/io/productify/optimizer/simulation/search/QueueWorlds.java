@@ -85,7 +85,8 @@ final class QueueWorlds {
         0,
         0,
         World.events(draw, kinds(kafka), new World.Sizes(peak, work, startup)),
-        Optional.of(new Workers(maxWait, slots / work, countsArrivals && !kafka, countsDone)));
+        Optional.of(new Workers(maxWait, slots / work, countsArrivals && !kafka, countsDone)),
+        false);
   }
 
   /** There is a partition for each consumer of the most workers. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  * @param load requests per second without events, by the second of the run
  * @param sessionSeconds mean time for which clients stay with a replica; 0 if they do not
  * @param queue empty for a service of requests
+ * @param byCpu whether the policy knows only the CPU
  */
 record World(
     long seed,
@@ -38,7 +40,8 @@ record World(
     int warmUpSeconds,
     int sessionSeconds,
     List<Event> events,
-    Optional<QueueWorlds.Workers> queue) {
+    Optional<QueueWorlds.Workers> queue,
+    boolean byCpu) {
 
   static final int SECONDS = 6 * 3600;
 
@@ -48,7 +51,17 @@ record World(
   /** These change the load or the service, and come twice as often as the others. */
   static final Set<Fault> OF_THE_SERVICE = EnumSet.range(Fault.SURGE, Fault.REPLICA_CRASH);
 
+  /** Changes a service once it is drawn. */
+  interface Variant {
+
+    void apply(Scenario scenario, ServiceProfile profile, int workers, boolean knowsADay);
+  }
+
   static World of(long seed) {
+    return of(seed, (scenario, profile, workers, knowsADay) -> {}, false);
+  }
+
+  static World of(long seed, Variant variant, boolean byCpu) {
     Draw draw = new Draw(new SplittableRandom(seed));
     double peak = draw.of(20, 60, 120, 200);
     int workers = draw.of(1, 4, 10);
@@ -66,7 +79,10 @@ record World(
     int max = Math.max(min, needed * draw.of(2, 4, 12));
     int proxies = draw.of(1, 2);
     UnaryOperator<Scenario> surroundings =
-        surroundings(draw, (int) (load.applyAsDouble(0) / profile.throughput() / 2));
+        surroundings(
+            draw,
+            (int) (load.applyAsDouble(0) / profile.throughput() / 2),
+            (scenario, knowsADay) -> variant.apply(scenario, profile, workers, knowsADay));
     return new World(
         seed,
         () ->
@@ -85,7 +101,8 @@ record World(
         warmUp,
         session,
         events(draw, kinds(), new Sizes(peak, work, startup)),
-        Optional.empty());
+        Optional.empty(),
+        byCpu);
   }
 
   private static ServiceProfile profile(Draw draw, int workers, double work) {
@@ -108,7 +125,8 @@ record World(
    *
    * @param tooFew the count of a start in an overload
    */
-  private static UnaryOperator<Scenario> surroundings(Draw draw, int tooFew) {
+  private static UnaryOperator<Scenario> surroundings(
+      Draw draw, int tooFew, BiConsumer<Scenario, Boolean> variant) {
     UnaryOperator<Scenario> platform =
         draw.of(same -> same, Scenario::withDeployments, Scenario::onKubernetes);
     boolean hybrid = draw.of(true, false, false, false, false);
@@ -120,6 +138,7 @@ record World(
       if (history.equals("2m")) {
         scenario.earlierCount(Math.max(1, tooFew));
       }
+      variant.accept(scenario, history.equals("25h"));
       return hybrid ? scenario.hybrid() : scenario;
     };
   }
@@ -162,6 +181,8 @@ record World(
       case SURGE -> draw.of(0.001, 0.3, 1.8, 3.0);
       case RELEASE -> draw.of(0.5, 0.7, 1.4);
       case SMALLER_POOL -> draw.of(0.5, 0.7);
+      case RESIZE -> draw.of(0.5, 2.0);
+      case BUSY_LOOP -> draw.of(0.1, 100.0);
       case ROLLOUT -> sizes.startupSeconds;
       case COSTLY_REQUESTS -> draw.of(0.02, 0.05);
       case FAILING_DEPENDENCY -> draw.of(0.02, 0.5, 1.0);
@@ -210,7 +231,8 @@ record World(
         warmUpSeconds,
         sessionSeconds,
         others,
-        queue);
+        queue,
+        byCpu);
   }
 
   long lastEventSecond() {
@@ -227,7 +249,7 @@ record World(
    */
   boolean changes(long from, long until) {
     return events.stream()
-        .filter(event -> OF_THE_SERVICE.contains(event.fault()))
+        .filter(event -> OF_THE_SERVICE.contains(event.fault()) || event.fault() == Fault.RESIZE)
         .anyMatch(
             event ->
                 (event.fault() == Fault.ROLLOUT || event.fault() == Fault.REPLICA_CRASH)

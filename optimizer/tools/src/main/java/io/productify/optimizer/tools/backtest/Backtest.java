@@ -49,6 +49,17 @@ public final class Backtest extends Tool {
   private static final int PROMETHEUS_STEP_SECONDS = 60;
   private static final int REPLICAS_AT_THE_USUAL_PEAK = 20;
 
+  /** The options about requests and items. */
+  private static final List<String> NOT_OF_CPU =
+      List.of(
+          "--capacity",
+          "--max-wait",
+          "--replica",
+          "--learn-capacity",
+          "--release",
+          "--dependency-failure",
+          "--carried");
+
   @Option(
       names = "--trace",
       required = true,
@@ -91,6 +102,13 @@ public final class Backtest extends Tool {
           "The load is the arrivals of a queue, whose items must be done within this time.")
   private @Nullable Integer maxWaitSeconds;
 
+  @Option(
+      names = "--cpu-request",
+      paramLabel = "CORES",
+      description =
+          "The load is cores, and a replica requests so many. It serves 70%% of them, or --set max_cpu_utilization=PERCENT.")
+  private @Nullable Double cpuRequest;
+
   @Mixin private final BacktestConditions conditions;
 
   @Option(
@@ -127,7 +145,7 @@ public final class Backtest extends Tool {
       if (maxWaitSeconds != null) {
         return ofQueues(read, maxWaitSeconds);
       }
-      report = new BacktestReport(replays(read, contenders));
+      report = new BacktestReport(replays(read, contenders), cpuRequest != null);
     } catch (UnreadableTraceException | IllegalArgumentException e) {
       return failed(e.getMessage());
     }
@@ -165,10 +183,24 @@ public final class Backtest extends Tool {
 
   /** Checks all options, and returns the autoscalers. */
   private List<Contender> contenders(List<String> read) {
+    if (cpuRequest != null) {
+      require(
+          cpuRequest > 0 && cpuRequest < Double.POSITIVE_INFINITY,
+          "--cpu-request must be above 0 cores, was " + cpuRequest);
+      NOT_OF_CPU.forEach(
+          option ->
+              require(
+                  !command().getParseResult().hasMatchedOption(option),
+                  option + " has no effect with --cpu-request, so leave it out"));
+      capacity = cpuRequest * conditions.takeCpuCeiling();
+    }
     List<Contender> contenders = conditions.contenders();
     int step = files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS);
     if (read.contains(PROMETHEUS)) {
-      prometheus.target("", prometheus.settings(configuration()));
+      require(
+          !prometheus.target("", prometheus.settings(configuration())).isCpu()
+              || cpuRequest != null,
+          "--load cpu needs --cpu-request, the cores of a replica");
       prometheus.steps(step);
     }
     require(

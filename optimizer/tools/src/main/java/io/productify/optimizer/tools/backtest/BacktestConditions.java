@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.backtest;
 
 import static io.productify.optimizer.tools.Tool.require;
 
+import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.Engine.Need;
@@ -204,6 +205,10 @@ final class BacktestConditions {
         Stream.of(engines, parameters, file)
             .noneMatch(set -> set.toString().contains(Parameter.MAX_WAIT.key())),
         "a queue is played with --max-wait, not with the setting max_wait");
+    require(
+        Stream.of(engines, parameters, file)
+            .noneMatch(set -> set.toString().contains(Parameter.MAX_CPU_UTILIZATION.key())),
+        "max_cpu_utilization needs --cpu-request, and is given with --set");
     // The records of the setup check the other options.
     Service checked = setup(60, Long.MAX_VALUE).service();
     require(
@@ -216,6 +221,21 @@ final class BacktestConditions {
                 .anyMatch(set -> set.toString().contains(Parameter.SERVICE_LEVEL.key())),
         "--learn-capacity needs a promise to learn for: add --service-level 99.9");
     return contenders;
+  }
+
+  /**
+   * Returns the share of its request that a replica may use, which then is a capacity and no longer
+   * a setting. Engines get the service level of a load of CPU, unless one is given.
+   */
+  double takeCpuCeiling() {
+    PlanningParameters typed =
+        new PlanningParameters(EngineSettings.parameters(parameters), Map.of());
+    parameters = new TreeMap<>(parameters);
+    parameters.remove(Parameter.MAX_CPU_UTILIZATION.key());
+    if (serviceLevels.isEmpty() && config == null) {
+      serviceLevels = List.of(Double.toString(typed.forCpu().serviceLevel()));
+    }
+    return typed.maxCpuShare().orElse(Ceiling.DEFAULT_SHARE);
   }
 
   /** Returns a warning for each service level that is probably the decimals of the one before. */

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * Writes the results of replays as text, as JSON and as a page.
  *
  * @param replays at least one, all of the same autoscalers
+ * @param ofCpu whether their load is cores
  */
-record BacktestReport(List<ReplayReport> replays) {
+record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
 
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
@@ -43,7 +44,11 @@ record BacktestReport(List<ReplayReport> replays) {
     return text.append(new ServiceLevelReport(replays).text()).toString();
   }
 
-  private static String outcomes(ReplayReport replay) {
+  private String unit() {
+    return ofCpu ? "cores" : "requests/s";
+  }
+
+  private String outcomes(ReplayReport replay) {
     TextTable table = new TextTable();
     table.row(
         "",
@@ -77,12 +82,16 @@ record BacktestReport(List<ReplayReport> replays) {
     PlayedTrace played = replay.played();
     StringBuilder text = new StringBuilder();
     text.append(
-            "%s: %d steps of %d s, one replica serves %s requests/s\n"
+            "%s: %d steps of %d s, one replica serves %s %s%s\n"
                 .formatted(
                     played.name(),
                     played.steps(),
                     played.stepSeconds(),
-                    decimal(played.requestsPerSecondPerReplica(), 4)))
+                    decimal(played.requestsPerSecondPerReplica(), 4),
+                    unit(),
+                    ofCpu
+                        ? " at its ceiling, of which a baseline's target is a share; unserved is the work above it"
+                        : ""))
         .append(table);
     if (replay.rows().stream().anyMatch(row -> row.ledger().isCounted())) {
       replay
@@ -156,7 +165,7 @@ record BacktestReport(List<ReplayReport> replays) {
   /** Returns {@code report.json}: results, and {@code timing}, which differs in every run. */
   Map<String, Object> json() {
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("traces", replays.stream().map(BacktestReport::trace).toList());
+    json.put("traces", replays.stream().map(this::trace).toList());
     json.put("timing", replays.stream().map(BacktestReport::timing).toList());
     return json;
   }
@@ -169,7 +178,7 @@ record BacktestReport(List<ReplayReport> replays) {
     return Map.of("trace", replay.played().name(), "millis_per_plan", millis);
   }
 
-  private static Map<String, @Nullable Object> trace(ReplayReport replay) {
+  private Map<String, @Nullable Object> trace(ReplayReport replay) {
     PlayedTrace played = replay.played();
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("trace", played.name());
@@ -177,6 +186,7 @@ record BacktestReport(List<ReplayReport> replays) {
     json.put("first_epoch_second", played.grid().epochSecondAt(played.first()));
     json.put("steps", played.steps());
     json.put("requests_per_second_per_replica", played.requestsPerSecondPerReplica());
+    json.put("unit", unit());
     json.put("autoscalers", replay.rows().stream().map(row -> autoscaler(row, replay)).toList());
     json.put("in_hindsight", replay.inHindsight().map(row -> autoscaler(row, replay)).orElse(null));
     json.put("frontier", ServiceLevelReport.frontier(replay));

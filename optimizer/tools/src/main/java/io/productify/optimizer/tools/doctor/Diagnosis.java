@@ -61,6 +61,16 @@ record Diagnosis(
    */
   List<Finding> findings(List<FoundLoad> loads) {
     MetricsReading reading = PrometheusReader.reading(settings, target, now);
+    if (target.isCpu()) {
+      return reading.window().median(Series.REQUEST_RATE, NEWEST_POINTS).isEmpty()
+          ? List.of(
+              new Finding(
+                  State.FAULT,
+                  "load",
+                  "no CPU; "
+                      + reading.search().map(Search::remedy).orElse("wait for another scrape")))
+          : new CpuDiagnosis(reading.window(), platform).findings();
+    }
     List<FoundLoad> own =
         loads.stream()
             .filter(each -> each.load().equals(target.identity().loadOrDefault()))

@@ -73,13 +73,14 @@ public final class Doctor extends Tool {
     checked(() -> SettingsWarnings.of(config)).forEach(text -> print("warning: " + text + "\n"));
     PrometheusSettings settings = checked(() -> application.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
-    Optional<ScalingTarget> target = checked(() -> target(settings));
+
     Platform platform =
         checked(
             () ->
                 platformName == null
                     ? Platform.of("optimizer.platform", config.platform())
                     : Platform.of("--platform", platformName));
+    Optional<ScalingTarget> target = checked(() -> target(settings, platform));
     if (config.timezone().isEmpty()
         && target.filter(one -> config.appTimezone().containsKey(one.name())).isEmpty()) {
       print(
@@ -101,28 +102,37 @@ public final class Doctor extends Tool {
     }
   }
 
-  private Optional<ScalingTarget> target(PrometheusSettings settings) {
+  private Optional<ScalingTarget> target(PrometheusSettings settings, Platform platform) {
     Optional.ofNullable(named).ifPresent(application::name);
     return application.isGiven() || task != null
-        ? Optional.of(application.target(task == null ? "" : task, settings))
+        ? Optional.of(application.target(task == null ? "" : task, settings, () -> platform))
         : Optional.empty();
   }
 
   private int list(List<FoundLoad> loads, PrometheusSettings settings, Platform platform) {
     if (loads.isEmpty()) {
       return failed(
-          "Prometheus at %s has no counter of requests with two samples in the last ten minutes, under any of the sources %s. Let it scrape your proxy or service, and send a request; for other series set optimizer.load-sources-file, or use a query as the load"
-              .formatted(settings.endpoint().url(), settings.series().sources().names()));
+          "Prometheus at %s has no counter of requests with two samples in the last ten minutes, under any of the sources %s. Let it scrape your proxy or service, and send a request; for other series set optimizer.load-sources-file, or use a query as the load. %s"
+              .formatted(
+                  settings.endpoint().url(),
+                  settings.series().sources().names(),
+                  offerOfCpu(platform)));
     }
     print(table(loads, platform));
 
     print(
-        "\n%s %s. optimizer doctor --load LOAD checks one load, and prints the same for it.\n\n%s"
+        "\n%s.\n\n%s %s. optimizer doctor --load LOAD checks one load, and prints the same for it.\n\n%s"
             .formatted(
+                offerOfCpu(platform),
                 platform.instruction(),
                 Excerpt.line(loads.get(0).load().text()),
                 platform.configuration(loads.get(0))));
     return 0;
+  }
+
+  private static String offerOfCpu(Platform platform) {
+    return "A service without a counter of requests can scale by its CPU: optimizer doctor --load cpu "
+        + ApplicationOptions.cpuOptions(platform.orchestrator());
   }
 
   private static String table(List<FoundLoad> loads, Platform platform) {

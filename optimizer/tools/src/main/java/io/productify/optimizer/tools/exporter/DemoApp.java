@@ -3,7 +3,6 @@ package io.productify.optimizer.tools.exporter;
 import static io.productify.optimizer.tools.Tool.require;
 
 import io.productify.optimizer.load.Series;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -92,7 +91,7 @@ final class DemoApp {
   }
 
   private static Series seriesOf(String parameter) {
-    List<Series> all = List.of(Series.values());
+    List<Series> all = Series.exported();
     return all.stream()
         .filter(series -> parameterOf(series).equals(parameter))
         .findFirst()
@@ -117,6 +116,7 @@ final class DemoApp {
       case QUEUE_PROCESS_TIME -> "queue_process_time_seconds";
       case AUTHENTICATION_AWAITING_USERS -> "authentication_awaiting_users";
       case ACTIVATOR_PENDING_REQUESTS -> "activator_pending_requests";
+      default -> throw new IllegalArgumentException(series + " is no default series");
     };
   }
 
@@ -150,7 +150,7 @@ final class DemoApp {
     double stride = span / strides;
     for (int i = 0; i < strides; i++) {
       Map<Series, Double> load = load(countedUntil + (i + 0.5) * stride);
-      Arrays.stream(Series.values()).forEach(series -> add(series, load, stride));
+      Series.exported().stream().forEach(series -> add(series, load, stride));
     }
     countedUntil += span;
   }

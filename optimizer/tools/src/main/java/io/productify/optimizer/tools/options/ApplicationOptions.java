@@ -6,8 +6,11 @@ import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.view.advice.Platform;
 import io.productify.optimizer.wiring.PrometheusWiring;
+import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.productify.timeout.FixedTimeout;
 import java.util.List;
@@ -27,7 +30,8 @@ public class ApplicationOptions {
   @Option(
       names = "--load",
       paramLabel = "SOURCE:NAME",
-      description = "The load, as optimizer doctor lists it; or query, for that of --query.")
+      description =
+          "The load, as optimizer doctor lists it; or cpu; or query, for that of --query.")
   private @Nullable String load;
 
   @Option(
@@ -54,7 +58,10 @@ public class ApplicationOptions {
       description = "Namespace of Nomad or Kubernetes.")
   private @Nullable String namespace;
 
-  @Option(names = "--job", paramLabel = "NAME", description = "Nomad job.")
+  @Option(
+      names = "--job",
+      paramLabel = "NAME",
+      description = "Nomad job; for the CPU of pods their kind, by default deployment.")
   private @Nullable String job;
 
   @Option(names = "--group", paramLabel = "NAME", description = "Nomad task group.")
@@ -75,7 +82,7 @@ public class ApplicationOptions {
   public void name(String argument) {
     Tool.require(
         load == null && app == null, "name the application once: not with --load or --app too");
-    if (argument.contains(":") || argument.equals(NamedLoad.QUERY)) {
+    if (argument.contains(":") || List.of(NamedLoad.QUERY, NamedLoad.CPU).contains(argument)) {
       load = argument;
     } else {
       app = argument;
@@ -89,6 +96,17 @@ public class ApplicationOptions {
    * @throws IllegalArgumentException if an option is missing or wrong
    */
   public ScalingTarget target(String task, PrometheusSettings settings) {
+    return target(
+        task, settings, () -> Platform.of("optimizer.platform", Configuration.read().platform()));
+  }
+
+  /**
+   * Returns the application on a platform.
+   *
+   * @param platform tells whose series of CPU are meant
+   */
+  public ScalingTarget target(
+      String task, PrometheusSettings settings, Supplier<Platform> platform) {
     Optional<NamedLoad> named =
         Optional.ofNullable(load).map(given -> option("--load", () -> readable(given, settings)));
     boolean ofQuery = named.filter(NamedLoad::isQuery).isPresent();
@@ -101,8 +119,38 @@ public class ApplicationOptions {
         option("--load-matchers", () -> LabelMatcher.parseAll(text(matchers)));
     String name =
         text(app).isEmpty() ? Identity.nameFor(named.orElseThrow(), text(job)) : text(app);
+    return named.filter(NamedLoad::isCpu).isPresent()
+        ? ofCpu(platform.get().orchestrator(), name, narrowed, task)
+        : ScalingTarget.of(
+            text(group), new Identity(name, text(namespace), text(job), named, narrowed), task);
+  }
+
+  /** Names the replicas as the caller on that platform does. */
+  private ScalingTarget ofCpu(
+      Orchestrator orchestrator, String name, List<LabelMatcher> narrowed, String task) {
+    Tool.require(
+        switch (orchestrator) {
+          case NOMAD -> !text(job).isEmpty() && !text(group).isEmpty();
+          case SWARM -> !text(app).isEmpty();
+          case KUBERNETES -> !text(app).isEmpty() && !text(namespace).isEmpty();
+        },
+        "--load cpu needs " + cpuOptions(orchestrator));
+    boolean pods = orchestrator == Orchestrator.KUBERNETES;
+    String kind = pods && text(job).isEmpty() ? "deployment" : text(job);
     return ScalingTarget.of(
-        text(group), new Identity(name, text(namespace), text(job), named, narrowed), task);
+        orchestrator == Orchestrator.NOMAD ? text(group) : pods ? text(namespace) : name,
+        new Identity(
+            name, text(namespace), kind, Optional.of(NamedLoad.cpu(orchestrator)), narrowed),
+        task);
+  }
+
+  /** Returns the options that name the replicas of a load that is CPU. */
+  public static String cpuOptions(Orchestrator orchestrator) {
+    return switch (orchestrator) {
+      case NOMAD -> "--job JOB --group GROUP";
+      case SWARM -> "--app SERVICE";
+      case KUBERNETES -> "--namespace NAMESPACE --app WORKLOAD";
+    };
   }
 
   private NamedLoad readable(String given, PrometheusSettings settings) {

@@ -70,7 +70,7 @@ public final class Recordings {
   /** Returns an idle load: without requests there are no response times. */
   private static Map<Series, Double> resting() {
     Map<Series, Double> load = new EnumMap<>(Series.class);
-    for (Series series : Series.values()) {
+    for (Series series : Series.exported()) {
       load.put(series, 0.0);
     }
     load.remove(Series.RESPONSE_TIME);
@@ -108,13 +108,13 @@ public final class Recordings {
 
   private static String csv(int minutes, IntFunction<Map<Series, Double>> load) {
     StringBuilder text = new StringBuilder();
-    for (Series series : Series.values()) {
+    for (Series series : Series.exported()) {
       text.append(series.name().toLowerCase(Locale.ROOT)).append(',');
     }
     text.append("cpu_mhz,memory_bytes\n");
     for (int minute = 0; minute < minutes; minute++) {
       Map<Series, Double> row = load.apply(minute);
-      for (Series series : Series.values()) {
+      for (Series series : Series.exported()) {
         Double value = row.get(series);
         text.append(value == null ? "" : number(value)).append(',');
       }

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class QueueSettingsTest {
+class LoadSettingsTest {
 
   @ParameterizedTest
   @CsvSource(
@@ -31,6 +31,11 @@ class QueueSettingsTest {
       nats:orders     | service_level=99 max_wait=2m latency_ms=300       | overrides.latency_ms
       nats:orders     | service_level=99 max_wait=2m learn_capacity=false | overrides.learn_capacity
       nats:orders     | service_level=99 max_wait=2m two_stream=true      | overrides.two_stream
+      cpu             | max_cpu_utilization=80                            | ''
+      cpu             | service_level=0                                   | overrides.service_level
+      cpu             | requests_per_second_per_replica=10                | overrides.requests_per_second_per_replica
+      cpu             | cpu_witness=false                                 | overrides.cpu_witness
+      traefik:shop    | service_level=99 max_cpu_utilization=80           | overrides.max_cpu_utilization
       traefik:shop    | service_level=99 max_wait=2m                      | overrides.max_wait
       """)
   void aSettingThatIsMissingOrWouldHaveNoEffectIsRefused(
@@ -53,7 +58,7 @@ class QueueSettingsTest {
             new PlanRequest.Reported(Optional.empty(), Optional.empty(), false, 0, false));
 
     assertThat(
-            new QueueSettings(SeriesSettings.defaults().sources(), Map.of())
+            new LoadSettings(SeriesSettings.defaults().sources(), Map.of())
                 .violations(request).stream().map(Violation::field).collect(Collectors.joining()))
         .isEqualTo(field);
   }

@@ -10,20 +10,52 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Checks that the settings of a request fit the kind of its load. */
-record QueueSettings(LoadSources sources, Map<Parameter, Object> configured) {
+record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
 
   private static final List<Parameter> OF_REQUESTS =
       List.of(
           Parameter.LATENCY_MS,
           Parameter.LATENCY_PERCENT,
           Parameter.REFUSALS_ARE_OVERLOAD,
-          Parameter.VANISHED_LOAD_HOLD);
+          Parameter.VANISHED_LOAD_HOLD,
+          Parameter.CPU_WITNESS);
+
+  private static final List<Parameter> NOT_OF_CPU =
+      List.of(
+          Parameter.LATENCY_MS,
+          Parameter.LATENCY_PERCENT,
+          Parameter.REFUSALS_ARE_OVERLOAD,
+          Parameter.MAX_WAIT,
+          Parameter.REQUESTS_PER_SECOND_PER_REPLICA,
+          Parameter.CAPACITY_PER_REPLICA,
+          Parameter.LEARN_CAPACITY,
+          Parameter.CPU_WITNESS,
+          Parameter.TWO_STREAM);
 
   List<Violation> violations(PlanRequest request) {
     Map<Parameter, Object> typed = request.options().overrides();
     List<Violation> violations = new ArrayList<>();
     BiConsumer<Parameter, String> refuse =
         (parameter, why) -> violations.add(new Violation("overrides." + parameter.key(), why));
+    if (request.target().isCpu()) {
+      NOT_OF_CPU.stream()
+          .filter(typed::containsKey)
+          .forEach(
+              parameter ->
+                  refuse.accept(
+                      parameter,
+                      "has no effect on the load cpu, whose setting is max_cpu_utilization: remove it"));
+      if (Double.valueOf(0).equals(typed.get(Parameter.SERVICE_LEVEL))) {
+        refuse.accept(
+            Parameter.SERVICE_LEVEL, "must be above 0 for the load cpu; without it, it is 99.9");
+      }
+      return violations;
+    }
+    if (typed.containsKey(Parameter.MAX_CPU_UTILIZATION)) {
+      refuse.accept(
+          Parameter.MAX_CPU_UTILIZATION,
+          "needs cpu as the load; beside requests, what a replica serves is learned");
+    }
     if (!sources.isQueue(request.target().identity().loadOrDefault())) {
       if (typed.containsKey(Parameter.MAX_WAIT)) {
         refuse.accept(

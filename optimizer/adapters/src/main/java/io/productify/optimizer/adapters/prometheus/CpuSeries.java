@@ -1,0 +1,306 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.Orchestrator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The series in which an orchestrator tells the CPU of some workloads. Each method returns one
+ * series for each container, in cores, or for each replica.
+ */
+final class CpuSeries {
+
+  /** The label that a query of several workloads gives to the series of each. */
+  private static final String WORKLOAD = "workload";
+
+  private static final String USAGE = "container_cpu_usage_seconds_total";
+  private static final String SERVICE = "container_label_com_docker_swarm_service_name";
+  private static final String POD = "pod";
+  private static final String CONTAINER = "container";
+
+  /** The letters of the names that Kubernetes generates. Without vowels they spell no word. */
+  private static final String LETTER = "[bcdfghjklmnpqrstvwxz2456789]";
+
+  private static final String RANDOM = "-" + LETTER + "{5}";
+
+  /** The hash of a template. That of a CronJob's pod is its minute, which begins with 2 or 3. */
+  private static final String HASHED =
+      "-(?:[4-9bcdf]{1,7}|[4-9b-z]%s{7,9})%s".formatted(LETTER, RANDOM);
+
+  private static final String ORDINAL = "-[0-9]+";
+
+  /** Kubernetes cuts the name of a pod to so many letters before its random end. */
+  private static final int LONGEST_PREFIX = 58;
+
+  private static final int LONGEST_HASH = "-0123456789-".length();
+
+  private final ScalingTarget first;
+  private final Orchestrator orchestrator;
+  private final Members members;
+  private final List<LabelMatcher> matchers = new ArrayList<>();
+  private final LabelMatcher names;
+
+  CpuSeries(SeriesSettings settings, List<ScalingTarget> targets) {
+    this.first = targets.get(0);
+    this.orchestrator = first.identity().loadOrDefault().orchestrator();
+    this.members = Members.of(targets.stream().map(this::own).toList());
+    this.names = members.matchers().get(0);
+    matchers.addAll(members.matchers().subList(1, members.matchers().size()));
+    matchers.addAll(first.identity().matchers());
+    if (orchestrator != Orchestrator.NOMAD) {
+      settings.configured().stream().map(CpuSeries::unlessAbsent).forEach(matchers::add);
+    }
+  }
+
+  /** A configured matcher may be one for requests, whose label these series lack. */
+  private static LabelMatcher unlessAbsent(LabelMatcher matcher) {
+    String regex =
+        matcher.operator().equals("=") ? PromQl.literal(matcher.value()) : matcher.value();
+    return matcher.isNegative() ? matcher : new LabelMatcher(matcher.label(), "=~", regex + "|");
+  }
+
+  private List<LabelMatcher> own(ScalingTarget target) {
+    Identity identity = target.identity();
+    Stream<Map.Entry<String, String>> labels =
+        switch (orchestrator) {
+          case SWARM -> Stream.of(Map.entry(WORKLOAD, target.group()));
+          case KUBERNETES ->
+              Stream.of(
+                  Map.entry(WORKLOAD, target.name()),
+                  Map.entry(NomadSeries.NAMESPACE, identity.namespace()));
+          case NOMAD ->
+              Stream.of(
+                  Map.entry(WORKLOAD, identity.job()),
+                  Map.entry(NomadSeries.NAMESPACE, identity.namespace()),
+                  Map.entry(MetricNames.TASK_GROUP_LABEL, target.group()),
+                  Map.entry(MetricNames.TASK_LABEL, target.task()));
+        };
+    return labels
+        .filter(label -> label.getKey().equals(WORKLOAD) || !label.getValue().isEmpty())
+        .map(label -> new LabelMatcher(label.getKey(), "=", label.getValue()))
+        .toList();
+  }
+
+  /** Returns all that the queries of two workloads must share to be joined. */
+  Object kind() {
+    return List.of(
+        orchestrator,
+        orchestrator == Orchestrator.KUBERNETES ? first.identity().job() : first.task(),
+        members.matchers().stream().map(LabelMatcher::label).toList());
+  }
+
+  /** Returns the workloads; empty for one whose name is cut in those of its pods. */
+  Optional<Members> members() {
+    return Optional.of(members).filter(any -> !isCut());
+  }
+
+  private boolean isCut() {
+    return orchestrator == Orchestrator.KUBERNETES
+        && !podEnding().equals(ORDINAL)
+        && first.name().length() + LONGEST_HASH > LONGEST_PREFIX;
+  }
+
+  private String podEnding() {
+    return switch (first.identity().job()) {
+      case "deployment", "rollout" -> HASHED;
+      case "statefulset" -> ORDINAL;
+      case "replicaset", "replicationcontroller", "cloneset" -> RANDOM;
+      default -> "(?:%s|%s|%s)".formatted(HASHED, RANDOM, ORDINAL);
+    };
+  }
+
+  /** Returns the label that tells the replicas apart. */
+  String replicaLabel() {
+    return switch (orchestrator) {
+      case KUBERNETES -> POD;
+      case SWARM -> "container_label_com_docker_swarm_task_id";
+      case NOMAD -> "alloc_id";
+    };
+  }
+
+  /** Returns the label that tells the containers of a replica apart; on Swarm none has it. */
+  String containerLabel() {
+    return orchestrator == Orchestrator.NOMAD ? MetricNames.TASK_LABEL : CONTAINER;
+  }
+
+  String usageMetric() {
+    return orchestrator == Orchestrator.NOMAD ? SignalSeries.CPU_TICKS.defaultName() : USAGE;
+  }
+
+  /** Returns an expression of the series of the use, whatever their unit. */
+  String usage(UnaryOperator<String> expression) {
+    return switch (orchestrator) {
+      // The first two are the pod as a whole, and its pause container.
+      case KUBERNETES -> select(USAGE, "container!=\"\",container!=\"POD\"", expression);
+      case SWARM -> select(USAGE, "cpu=~\"total|\"", expression);
+      case NOMAD -> select(usageMetric(), "", expression);
+    };
+  }
+
+  /**
+   * Returns the newest use. cAdvisor dates its samples itself, so the newest is often too old for
+   * {@code rate} to reach the end of its range. Nomad's gauge covers only a second, and stays for a
+   * minute after a task has stopped.
+   */
+  String newestUse(RateSpans spans, int rangeSeconds) {
+    return orchestrator == Orchestrator.NOMAD
+        ? "(%s unless on (alloc_id,task) (%s or %s))"
+            .formatted(
+                usage(
+                    ticks ->
+                        "(avg_over_time(%1$s[%2$ds]) and %1$s) / 1000"
+                            .formatted(ticks, spans.seconds())),
+                select(SignalSeries.TASK_COMPLETE.defaultName(), "", UnaryOperator.identity()),
+                select(SignalSeries.TASK_FAILED.defaultName(), "", UnaryOperator.identity()))
+        : usage(seconds -> "irate(%s[%ds])".formatted(seconds, rangeSeconds));
+  }
+
+  /** Returns the mean use within a span. */
+  String meanUse(int span) {
+    String form =
+        orchestrator == Orchestrator.NOMAD ? "avg_over_time(%s[%ds]) / 1000" : "rate(%s[%ds])";
+    return usage(series -> String.format(Locale.ROOT, form, series, span));
+  }
+
+  /** Returns the seconds between the last two samples of each counter; empty for a gauge. */
+  Optional<String> sampleSeconds() {
+    return Optional.of(usage("idelta(%1$s[10m]) / irate(%1$s[10m]) > 0"::formatted))
+        .filter(any -> orchestrator != Orchestrator.NOMAD);
+  }
+
+  /** Returns an expression of the gauge that is 1 for a ready replica; only Kubernetes has one. */
+  Optional<String> readiness(UnaryOperator<String> expression) {
+    return Optional.of(orchestrator)
+        .filter(Orchestrator.KUBERNETES::equals)
+        .map(any -> select("kube_pod_status_ready", "condition=\"true\"", expression));
+  }
+
+  /** Returns the requests; on Swarm only the caller knows them. */
+  Optional<String> requests() {
+    return switch (orchestrator) {
+      case KUBERNETES -> Optional.of(ofContainers("requests"));
+      case SWARM -> Optional.empty();
+      case NOMAD -> Optional.of(allocated());
+    };
+  }
+
+  /** Returns the limits. Nomad's reservation is one only if a task is throttled at it. */
+  String limits() {
+    return switch (orchestrator) {
+      case KUBERNETES -> ofContainers("limits");
+      case SWARM ->
+          "%s / %s"
+              .formatted(
+                  select("container_spec_cpu_quota", "", UnaryOperator.identity()),
+                  select("container_spec_cpu_period", "", UnaryOperator.identity()));
+      case NOMAD ->
+          "%s and on (alloc_id,task) %s > 0"
+              .formatted(
+                  allocated(),
+                  select(
+                      SignalSeries.THROTTLED_PERIODS.defaultName(), "", UnaryOperator.identity()));
+    };
+  }
+
+  private String allocated() {
+    return select(MetricNames.ALLOCS_CPU_ALLOCATED, "", "%s / 1000"::formatted);
+  }
+
+  /** A sidecar may be an init container. */
+  private String ofContainers(String amounts) {
+    return tagged(
+        "{__name__=~\"kube_pod_container_resource_%1$s|kube_pod_init_container_resource_%1$s\",resource=\"cpu\",%2$s}"
+            .formatted(amounts, conditions(pods())),
+        POD,
+        "(.+?)" + podEnding());
+  }
+
+  private String select(String metric, String further, UnaryOperator<String> expression) {
+    Function<LabelMatcher, String> named =
+        name ->
+            expression.apply(
+                "%s{%s%s}"
+                    .formatted(metric, further.isEmpty() ? "" : further + ",", conditions(name)));
+    return switch (orchestrator) {
+      case KUBERNETES -> tagged(named.apply(pods()), POD, "(.+?)" + podEnding());
+      case SWARM -> tagged(named.apply(namesIn(SERVICE)), SERVICE, "(.+)");
+      // Nomad's label job is exported_job, unless the scrape has honor_labels.
+      case NOMAD ->
+          Stream.of("exported_job", "job")
+              .map(
+                  label ->
+                      tagged(
+                          expression.apply(
+                              "%s{%s%s}"
+                                  .formatted(
+                                      metric,
+                                      label.equals("job") ? "exported_job=\"\"," : "",
+                                      conditions(namesIn(label)))),
+                          label,
+                          "(.+)"))
+              .collect(Collectors.joining(" or ", "(", ")"));
+    };
+  }
+
+  private String conditions(LabelMatcher name) {
+    return Stream.concat(Stream.of(name), matchers.stream())
+        .map(PromQl::matcher)
+        .collect(Collectors.joining(","));
+  }
+
+  private LabelMatcher namesIn(String label) {
+    return new LabelMatcher(label, names.operator(), names.value());
+  }
+
+  private LabelMatcher pods() {
+    if (isCut()) {
+      String prefix = first.name() + "-";
+      return new LabelMatcher(
+          POD,
+          "=~",
+          "%1$s%2$s{0,10}-?%2$s{5}"
+              .formatted(
+                  PromQl.literal(prefix.substring(0, Math.min(LONGEST_PREFIX, prefix.length()))),
+                  LETTER));
+    }
+    String regex =
+        names.operator().equals("=") ? PromQl.literal(names.value()) : "(?:" + names.value() + ")";
+    return new LabelMatcher(POD, "=~", regex + podEnding());
+  }
+
+  private String tagged(String series, String label, String regex) {
+    return members.grouping().labels().contains(WORKLOAD)
+        ? "label_replace(%s,\"%s\",\"$1\",\"%s\",%s)"
+            .formatted(series, WORKLOAD, label, PromQl.quoted(regex))
+        : "(" + series + ")";
+  }
+
+  /** Says where the CPU was looked for, and what brings it there. */
+  String remedy() {
+    return switch (orchestrator) {
+      case KUBERNETES ->
+          "looked for the pods of %s %s in the namespace %s: let Prometheus scrape /metrics/cadvisor of the kubelets"
+              .formatted(
+                  first.identity().job(),
+                  PromQl.quoted(first.name()),
+                  PromQl.quoted(first.identity().namespace()));
+      case SWARM ->
+          "looked for the service %s: let Prometheus scrape cAdvisor, as swarmctl.yml does"
+              .formatted(PromQl.quoted(first.group()));
+      case NOMAD ->
+          "looked for the group %s of the job %s: let Prometheus scrape the Nomad clients, with publish_allocation_metrics = true"
+              .formatted(PromQl.quoted(first.group()), PromQl.quoted(first.identity().job()));
+    };
+  }
+}

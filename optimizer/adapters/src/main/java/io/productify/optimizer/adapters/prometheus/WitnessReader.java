@@ -1,0 +1,84 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.TimeGrid;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jboss.logging.Logger;
+
+/**
+ * Reads the last minutes of CPU beside another load, in batches. No plan fails or waits long for
+ * it, and replicas without such series cost a query every few minutes. Bounded and thread-safe.
+ */
+final class WitnessReader {
+
+  private final PrometheusSettings settings;
+  private final WindowReader windows;
+  private final FleetReader fleet;
+  private final ReadingQueue queue;
+  private final Map<String, Expiry> absent;
+  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
+
+  WitnessReader(
+      PrometheusSettings settings, WindowReader windows, FleetReader fleet, ReadingQueue queue) {
+    this.settings = settings;
+    this.windows = windows;
+    this.fleet = fleet;
+    this.queue = queue;
+    this.absent =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+  }
+
+  /**
+   * @param afterAlone runs when its series were read without a batch
+   */
+  CompletionStage<Optional<MetricsWindow>> read(Load load, Instant now, Runnable afterAlone) {
+    Expiry known = absent.get(load.key());
+    if (known != null && !known.isPast(now)) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    TimeGrid whole = settings.windowAt(now);
+    TimeGrid grid =
+        whole.part(Math.max(0, whole.length() - WindowReader.NEWEST_POINTS), whole.length());
+    FleetReader.Question question = new FleetReader.Question(load, grid, Optional.empty());
+    Uni<Optional<MetricsWindow>> read =
+        (known == null
+                ? fleet.resultOf(question)
+                : Uni.createFrom().item(Optional.<FleetReader.Result>empty()))
+            .flatMap(
+                batched ->
+                    batched.isPresent()
+                        ? windows.read(load, grid, batched)
+                        : queue
+                            .run(() -> windows.read(load, grid, batched))
+                            .invoke(
+                                alone -> {
+                                  if (!alone.window().present().isEmpty()) {
+                                    afterAlone.run();
+                                  }
+                                }))
+            .map(scraped -> Optional.of(scraped.window()).filter(any -> !any.present().isEmpty()))
+            .invoke(
+                window ->
+                    absent.compute(
+                        load.key(), (key, old) -> window.isEmpty() ? Expiry.usual(key, now) : null))
+            .onFailure()
+            .invoke(failure -> warn(String.valueOf(PrometheusClient.joined(failure).getMessage())));
+    Duration patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    return queue
+        .scheduler()
+        .within(patience, read.subscribeAsCompletionStage().copy())
+        .exceptionally(failure -> Optional.empty());
+  }
+
+  private void warn(String why) {
+    log.warn("witness " + why, "The CPU cannot be read, plans use only the requests: " + why);
+  }
+}

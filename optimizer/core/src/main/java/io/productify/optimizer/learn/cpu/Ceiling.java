@@ -1,0 +1,100 @@
+package io.productify.optimizer.learn.cpu;
+
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.forecast.LocalCalendar;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+
+/**
+ * The cores that a warm replica should not exceed.
+ *
+ * @param request the cores that are 100 %
+ * @param limit the cores at which a replica is full; infinite if none is known
+ */
+public record Ceiling(double cores, Basis basis, double request, double limit) {
+
+  /** No plan takes a replica beyond this share of its limit, since requests would wait. */
+  public static final double LIMIT_SHARE = 0.9;
+
+  /** The share of the request until a day is known. It is the usual target of an HPA. */
+  public static final double DEFAULT_SHARE = 0.7;
+
+  private static final double PERCENTILE = 99;
+
+  /** The next ceiling that the reason names is higher by at least this share of the request. */
+  private static final double STEP = 0.1;
+
+  /** What a ceiling rests on. */
+  public enum Basis {
+    TYPED,
+    /** Warm replicas have run at it. */
+    HISTORY,
+    /** Less than a day is known. */
+    DEFAULT,
+    /** The limit has lowered one of the others. */
+    LIMIT;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * Returns the ceiling that applies.
+   *
+   * @param typedShare of the request
+   * @param learnedCores 0 until a day is known
+   */
+  public static Ceiling of(
+      OptionalDouble typedShare, double learnedCores, double request, double limit) {
+    Basis basis = learnedCores > 0 ? Basis.HISTORY : Basis.DEFAULT;
+    double cores =
+        typedShare.isEmpty() && learnedCores > 0
+            ? learnedCores
+            : request * typedShare.orElse(DEFAULT_SHARE);
+    return (float) cores > (float) (LIMIT_SHARE * limit)
+        ? new Ceiling(LIMIT_SHARE * limit, Basis.LIMIT, request, limit)
+        : new Ceiling(cores, typedShare.isPresent() ? Basis.TYPED : basis, request, limit);
+  }
+
+  /**
+   * Returns the cores that warm replicas have run at; 0 with less than a day of history. Replicas
+   * that plans have added meanwhile take it no lower than the default.
+   *
+   * @param firstCount the replicas before the first plan that was followed; 0 if there was none
+   */
+  public static double learned(
+      LoadHistory history, CpuWindow window, int firstCount, double request) {
+    double[] load = history.requestsPerSecond();
+    double[] each =
+        IntStream.range(0, load.length)
+            .mapToDouble(i -> load[i] / history.replicas().at(history.grid().epochSecondAt(i)))
+            .filter(Double::isFinite)
+            .toArray();
+    if ((long) each.length * history.stepSeconds() < LocalCalendar.DAY_SECONDS) {
+      return 0;
+    }
+    double unscaled =
+        firstCount == 0 ? 0 : new Percentile().evaluate(load, PERCENTILE) / firstCount;
+    // The means of the history hide the bursts of a service with few requests.
+    double ran =
+        Math.max(new Percentile().evaluate(each, PERCENTILE), window.burstingCores(PERCENTILE));
+    return Math.max(ran, Math.min(DEFAULT_SHARE * request, unscaled));
+  }
+
+  public double percentOf(double someCores) {
+    return 100 * someCores / request;
+  }
+
+  /** Returns the next higher ceiling that is worth naming, cores; empty if there is no room. */
+  public OptionalDouble higher() {
+    double share = Math.max(DEFAULT_SHARE, STEP * Math.round(cores / request / STEP + 1));
+    double next =
+        Math.min(share * request, LIMIT_SHARE * (Double.isFinite(limit) ? limit : request));
+    return Math.round(percentOf(next)) > Math.round(percentOf(cores))
+        ? OptionalDouble.of(next)
+        : OptionalDouble.empty();
+  }
+}

@@ -1,0 +1,221 @@
+package io.productify.optimizer.learn.cpu;
+
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.DoubleBinaryOperator;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
+
+/**
+ * The CPU of a workload's replicas in a window, and the load that it shows.
+ *
+ * <p>The sum of all replicas has the burn of those that start and the slow work of cold ones. So
+ * the load is the mean of the warm replicas times the count that serves, and never more than that
+ * sum. While the count changes, rates and counts tell of it at different times. The load is then
+ * the value between those of the lowest and the highest count that is nearest to the load before.
+ */
+public final class CpuWindow {
+
+  /** A rate shows a new count within this time. */
+  private static final int LAG_SECONDS = 45;
+
+  /** The series of a replica that has ended are gone within this time. */
+  private static final int LINGER_SECONDS = 90;
+
+  /** A point is the mean of this time, as a request rate is. */
+  private static final int MEAN_SECONDS = 30;
+
+  /** A point of the history is the mean of this time. */
+  private static final int BURST_SECONDS = 300;
+
+  /** A container that uses this share of its limit is full. */
+  private static final double FULL = 0.95;
+
+  private final MetricsWindow window;
+  private final int running;
+  private final double[] warm;
+  private final double[] measured;
+  private final double[] fewest;
+  private final double[] most;
+
+  /**
+   * @param running the replicas that the caller counts
+   * @param startupSeconds without series of readiness, a replica serves from this age on
+   */
+  public CpuWindow(MetricsWindow window, int running, int startupSeconds) {
+    this.window = window;
+    this.running = running;
+    this.warm = column(Series.WARM_CPU);
+    this.measured = column(Series.MEASURED_REPLICAS);
+    double[] ready = column(Series.READY_REPLICAS);
+    double[] serving = new double[ready.length];
+    Arrays.setAll(
+        serving,
+        i -> ready[i] > 0 ? ready[i] : extreme(measured, i - points(startupSeconds), i, Math::min));
+    this.fewest = new double[ready.length];
+    this.most = new double[ready.length];
+    for (int i = 0; i < ready.length; i++) {
+      int from = i - points(LAG_SECONDS);
+      int until = i + points(LINGER_SECONDS);
+      boolean newest = until >= ready.length;
+      fewest[i] = Math.min(extreme(serving, from, until, Math::min), newest ? running : serving[i]);
+      most[i] =
+          ready[i] > 0
+              ? extreme(serving, from, i + points(MEAN_SECONDS), Math::max)
+              : Math.max(extreme(measured, from, i, Math::max), newest ? running : 0);
+    }
+  }
+
+  private double[] column(Series series) {
+    return window
+        .column(series)
+        .orElseGet(() -> DoubleStream.generate(() -> Double.NaN).limit(grid().length()).toArray());
+  }
+
+  private int points(int seconds) {
+    return (seconds + grid().stepSeconds() / 2) / grid().stepSeconds();
+  }
+
+  /** Combines the known values of some points, both ends included. */
+  private static double extreme(double[] values, int from, int to, DoubleBinaryOperator choice) {
+    double found = Double.NaN;
+    for (int i = Math.max(0, from); i <= Math.min(to, values.length - 1); i++) {
+      if (!Double.isNaN(values[i])) {
+        found = Double.isNaN(found) ? values[i] : choice.applyAsDouble(found, values[i]);
+      }
+    }
+    return found;
+  }
+
+  public TimeGrid grid() {
+    return window.grid();
+  }
+
+  /** Returns the window with the load in place of the sum of all replicas. */
+  public MetricsWindow withLoad() {
+    double[] all = column(Series.REQUEST_RATE);
+    double[] low = new double[all.length];
+    double[] high = new double[all.length];
+    double[] load = new double[all.length];
+    double last = Double.POSITIVE_INFINITY;
+    for (int i = 0; i < all.length; i++) {
+      double total = all[i] * Math.max(1, most[i] / measured[i]);
+      low[i] = warm[i] >= 0 ? Math.min(total, warm[i] * fewest[i]) : 0 * total;
+      high[i] = warm[i] >= 0 ? Math.min(total, warm[i] * most[i]) : total;
+      load[i] = Double.isNaN(total) ? total : Math.max(mean(low, i), Math.min(last, mean(high, i)));
+      last = Double.isNaN(load[i]) ? last : load[i];
+    }
+    return window.with(Series.REQUEST_RATE, load).with(quality());
+  }
+
+  private double mean(double[] values, int point) {
+    return meanOf(values, point + 1 - Math.max(1, points(MEAN_SECONDS)), point + 1);
+  }
+
+  private static double meanOf(double[] values, int from, int until) {
+    double sum = 0;
+    int known = 0;
+    for (int i = Math.max(0, from); i < until; i++) {
+      sum += Double.isNaN(values[i]) ? 0 : values[i];
+      known += Double.isNaN(values[i]) ? 0 : 1;
+    }
+    return sum / known;
+  }
+
+  private DataQuality quality() {
+    double count = newest(measured).orElse(0);
+    if (count < running) {
+      return DataQuality.of(
+          DataQuality.Defect.ESTIMATED,
+          "the CPU of %d of %d replicas is measured".formatted(Math.round(count), running));
+    }
+    return warmCores().isEmpty() && newest(column(Series.REQUEST_RATE)).orElse(0) > 0
+        ? DataQuality.of(DataQuality.Defect.ESTIMATED, "no replica is warm yet")
+        : DataQuality.COMPLETE;
+  }
+
+  /** Returns the last value, unless it is older than late samples explain. */
+  private OptionalDouble newest(double[] values) {
+    int last = values.length - 1;
+    double value = extreme(values, last - points(LAG_SECONDS), last, (earlier, later) -> later);
+    return Double.isNaN(value) ? OptionalDouble.empty() : OptionalDouble.of(value);
+  }
+
+  /** Returns the cores of a warm replica now. */
+  public OptionalDouble warmCores() {
+    return newest(warm).isPresent() && mean(warm, warm.length - 1) >= 0
+        ? OptionalDouble.of(mean(warm, warm.length - 1))
+        : newest(warm);
+  }
+
+  /**
+   * Returns the usual cores of a warm replica, with a percentile of its bursts above five minutes.
+   */
+  double burstingCores(double percentile) {
+    int points = points(BURST_SECONDS);
+    double[] bursts =
+        IntStream.range(points, warm.length)
+            .mapToDouble(i -> mean(warm, i) - meanOf(warm, i - points, i))
+            .toArray();
+    double cores = new Median().evaluate(warm) + new Percentile().evaluate(bursts, percentile);
+    return cores > 0 ? cores : 0;
+  }
+
+  /**
+   * Returns the cores of a warm replica at a point at which the count is sure; else {@code NaN}.
+   */
+  double steadyCores(int point) {
+    return fewest[point] == most[point] ? warm[point] : Double.NaN;
+  }
+
+  /** Returns the replicas that surely served at a point. */
+  double serving(int point) {
+    return fewest[point];
+  }
+
+  /** Returns the replicas whose work the newest rates surely show. */
+  public int serving() {
+    return (int) newest(fewest).orElse(0);
+  }
+
+  /** Returns a load without the cores that each of its replicas uses when it is idle. */
+  public double[] work(double[] load, double idleCores) {
+    double[] work = load.clone();
+    for (int i = 0; idleCores > 0 && i < work.length; i++) {
+      double replicas =
+          warm[i] > 0 ? Math.max(fewest[i], Math.min(most[i], load[i] / warm[i])) : fewest[i];
+      work[i] = Math.max(0, load[i] - idleCores * replicas);
+    }
+    return work;
+  }
+
+  /** Returns the request of a replica, cores. */
+  public Optional<Double> request() {
+    return window.median(Series.CPU_REQUEST, 1).or(() -> window.level(Series.CPU_REQUEST));
+  }
+
+  /** Returns the limit of a replica, cores; infinite without one. */
+  public double limit() {
+    return newest(column(Series.CPU_LIMIT)).orElse(Double.POSITIVE_INFINITY);
+  }
+
+  /** Returns the share of its limit that the fullest container has used in the last two samples. */
+  public double limitShare() {
+    double[] shares = column(Series.LIMIT_SHARE);
+    int last = shares.length - 1;
+    double share = extreme(shares, last + 1 - Math.max(1, points(MEAN_SECONDS)), last, Math::min);
+    return Double.isNaN(share) ? newest(shares).orElse(0) : share;
+  }
+
+  /** Tells whether the warm replicas are at a limit, so that they may hide a part of the load. */
+  public boolean isFull() {
+    return limitShare() >= FULL;
+  }
+}

@@ -1,0 +1,38 @@
+package io.productify.optimizer.learn.cpu;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.util.Objects;
+
+/**
+ * All that is known of the CPU of an application.
+ *
+ * @param idleCores the use of a replica without work, where CPU is the load
+ * @param ceilingCores the use that replicas have run at; 0 until a day is known
+ * @param firstCount the replicas before the first plan that was followed; 0 until then
+ * @param line not saved
+ */
+public record LearnedCpu(
+    double idleCores, double ceilingCores, int firstCount, Saturation saturation, CostLine line) {
+
+  public static final LearnedCpu NONE = new LearnedCpu(0, 0, 0, Saturation.NONE, CostLine.NONE);
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return Objects.hash(
+        idleCores,
+        ceilingCores,
+        firstCount,
+        saturation.replicas(),
+        saturation.inVain(),
+        saturation.fullCores());
+  }
+
+  public LearnedCpu exchange(Checkpoint state) {
+    return new LearnedCpu(
+        state.number("idle_cores", idleCores),
+        state.number("ceiling_cores", ceilingCores),
+        (int) state.whole("first_count", firstCount),
+        saturation.exchange(state.part("saturation")),
+        line);
+  }
+}

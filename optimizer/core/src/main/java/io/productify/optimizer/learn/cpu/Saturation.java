@@ -1,0 +1,128 @@
+package io.productify.optimizer.learn.cpu;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Backoff;
+import io.productify.optimizer.learn.capacity.Trial;
+import java.util.Optional;
+
+/**
+ * Answers warm replicas that are at their CPU limit. The limit hides how much they lack, so a
+ * {@link Trial} doubles the count, round after round. It stops when added replicas add no work, as
+ * in a busy loop. Immutable.
+ *
+ * @param inVain the time for which the limit gets no further trial
+ * @param triedCores the cores of a replica when the round began
+ * @param fullCores those at which more replicas have helped last; 0 if none is known. Beside a full
+ *     sidecar they are far below the limit of the whole replica
+ */
+public record Saturation(Trial trial, Backoff inVain, double triedCores, double fullCores) {
+
+  public static final Saturation NONE = new Saturation(Trial.NONE, Backoff.NONE, 0, 0);
+
+  private static final int GROWTH = 2;
+  private static final int FIRST_HOLD_SECONDS = 3600;
+
+  /** Replicas that would be full at this multiple of the known cores have another limit. */
+  private static final double OTHER_LIMIT = 1.1;
+
+  /**
+   * The replicas beside their CPU.
+   *
+   * @param work what more replicas should raise: the cores in use, or the good answers per second
+   * @param most the highest count that the limits allow
+   * @param patienceSeconds time in which new replicas must help
+   */
+  public record Situation(double work, int running, int most, int patienceSeconds) {}
+
+  /** Returns the state after the newest CPU. */
+  public Saturation after(CpuWindow cpu, Situation now) {
+    long at = cpu.grid().endEpochSecond();
+    if (cpu.warmCores().isEmpty() || cpu.serving() == 0) {
+      return trial.isOpen() && trial.isOverdue(at, now.patienceSeconds) ? with(Trial.NONE) : this;
+    }
+    Trial.Reading reading = new Trial.Reading(at, cpu.serving(), now.work, cpu.limitShare());
+    Saturation judged = trial.isOpen() ? judged(cpu, reading, now) : unlearned(cpu);
+    int to = Math.min(now.most, GROWTH * now.running);
+    // Until the rates show all running replicas, these may be enough.
+    boolean begins =
+        cpu.isFull()
+            && !judged.trial.isOpen()
+            && !judged.inVain.holds(at)
+            && cpu.serving() >= now.running
+            && to > now.running;
+    return begins
+        ? new Saturation(
+            new Trial(reading, to),
+            judged.inVain,
+            cpu.warmCores().getAsDouble() / cpu.limitShare(),
+            judged.fullCores)
+        : judged;
+  }
+
+  private Saturation judged(CpuWindow cpu, Trial.Reading reading, Situation now) {
+    boolean passed =
+        reading.replicas() <= trial.from()
+            && now.running <= trial.from()
+            && cpu.limitShare() < (1 + 1.0 / GROWTH) / 2;
+    Trial next = passed ? Trial.NONE : trial.after(reading, 0, now.patienceSeconds);
+    if (next.hasHelped()) {
+      return new Saturation(next, Backoff.NONE, 0, triedCores);
+    }
+    return next.result() == Trial.Result.IN_VAIN && cpu.isFull()
+        ? new Saturation(next, inVain.repeated(reading.epochSecond(), FIRST_HOLD_SECONDS), 0, 0)
+        : with(next);
+  }
+
+  /** A verdict ends with the state in which it was found, and so does a known limit. */
+  private Saturation unlearned(CpuWindow cpu) {
+    double cores = cpu.warmCores().orElse(0);
+    double full = cpu.limitShare() > 0 ? cores / cpu.limitShare() : Double.POSITIVE_INFINITY;
+    boolean other = fullCores > 0 && 2 * cores > fullCores && full > OTHER_LIMIT * fullCores;
+    return new Saturation(
+        Trial.NONE,
+        cpu.limitShare() < Ceiling.LIMIT_SHARE ? Backoff.NONE : inVain,
+        0,
+        other ? (Double.isFinite(full) ? full : 0) : fullCores);
+  }
+
+  private Saturation with(Trial next) {
+    return new Saturation(next, inVain, triedCores, fullCores);
+  }
+
+  /** Returns the count that is tried; 0 without a trial. */
+  public int replicas() {
+    return trial.isOpen() ? trial.to() : 0;
+  }
+
+  /** Returns the cores at which a replica is full; infinite if that is not known. */
+  public double limit(CpuWindow cpu) {
+    return fullCores > 0 && OTHER_LIMIT * fullCores < cpu.limit() ? fullCores : cpu.limit();
+  }
+
+  /** Tells whether the replicas are full, and more of them may help. */
+  public boolean hidesLoad(CpuWindow cpu) {
+    return cpu.isFull() && !inVain.holds(cpu.grid().endEpochSecond());
+  }
+
+  /** Says what is done about full replicas; empty if they are not. */
+  public Optional<String> remark(CpuWindow cpu) {
+    if (trial.isOpen()) {
+      return Optional.of(
+          "warm replicas have reached their CPU limit: trying whether %d replicas help"
+              .formatted(trial.to()));
+    }
+    return Optional.of(
+            hidesLoad(cpu)
+                ? "warm replicas are at their CPU limit, which hides the true load"
+                : "a container is at its CPU limit, and more replicas did not help")
+        .filter(any -> cpu.isFull());
+  }
+
+  public Saturation exchange(Checkpoint state) {
+    return new Saturation(
+        trial.exchange(state.part("trial")),
+        inVain.exchange(state.part("in_vain")),
+        state.number("tried_cores", triedCores),
+        state.number("full_cores", fullCores));
+  }
+}

@@ -1,0 +1,5 @@
+/** The CPU of a workload's replicas: as its load, and as a witness beside counted requests. */
+@NullMarked
+package io.productify.optimizer.learn.cpu;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.capacity.StartupTime;
+import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.learn.cpu.CpuFigures;
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.learn.cpu.IdleUse;
+import io.productify.optimizer.learn.cpu.LearnedCpu;
+import io.productify.optimizer.learn.cpu.Saturation;
+import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.plan.demand.InvalidCapacityException;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Floor;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/**
+ * The CPU that the replicas use. No request is seen, so there are no probes: a replica serves the
+ * work between its {@link IdleUse} and its {@link Ceiling}.
+ */
+record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
+
+  @Override
+  public boolean findsCapacity() {
+    return true;
+  }
+
+  @Override
+  public OptionalInt startupSeconds() {
+    return learned.startup().learnedSeconds();
+  }
+
+  /** The window knows of missing replicas, so it needs no reporters. */
+  @Override
+  public MetricsReading withLoad(MetricsReading reading) {
+    return new MetricsReading(
+        cpu(reading.window()).withLoad(),
+        reading.allocation(),
+        Optional.empty(),
+        reading.search(),
+        Optional.empty(),
+        reading.signals(),
+        Optional.empty(),
+        List.of());
+  }
+
+  private CpuWindow cpu(MetricsWindow window) {
+    return new CpuWindow(
+        window,
+        asked.request().counts().current(),
+        Math.max(asked.startupSeconds(), startupSeconds().orElse(0)));
+  }
+
+  /** Fails with {@code InvalidCapacityException} if the replicas have no CPU request. */
+  @Override
+  public CompletionStage<Evidence> read(
+      MetricsReading reading, ResponseTimes times, Sources sources) {
+    CpuWindow cpu = cpu(reading.window());
+    double request =
+        cpu.request()
+            .or(() -> reading.allocation().map(Allocation::cores))
+            .filter(cores -> cores > 0)
+            .orElseThrow(this::withoutARequest);
+    return CompletableFuture.completedStage(
+        (context, fleet, load) -> lesson(new Read(context, fleet, load, cpu, request)));
+  }
+
+  private InvalidCapacityException withoutARequest() {
+    return new InvalidCapacityException(
+        "the load cpu is measured against the CPU request of a replica, and there is none: "
+            + switch (asked.target().identity().loadOrDefault().orchestrator()) {
+              case KUBERNETES -> "set resources.requests.cpu in the containers of the pod";
+              case SWARM -> "set deploy.resources.reservations.cpus in the service";
+              case NOMAD ->
+                  "set resources.cpu in the tasks, and let Prometheus have "
+                      + MetricNames.ALLOCS_CPU_ALLOCATED;
+            });
+  }
+
+  /**
+   * @param request the cores of a replica
+   */
+  private record Read(
+      PlanningContext context, Fleet fleet, MeasuredLoad load, CpuWindow cpu, double request) {}
+
+  private Lesson lesson(Read read) {
+    PlanningParameters parameters = read.context.parameters();
+    LearnedCpu known = learned.cpu();
+    Saturation saturation =
+        known
+            .saturation()
+            .after(read.cpu, CpuWitness.situation(read.context, read.fleet, read.load.latest()));
+    boolean observed = read.context.request().reported().observed();
+    // Plans keep replicas below the ceiling, so their history would lower it day by day.
+    double ran =
+        observed || known.ceilingCores() == 0
+            ? Ceiling.learned(
+                read.load.past().history(), read.cpu, known.firstCount(), read.request)
+            : 0;
+    double ceilingCores = ran > 0 ? ran : known.ceilingCores();
+    Ceiling ceiling =
+        Ceiling.of(
+            parameters.maxCpuShare(), ceilingCores, read.request, saturation.limit(read.cpu));
+    double idle = IdleUse.after(known.idleCores(), read.cpu, ceiling.cores());
+    boolean first = known.firstCount() == 0 && ceilingCores == 0 && !observed;
+    LearnedCpu next =
+        new LearnedCpu(
+            idle,
+            ceilingCores,
+            first ? read.fleet.running() : known.firstCount(),
+            saturation,
+            known.line());
+    String unit = asked.target().identity().loadOrDefault().orchestrator().cpuUnit();
+    CpuNeed need =
+        new CpuNeed(
+            read.cpu,
+            new CpuFigures(unit, read.load.latest(), read.cpu.warmCores(), idle, ceiling));
+    return new Lesson(
+            learned.with(startup(read.context), learned.capacity()).with(next),
+            need,
+            floors(read, next, ceiling),
+            saturation.hidesLoad(read.cpu) ? DataQuality.SATURATED : DataQuality.COMPLETE,
+            Optional.empty(),
+            new Lesson.Remarks(
+                Optional.empty(), saturation.remark(read.cpu).stream().toList(), List.of(), 0))
+        .holdingAVanishedLoad(
+            read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
+  }
+
+  private StartupTime startup(PlanningContext context) {
+    return learned
+        .startup()
+        .after(
+            context.request().counts().current(),
+            Outcomes.Replicas.UNKNOWN,
+            context.now().getEpochSecond(),
+            0);
+  }
+
+  private static List<Floor> floors(Read read, LearnedCpu next, Ceiling ceiling) {
+    Fleet fleet = read.fleet;
+    int full = next.saturation().hidesLoad(read.cpu) ? fleet.withPending() : 0;
+    boolean guessed = read.context.parameters().maxCpuShare().isEmpty() && next.ceilingCores() == 0;
+    return Stream.concat(
+            Stream.of(Floor.inDoubt(fleet, "less than a day of CPU is known"))
+                .filter(any -> guessed),
+            Stream.of(
+                Floor.ofFullCpu(
+                    Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet))),
+                Floor.ofTheCeiling(
+                    next.idleCores() < ceiling.cores()
+                        ? Math.min(
+                            fleet.running(), (int) Math.ceil(read.load.latest() / ceiling.cores()))
+                        : 0)))
+        .toList();
+  }
+}

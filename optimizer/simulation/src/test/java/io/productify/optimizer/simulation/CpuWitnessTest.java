@@ -1,0 +1,158 @@
+package io.productify.optimizer.simulation;
+
+import static io.productify.optimizer.simulation.fault.Fault.BUSY_LOOP;
+import static io.productify.optimizer.simulation.fault.Fault.COSTLY_REQUESTS;
+import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
+import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.simulation.fault.Event;
+import io.productify.optimizer.simulation.service.CpuProfile;
+import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** CPU beside counted requests. Each case is compared with the same policy without the witness. */
+class CpuWitnessTest {
+
+  private static Scenario service(ServiceProfile profile, boolean witness) {
+    return new Scenario().service(profile).onKubernetes().policy(Parameter.CPU_WITNESS, witness);
+  }
+
+  private static ServiceProfile bound() {
+    return new ServiceProfile().cpu(new CpuProfile());
+  }
+
+  /** Returns the minutes until at most a count runs. */
+  private static double minutesUntil(int count, Scenario scenario) {
+    return scenario.start().play("90m").counts().stream().takeWhile(each -> each > count).count()
+        / 4.0;
+  }
+
+  /** The service needs 8 replicas, and 9 while the headroom is learned. */
+  @Test
+  @Tag("slow")
+  void aServiceThatIsFourTimesTooLargeReachesItsNeedInHalfOfTheTime() {
+    ToDoubleFunction<Boolean> minutes =
+        witness ->
+            LongStream.rangeClosed(1, 5)
+                .mapToDouble(
+                    seed -> minutesUntil(9, service(bound(), witness).seed(seed).earlierCount(32)))
+                .average()
+                .orElseThrow();
+    System.out.println(
+        "MINUTES " + minutes.applyAsDouble(true) + " " + minutes.applyAsDouble(false));
+
+    assertThat(minutes.applyAsDouble(true)).isLessThanOrEqualTo(minutes.applyAsDouble(false) / 2);
+  }
+
+  @Test
+  void aPoolThatIsFullAtLittleCpuIsScaledAsWithoutIt() {
+    Function<Boolean, List<Integer>> counts =
+        witness ->
+            service(new ServiceProfile().cpu(new CpuProfile().perWorker(0.02)), witness)
+                .earlierCount(32)
+                .start()
+                .play("1h")
+                .counts();
+
+    assertThat(counts.apply(true)).isEqualTo(counts.apply(false));
+  }
+
+  @Test
+  void withoutSeriesOfCpuTheCountsAreThoseWithoutTheWitness() {
+    assertThat(service(new ServiceProfile(), true).start().play("1h").counts())
+        .isEqualTo(service(bound(), false).start().play("1h").counts());
+  }
+
+  @Test
+  @Tag("slow")
+  void expensiveHoursThatRecurAreForecastAndLeaveNoTrace() {
+    Function<Boolean, Run> nightly =
+        witness ->
+            service(bound().timeout(30), witness)
+                .load(Scenario.shop(120))
+                .history("3d")
+                .with(
+                    LongStream.rangeClosed(-3, 0)
+                        .mapToObj(
+                            day -> new Event(COSTLY_REQUESTS, 0.25, day * 86_400 + 7200, 3600))
+                        .toArray(Event[]::new))
+                .start();
+    Run run = nightly.apply(true);
+    double before = run.play("110m").capacity();
+
+    Timeline export = run.play("65m");
+    Timeline after = run.play("15m");
+
+    assertThat(export.lost()).isLessThan(nightly.apply(false).play("175m").lost() / 5);
+    assertThat(export.reasons())
+        .anyMatch(reason -> reason.contains("requests took more CPU at this time on earlier days"));
+    assertThat(export.lastDecision().reason()).contains("times the usual CPU");
+    assertThat(after.capacity()).isGreaterThanOrEqualTo(0.95 * before);
+  }
+
+  /** Most of the response time is a wait that holds no worker, so it hardly shows the release. */
+  @Test
+  @Tag("slow")
+  void aSlowerReleaseIsKnownAtNight() {
+    Function<Boolean, Timeline> morning =
+        witness -> {
+          Run run =
+              service(bound().awaits(2).timeout(10), witness)
+                  .load(Scenario.shop(120))
+                  .history("3d")
+                  .start();
+          run.play("31h", RELEASE.of(0.6).at("25h"));
+          return run.play("2h");
+        };
+
+    assertThat(morning.apply(true).lost()).isLessThan(morning.apply(false).lost() / 5);
+  }
+
+  /** Its own metrics show neither the queue nor the requests that fail in it. */
+  @Test
+  void replicasAtTheirLimitGetMoreDespiteAVerdict() {
+    Function<Boolean, Timeline> overload =
+        witness -> {
+          Run run = service(bound().hidesWaiting().queue(4), witness).start();
+          run.play("1h");
+          run.play("15m", FAILING_DEPENDENCY.of(0.5).lasting("1h"));
+          run.play("6m", RELEASE.of(0.6));
+          return run.play("20m");
+        };
+
+    assertThat(overload.apply(true).good()).isGreaterThan(98);
+    assertThat(overload.apply(false).good()).isLessThan(95);
+  }
+
+  @Test
+  void aBusyLoopGetsOneTrial() {
+    Run run = service(bound(), true).start();
+    int usual = run.play("1h").lastCount();
+
+    Timeline spinning = run.play("45m", BUSY_LOOP.of(2));
+
+    assertThat(Collections.max(spinning.counts())).isBetween(2 * usual - 2, 2 * usual + 2);
+    assertThat(spinning.lastCount()).isLessThanOrEqualTo(usual + 1);
+    assertThat(spinning.lastDecision().reason())
+        .contains("a container is at its CPU limit, and more replicas did not help");
+  }
+
+  @Test
+  void aRequestIsNoLimit() {
+    ServiceProfile burstable =
+        new ServiceProfile().cpu(new CpuProfile().size(0.5, Double.POSITIVE_INFINITY));
+
+    Timeline played = service(burstable, true).start().play("1h");
+
+    assertThat(played.lastCount()).isLessThanOrEqualTo(9);
+    assertThat(played.reasons()).noneMatch(reason -> reason.contains("CPU limit"));
+  }
+}

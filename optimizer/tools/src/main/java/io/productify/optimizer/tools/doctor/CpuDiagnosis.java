@@ -1,0 +1,75 @@
+package io.productify.optimizer.tools.doctor;
+
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
+import io.productify.optimizer.tools.doctor.Diagnosis.State;
+import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.view.advice.Platform;
+import java.util.List;
+
+/** Checks the series of a load that is CPU. */
+record CpuDiagnosis(MetricsWindow window, Platform platform) {
+
+  List<Finding> findings() {
+    int replicas = (int) Math.round(window.level(Series.MEASURED_REPLICAS).orElse(0.0));
+    CpuWindow cpu = new CpuWindow(window, replicas, 0);
+    return List.of(
+        new Finding(
+            State.OK,
+            "load",
+            "%s on %d replicas"
+                .formatted(amount(window.level(Series.REQUEST_RATE).orElse(0.0)), replicas)),
+        cpu.request().map(cores -> request(cores, cpu)).orElseGet(this::withoutARequest),
+        Double.isFinite(cpu.limit())
+            ? new Finding(State.OK, "limit", amount(cpu.limit()))
+            : new Finding(
+                State.NOTE,
+                "limit",
+                "none is known; if replicas have one, set %s below it"
+                    .formatted(platform.key("max_cpu_utilization"))),
+        window.present().contains(Series.READY_REPLICAS)
+            ? new Finding(State.OK, "readiness", "found, so replicas that start are no load")
+            : new Finding(
+                State.NOTE,
+                "readiness",
+                "no series; if replicas use much CPU before they serve, set %s to that time"
+                    .formatted(platform.key("startup_delay"))));
+  }
+
+  private Finding request(double cores, CpuWindow cpu) {
+    return new Finding(
+        State.OK,
+        "request",
+        amount(cores)
+            + cpu.warmCores().stream()
+                .mapToObj(
+                    used -> "; a warm replica uses %d %%".formatted(Math.round(100 * used / cores)))
+                .findAny()
+                .orElse(""));
+  }
+
+  private Finding withoutARequest() {
+    return switch (platform) {
+      case NOMAD ->
+          new Finding(
+              State.FAULT, "request", "Prometheus has no " + MetricNames.ALLOCS_CPU_ALLOCATED);
+      case SWARM ->
+          new Finding(
+              State.NOTE,
+              "request",
+              "swarmctl sends it: the service needs a CPU reservation or limit");
+      case KUBERNETES ->
+          new Finding(
+              State.NOTE,
+              "request",
+              "kube-state-metrics tells none: the pod template needs resources.requests.cpu");
+    };
+  }
+
+  private String amount(double cores) {
+    return TextTable.four(cores) + " " + platform.orchestrator().cpuUnit();
+  }
+}
