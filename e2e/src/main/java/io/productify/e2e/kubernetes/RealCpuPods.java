@@ -56,7 +56,7 @@ public final class RealCpuPods {
     Await.until("a warm pod", () -> plane.api.get(shop.resource()).has("status/cpuPercent"));
     System.out.println(
         node.kubectl(
-            "-n productify exec deploy/productify-optimizer -- /opt/optimizer/optimizer doctor cpu"
+            "-n productify exec deploy/productify-optimizer -- /opt/optimizer/optimizer doctor --load cpu"
                 + " --namespace default --app shop"));
 
     shoppers.judge("rise", ERROR_BUDGET, () -> shoppers.play(Duration.ofMinutes(4), HIGH));

@@ -45,7 +45,7 @@ class NomadCpuTest {
                       policies.of(policies.byCpu(70)))
                   .with(3, "-cpu=10ms"));
       stand.awaitAnswer(job);
-      
+
       Random random = new Random(1);
       Client client =
           stand.client(
@@ -54,15 +54,15 @@ class NomadCpuTest {
                       Instant.now(),
                       last ->
                           last.plusNanos(
-                              (long)
-                                  (-1e9
-                                      * Math.log(1 - random.nextDouble())
-                                      / rateAt(last))))
+                              (long) (-1e9 * Math.log(1 - random.nextDouble()) / rateAt(last))))
                   .iterator());
       Await.until("a warm replica", () -> cpu(stand).has("percent"));
 
       riseBegins = Instant.now();
-      Await.until("the peak", RISE.plus(Await.LIMIT), () -> Instant.now().isAfter(riseBegins.plus(RISE).plusSeconds(60)));
+      Await.until(
+          "the peak",
+          RISE.plus(Await.LIMIT),
+          () -> Instant.now().isAfter(riseBegins.plus(RISE).plusSeconds(60)));
       int atPeak = job.count();
       riseBegins = Instant.MAX;
       Await.until("the count of the low load", Await.LIMIT.multipliedBy(2), () -> job.count() <= 4);

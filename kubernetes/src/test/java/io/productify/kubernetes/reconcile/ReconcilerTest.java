@@ -461,4 +461,15 @@ class ReconcilerTest {
     assertThat(cluster.status.number("backlog")).isEqualTo(1200);
     assertThat(cluster.status.number("waitSeconds")).isEqualTo(45);
   }
+
+  @Test
+  void aLoadOfCpuSendsItsCeilingAndShowsCoresAndPercent() {
+    change("load:{name:'cpu',maxCpuUtilization:80},maxReplicas:12");
+
+    assertThat(at(0, "{desired:[5],step_seconds:15,cpu:{used:3.25,percent:64.6}}")).isEqualTo(5);
+    assertThat(calls.get(0)).contains("\"max_cpu_utilization\":80", "\"load\":\"cpu\"");
+    assertThat(cluster.status.decimal("cpuCores")).hasValue(3.25);
+    assertThat(cluster.status.number("cpuPercent")).isEqualTo(65);
+    assertThat(cluster.status.has("requestsPerSecond")).isFalse();
+  }
 }

@@ -17,7 +17,7 @@ export function card(cpu) {
   const idle = cpu.idle_percent > 0 ? `; an idle one uses ${percent(cpu.idle_percent / 100)}` : '';
   const warm = cpu.percent === undefined
     ? ['A warm replica', 'Not known', 'none has run for three minutes', '']
-    : ['A warm replica', percent(cpu.percent / 100), `of its ${rate(cpu.request)}${idle}`, cpu.percent > cpu.ceiling_percent ? 'warn' : 'good'];
+    : ['A warm replica', percent(cpu.percent / 100), `of its CPU request${idle}`, cpu.percent > cpu.ceiling_percent ? 'warn' : 'good'];
   return html`<h2>The CPU</h2><dl>
     ${figure(['In use', rate(cpu.used), 'by all replicas that serve', ''])}
     ${figure(warm)}

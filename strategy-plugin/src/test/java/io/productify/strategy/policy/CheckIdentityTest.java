@@ -43,4 +43,17 @@ class CheckIdentityTest {
     assertThat(CheckIdentity.of(check, new Application("shop", "", "")).application().group())
         .isEmpty();
   }
+
+  @Test
+  void onlyTheLoadCpuTakesItsJobAndNamespaceFromANomadQuery() {
+    Check check = new Check("load", "nomad-apm", "taskgroup_avg_cpu/demo/shop@prod");
+
+    assertThat(
+            CheckIdentity.of(check, new Application("", "", "", "cpu", "", "", "")).application())
+        .isEqualTo(new Application("", "demo", "", "cpu", "", "prod", "shop"));
+    assertThat(
+            CheckIdentity.of(check, new Application("", "", "", "http:shop", "", "", ""))
+                .application())
+        .isEqualTo(new Application("", "demo", "", "http:shop", "", "", ""));
+  }
 }

@@ -184,7 +184,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             parameters.serviceLevelWindowDays(),
             offered(load, context.request().counts().current()),
             collected.load().quality(),
-            load.lesson().measurement());
+            load.lesson().measurement(),
+            load.lesson().need().cpu().isPresent());
     return Optional.of(task);
   }
 

@@ -1,6 +1,7 @@
 package io.productify.optimizer.simulation;
 
 import static io.productify.optimizer.simulation.fault.Fault.LOST_SCRAPES;
+import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
 import static io.productify.optimizer.simulation.fault.Fault.RESIZE;
 import static io.productify.optimizer.simulation.fault.Fault.RESTART;
 import static io.productify.optimizer.simulation.fault.Fault.SLOW_DEPENDENCY;
@@ -135,6 +136,19 @@ class CpuLoadTest {
     assertThat(played.lastDecision().cpu().orElseThrow().idle()).isCloseTo(1.4, within(0.2));
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {4, 10, 30})
+  void aLoadThatRisesWithTheCountIsNoIdleUse(double minutes) {
+    Timeline played =
+        at80(new CpuProfile().withoutReadiness())
+            .startup(15)
+            .load(second -> 25 + 75 * Math.max(0, Math.min(1, second / 60.0 / minutes)))
+            .start()
+            .play("40m");
+
+    assertThat(played.reasons()).noneMatch(reason -> reason.contains("an idle one"));
+  }
+
   @Test
   void aServiceWithNextToNoWorkDoesNotGrow() {
     Timeline played =
@@ -203,6 +217,27 @@ class CpuLoadTest {
 
     assertThat(blind.counts()).allMatch(count -> count >= usual - 1);
     assertThat(blind.lastDecision().reason()).contains("replicas is measured");
+  }
+
+  @Test
+  void oneEpisodeRaisesTheCountByNoMoreThanTheMargin() {
+    Run run = at80(new CpuProfile()).limits(2, 200).start();
+    int usual = run.play("30m").lastCount();
+
+    Timeline later = run.play("2h", RELEASE.of(0.4).lasting("10m"));
+
+    assertThat(later.slo().budgetLeft()).isLessThanOrEqualTo(0);
+    assertThat(later.lastCount()).isLessThanOrEqualTo((int) (1.25 * usual));
+  }
+
+  @Test
+  void workAboveTheCeilingCountsAlsoIfTheOptimizerWasAway() {
+    Run run = at80(new CpuProfile()).start();
+    run.play("30m");
+
+    Timeline away = run.play("30m", RESTART.lasting("20m"), SURGE.of(2).lasting("15m"));
+
+    assertThat(away.slo().served()).isBetween(93.0, 97.0);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.productify.optimizer.simulation.fault.Fault.BUSY_LOOP;
 import static io.productify.optimizer.simulation.fault.Fault.COSTLY_REQUESTS;
 import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
+import static io.productify.optimizer.simulation.fault.Fault.SURGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.plan.request.Parameter;
@@ -46,9 +47,6 @@ class CpuWitnessTest {
                     seed -> minutesUntil(9, service(bound(), witness).seed(seed).earlierCount(32)))
                 .average()
                 .orElseThrow();
-    System.out.println(
-        "MINUTES " + minutes.applyAsDouble(true) + " " + minutes.applyAsDouble(false));
-
     assertThat(minutes.applyAsDouble(true)).isLessThanOrEqualTo(minutes.applyAsDouble(false) / 2);
   }
 
@@ -114,6 +112,23 @@ class CpuWitnessTest {
         };
 
     assertThat(morning.apply(true).lost()).isLessThan(morning.apply(false).lost() / 5);
+  }
+
+  @Test
+  void aHigherCostEndsAlsoWhereIdleUseHidesTheCpuOfARequest() {
+    Run run =
+        service(new ServiceProfile().cpu(new CpuProfile().idle(0.3).size(2.3, 2.3)), true)
+            .load(Scenario.shop(120))
+            .limits(8, 100)
+            .history("25h")
+            .start();
+    run.play("30m");
+
+    Timeline slower = run.play("20m", RELEASE.of(0.6).lasting("30m"));
+    Timeline quiet = run.play("30m", SURGE.of(0.15).lasting("1h"));
+
+    assertThat(slower.lastDecision().reason()).contains("times the usual CPU");
+    assertThat(quiet.lastDecision().reason()).doesNotContain("times the usual CPU");
   }
 
   /** Its own metrics show neither the queue nor the requests that fail in it. */

@@ -27,10 +27,16 @@ public record RequestCost(
   /**
    * The requests of the last minutes.
    *
+   * @param cpuSeconds infinite if idle use hides it, so that only the response time bounds it
    * @param usualSeconds the CPU of a request in the last days
    */
   public record Reading(
-      double cpuSeconds, double usualSeconds, double requests, double responseSeconds) {}
+      double cpuSeconds, double usualSeconds, double requests, double responseSeconds) {
+
+    boolean isMeasured() {
+      return Double.isFinite(cpuSeconds);
+    }
+  }
 
   /** A cost, and the model to go on with. */
   record Weighed(RequestCost cost, CapacityModel model) {}
@@ -57,7 +63,7 @@ public record RequestCost(
     double added = (seen - 1) * cpuSeconds;
     long since = before.isPresent() ? sinceEpochSecond : epochSecond;
     RequestCost changed = new RequestCost(cpuSeconds, seen, since, Optional.of(old));
-    if (seen > tolerance * factor) {
+    if (now.isMeasured() && seen > tolerance * factor) {
       return new Weighed(changed, model.atMost(old, seen, added));
     }
     if (harmed || before.isEmpty()) {
@@ -82,7 +88,7 @@ public record RequestCost(
 
   /** Returns the cost after the proven rate has changed by a factor. */
   RequestCost proving(double rise, Optional<Reading> reading) {
-    return before.isEmpty() && cpuSeconds > 0 && reading.isPresent()
+    return before.isEmpty() && cpuSeconds > 0 && reading.filter(Reading::isMeasured).isPresent()
         ? usual(Math.max(reading.get().cpuSeconds, cpuSeconds / Math.max(1, rise)))
         : this;
   }

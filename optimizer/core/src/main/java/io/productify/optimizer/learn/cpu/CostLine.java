@@ -107,8 +107,8 @@ public record CostLine(double cpuSeconds, double idleCores, long untilEpochSecon
   }
 
   /**
-   * Returns the CPU of a request in the last minutes; empty if the line is none, the count has
-   * changed, or idle use is most of the CPU.
+   * Returns the CPU of a request in the last minutes; empty if the line is none, or the count has
+   * changed.
    *
    * @param requests the load and its response times
    */
@@ -132,10 +132,10 @@ public record CostLine(double cpuSeconds, double idleCores, long untilEpochSecon
         known++;
       }
     }
-    return follows() && 2 * known >= points && work > idle && counted > 0
+    return follows() && 2 * known >= points && counted > 0
         ? Optional.of(
             new RequestCost.Reading(
-                work / counted,
+                work > idle ? work / counted : Double.POSITIVE_INFINITY,
                 cpuSeconds,
                 counted * step,
                 new WindowMeans(requests).of(Series.RESPONSE_TIME, points * step)))

@@ -107,7 +107,9 @@ public final class CpuWindow {
     double last = Double.POSITIVE_INFINITY;
     for (int i = 0; i < all.length; i++) {
       double total = all[i] * Math.max(1, most[i] / measured[i]);
-      low[i] = warm[i] >= 0 ? Math.min(total, warm[i] * fewest[i]) : 0 * total;
+      // Without a warm replica the sum is the load, unless it has replicas that may still start.
+      double withoutWarm = fewest[i] >= measured[i] ? total : 0 * total;
+      low[i] = warm[i] >= 0 ? Math.min(total, warm[i] * fewest[i]) : withoutWarm;
       high[i] = warm[i] >= 0 ? Math.min(total, warm[i] * most[i]) : total;
       load[i] = Double.isNaN(total) ? total : Math.max(mean(low, i), Math.min(last, mean(high, i)));
       last = Double.isNaN(load[i]) ? last : load[i];
@@ -136,7 +138,13 @@ public final class CpuWindow {
           DataQuality.Defect.ESTIMATED,
           "the CPU of %d of %d replicas is measured".formatted(Math.round(count), running));
     }
-    return warmCores().isEmpty() && newest(column(Series.REQUEST_RATE)).orElse(0) > 0
+    double[] all = column(Series.REQUEST_RATE);
+    // Replicas that use nothing at all have no mean either.
+    boolean rest =
+        all.length > points(BURST_SECONDS)
+            && Arrays.stream(all, all.length - points(BURST_SECONDS), all.length)
+                .allMatch(use -> use == 0);
+    return warmCores().isEmpty() && !rest
         ? DataQuality.of(DataQuality.Defect.ESTIMATED, "no replica is warm yet")
         : DataQuality.COMPLETE;
   }

@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
  *   idle use = (use after - use before) / (count after - count before)
  * </pre>
  *
- * <p>Left in the load, idle use would order the replicas that cause more of it. But the use of full
- * replicas follows their count too. So every jump can lower the estimate, and it rises only by
- * those that take replicas with room to a count that the window has not had.
+ * <p>Left in the load, idle use would order the replicas that cause more of it. But the use follows
+ * the count also at full replicas, and while the load rises. So every jump can lower the estimate.
+ * It rises only by jumps to the highest count of the window, with the lowest use of a replica.
  */
 public final class IdleUse {
 
@@ -56,7 +56,7 @@ public final class IdleUse {
   private record Plateau(int from, int until, double count) {}
 
   /**
-   * @param addsRoom whether replicas below the ceiling grew to their highest count
+   * @param addsRoom whether replicas below the ceiling grew to their highest count and lowest use
    */
   private record Jump(double cores, double error, boolean addsRoom) {
 
@@ -75,7 +75,7 @@ public final class IdleUse {
     List<Plateau> plateaus = plateaus();
     List<Jump> jumps =
         IntStream.range(1, plateaus.size())
-            .mapToObj(i -> jump(plateaus.get(i - 1), plateaus.get(i)))
+            .mapToObj(i -> jump(plateaus.subList(0, i), plateaus.get(i)))
             .flatMap(Optional::stream)
             .toList();
     double most =
@@ -115,7 +115,8 @@ public final class IdleUse {
   }
 
   /** The error has the noise of both means, and what a trend beside the change would add. */
-  private Optional<Jump> jump(Plateau before, Plateau after) {
+  private Optional<Jump> jump(List<Plateau> earlier, Plateau after) {
+    Plateau before = earlier.get(earlier.size() - 1);
     int step = cpu.grid().stepSeconds();
     double added = after.count - before.count;
     if (added == 0 || (after.from - before.until) * step > LONGEST_CHANGE_SECONDS) {
@@ -138,9 +139,14 @@ public final class IdleUse {
                 (use(right) - use(left)) / added,
                 Math.sqrt(variance) / Math.abs(added),
                 mean(left.from, left.until) <= ceilingCores
-                    && IntStream.range(0, before.until)
-                        .noneMatch(i -> cpu.serving(i) >= after.count)))
+                    && earlier.stream().allMatch(one -> hasMoreRoom(right, one))))
         .filter(jump -> Double.isFinite(jump.weight()));
+  }
+
+  private boolean hasMoreRoom(Plateau later, Plateau earlier) {
+    double chance = PRECISION + noise / Math.sqrt(later.until - later.from);
+    return later.count > earlier.count
+        && mean(later.from, later.until) <= (1 + chance) * mean(earlier.from, earlier.until);
   }
 
   /** Returns the change of the use from point to point, beyond its noise. */

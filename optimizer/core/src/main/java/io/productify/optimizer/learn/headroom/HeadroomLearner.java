@@ -91,6 +91,7 @@ final class HeadroomLearner {
     spikes.exchange(state.part("spikes"));
     scores.exchange(state.part("rule"));
     budget.exchange(state.part("budget"));
+    served.exchange(state.part("served"));
   }
 
   /** Takes over a saved state. */
@@ -315,7 +316,7 @@ final class HeadroomLearner {
     if (slo.learning()) {
       needs.whileLearning();
     }
-    if (task.measured().isPresent()) {
+    if (task.hasLossMargin()) {
       needs.afterLosses(
           shown
               .losses(task.windowDays())

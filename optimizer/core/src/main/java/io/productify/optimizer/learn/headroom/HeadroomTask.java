@@ -25,6 +25,7 @@ import java.util.function.DoubleUnaryOperator;
  *     answered; else 0
  * @param quality of the load
  * @param measured empty if the served share is estimated from load and capacity
+ * @param ofCpu whether the load is CPU, which a release or an incident moves too
  */
 public record HeadroomTask(
     LoadWindow window,
@@ -38,7 +39,8 @@ public record HeadroomTask(
     int windowDays,
     double leastOffered,
     DataQuality quality,
-    Optional<Measurement> measured) {
+    Optional<Measurement> measured,
+    boolean ofCpu) {
 
   /** Creates a task whose served share is estimated. */
   public HeadroomTask(
@@ -65,7 +67,8 @@ public record HeadroomTask(
         windowDays,
         leastOffered,
         quality,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /**
@@ -105,7 +108,8 @@ public record HeadroomTask(
         windowDays,
         0,
         DataQuality.COMPLETE,
-        measured);
+        measured,
+        ofCpu);
   }
 
   /** Stretches the short days of a demo to 24 hours, so that rules know only one kind of day. */
@@ -130,7 +134,13 @@ public record HeadroomTask(
         windowDays,
         leastOffered,
         quality,
-        measured);
+        measured,
+        ofCpu);
+  }
+
+  /** Tells whether the {@link LossMargin} answers single episodes, in the place of the rules. */
+  boolean hasLossMargin() {
+    return measured.isPresent() || ofCpu;
   }
 
   /** Returns the requests per second of a load that are lost if replicas have room for another. */

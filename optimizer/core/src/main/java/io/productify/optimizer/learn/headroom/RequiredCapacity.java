@@ -77,7 +77,8 @@ final class RequiredCapacity {
     if (margin > 0) {
       double factor = usedShare() * (1 + margin);
       leastRoom = factor * StabilizationWindow.ofLoad(byMinutes(task.window()));
-      raiseAll(leastRoom, withMargin(factor) + (factor > 1 ? ", because requests were lost" : ""));
+      String cause = task.ofCpu() ? "work was above the ceiling" : "requests were lost";
+      raiseAll(leastRoom, withMargin(factor) + (factor > 1 ? ", because " + cause : ""));
     }
   }
 

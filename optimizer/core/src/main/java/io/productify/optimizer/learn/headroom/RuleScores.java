@@ -33,8 +33,8 @@ final class RuleScores {
   private double load;
 
   /**
-   * Where losses are counted, the {@link LossMargin} answers a single episode. So the misses of a
-   * rule's worst hour are kept out of its record.
+   * Where losses are counted, and for CPU, the {@link LossMargin} answers a single episode. So the
+   * misses of a rule's worst hour are kept out of its record.
    */
   private final float[] worstHour = new float[RULES.length];
 
@@ -120,7 +120,7 @@ final class RuleScores {
       if (Double.isFinite(came)) {
         double served = running(rule, delay);
         spare[rule] += (float) (served - reachable);
-        miss(rule, (float) task.missed(reachable, served), task.measured().isPresent());
+        miss(rule, (float) task.missed(reachable, served), task.hasLossMargin());
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.headroom;
 
+import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.TimeGrid;
 
 /**
@@ -27,9 +28,21 @@ final class ServedLoad {
     this.budget = budget;
   }
 
-  /** Begins at the end of a task's window; the counts before it are not known. */
+  /**
+   * Begins at the end of a task's window; the counts before it are not known. CPU goes on from a
+   * saved state, with the count that the optimizer's absence has left.
+   */
   void start(HeadroomTask task) {
-    bookedEpochSecond = task.window().grid().endEpochSecond();
+    TimeGrid grid = task.window().grid();
+    bookedEpochSecond =
+        task.ofCpu() && bookedEpochSecond > 0
+            ? Math.min(grid.endEpochSecond(), Math.max(bookedEpochSecond, grid.startEpochSecond()))
+            : grid.endEpochSecond();
+    running = task.ofCpu() ? task.running() : running;
+  }
+
+  void exchange(Checkpoint state) {
+    bookedEpochSecond = state.whole("booked", bookedEpochSecond);
   }
 
   /** Remembers the counts of an answer. */

@@ -81,7 +81,8 @@ public class ApplicationOptions {
   /** Takes an argument as {@code --load} or, if it names no source, as {@code --app}. */
   public void name(String argument) {
     Tool.require(
-        load == null && app == null, "name the application once: not with --load or --app too");
+        load == null && (app == null || argument.equals(NamedLoad.CPU)),
+        "name the application once: not with --load or --app too");
     if (argument.contains(":") || List.of(NamedLoad.QUERY, NamedLoad.CPU).contains(argument)) {
       load = argument;
     } else {

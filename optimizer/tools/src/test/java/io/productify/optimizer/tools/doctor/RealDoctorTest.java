@@ -51,6 +51,12 @@ class RealDoctorTest {
         .counter("http_requests_total{app=cart,namespace=prod}", 40)
         .counter("http_requests_total{app=cart,namespace=staging}", 1)
         .counter("http_requests_total{app='${evil}\"\u001b'}", 0.5)
+        .counter(
+            "container_cpu_usage_seconds_total{namespace=prod,pod=web-6d4f8b7c9d-x7k2p,container=server}",
+            0.25)
+        .gauge(
+            "kube_pod_container_resource_requests{namespace=prod,pod=web-6d4f8b7c9d-x7k2p,container=server,resource=cpu}",
+            0.5)
         .scrapedEvery(60)
         .counter("http_server_request_duration_seconds_count{job=pushed}", 7)
         .to(prometheus);
@@ -225,5 +231,18 @@ class RealDoctorTest {
                 .at("/deploy/labels/swarmctl.load")
                 .asText())
         .isEqualTo(load.replace("$", "$$"));
+  }
+
+  @Test
+  void itOffersCpuAndChecksIt() {
+    assertThat(doctor("--platform kubernetes").out())
+        .contains("doctor --load cpu --namespace NAMESPACE --app WORKLOAD");
+    assertThat(doctor("--platform kubernetes cpu --namespace prod --app web").out())
+        .contains("cores on 1 replicas", "a warm replica uses 50 %", "name: \"cpu\"")
+        .containsPattern(
+            "note +limit +none is known; if replicas have one, set load.maxCpuUtilization");
+    assertThat(doctor("--platform kubernetes cpu --namespace prod --app other").out())
+        .containsPattern("fault +load .*/metrics/cadvisor");
+    assertThat(doctor("cpu").err()).contains("--load cpu needs --job JOB --group GROUP");
   }
 }

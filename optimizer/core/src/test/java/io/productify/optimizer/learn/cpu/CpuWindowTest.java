@@ -1,0 +1,81 @@
+package io.productify.optimizer.learn.cpu;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Windows of 40 steps of 15 s. */
+class CpuWindowTest {
+
+  private static final TimeGrid GRID = new TimeGrid(0, 15, 40);
+
+  private static double[] column(IntToDoubleFunction value) {
+    return IntStream.range(0, GRID.length()).mapToDouble(value).toArray();
+  }
+
+  private static MetricsWindow load(
+      IntToDoubleFunction all,
+      IntToDoubleFunction warm,
+      IntToDoubleFunction measured,
+      int running) {
+    MetricsWindow read =
+        new MetricsWindow(
+            GRID,
+            Map.of(
+                Series.REQUEST_RATE, column(all),
+                Series.WARM_CPU, column(warm),
+                Series.MEASURED_REPLICAS, column(measured)));
+    return new CpuWindow(read, running, 60).withLoad();
+  }
+
+  private static double[] values(MetricsWindow window) {
+    return window.column(Series.REQUEST_RATE).orElseThrow();
+  }
+
+  /** The first sample of a Nomad task is 0. */
+  @Test
+  void theFirstSampleOfNewReplicasLowersNoCount() {
+    IntToDoubleFunction newest = i -> i < 39 ? Double.NaN : 0;
+
+    assertThat(load(newest, i -> Double.NaN, i -> 3 + newest.applyAsDouble(i), 3).quality().doubt())
+        .contains("no replica is warm yet");
+  }
+
+  @Test
+  void replicasThatHaveLongUsedNothingAreNoDoubt() {
+    assertThat(load(i -> 0, i -> Double.NaN, i -> 3, 3).quality().isComplete()).isTrue();
+  }
+
+  @Test
+  void aRiseIsSeenAlsoWhileNoReplicaIsWarm() {
+    assertThat(values(load(i -> i < 30 ? 1 : 3, i -> Double.NaN, i -> 3, 3))[39]).isEqualTo(3);
+  }
+
+  /** Two of four replicas go at point 30, and their last rates stay for five points. */
+  @Test
+  void aScaleDownLeavesTheLoadAsItIs() {
+    MetricsWindow window =
+        load(
+            i -> i >= 30 && i < 35 ? 6 : 4,
+            i -> i < 30 ? 1 : i < 35 ? 1.5 : 2,
+            i -> i < 35 ? 4 : 2,
+            2);
+
+    assertThat(values(window)).containsOnly(4);
+  }
+
+  /** Four replicas are added at point 30, and burn two cores each for the minute of their start. */
+  @Test
+  void aScaleUpLeavesTheLoadAsItIs() {
+    MetricsWindow window =
+        load(i -> i >= 30 && i < 34 ? 12 : 4, i -> i < 34 ? 1 : 0.5, i -> i < 30 ? 4 : 8, 8);
+
+    assertThat(values(window)).containsOnly(4);
+  }
+}
