@@ -15,6 +15,7 @@ const BASIS = {
 /** @param {Cpu} cpu */
 export function card(cpu) {
   const idle = cpu.idle_percent > 0 ? `; an idle one uses ${percent(cpu.idle_percent / 100)}` : '';
+  /** @type {[string, string, string, string]} */
   const warm = cpu.percent === undefined
     ? ['A warm replica', 'Not known', 'none has run for three minutes', '']
     : ['A warm replica', percent(cpu.percent / 100), `of its CPU request${idle}`, cpu.percent > cpu.ceiling_percent ? 'warn' : 'good'];
