@@ -182,6 +182,7 @@ class BacktestTest {
             "first_epoch_second",
             "steps",
             "requests_per_second_per_replica",
+            "unit",
             "autoscalers",
             "in_hindsight",
             "frontier",
