@@ -39,7 +39,10 @@ record Finding(String part, String state, String text) {
                 "there is no CPU limit, so 100 % is "
                     + service.cpus()
                     + " CPUs: set deploy.resources.limits.cpus"));
-    row.ifPresent(seen -> all.addAll(measurements(seen, labels.app())));
+    row.stream()
+        .flatMap(seen -> measurements(seen, labels.app()).stream())
+        .filter(found -> !labels.scalesByCpu() || !found.part.equals("Traefik"))
+        .forEach(all::add);
     all.addAll(proxy(new TraefikLabels(service)));
     row.flatMap(Row::decision).ifPresent(decision -> all.addAll(blockers(decision.rules())));
     return all;

@@ -38,20 +38,20 @@ public record Failure(ErrorCode code, String explanation, Map<String, Object> de
           Map.of("engine", unknown.engine(), "known", unknown.known()));
     }
     if (cause instanceof MissingHistogramException) {
-      String message = String.valueOf(cause.getMessage());
-      return new Failure(ErrorCode.MISSING_HISTOGRAM, message, Map.of("message", message));
+      return withRemedy(ErrorCode.MISSING_HISTOGRAM, cause);
     }
     if (cause instanceof InvalidCapacityException) {
-      return told(ErrorCode.INVALID_CAPACITY, cause);
+      return withRemedy(ErrorCode.INVALID_CAPACITY, cause);
     }
     if (cause instanceof OverloadedException) {
-      return told(ErrorCode.OVERLOADED, cause);
+      return new Failure(ErrorCode.OVERLOADED, String.valueOf(cause.getMessage()), Map.of());
     }
     return new Failure(
         ErrorCode.INTERNAL, "internal error of the optimizer, see its log", Map.of());
   }
 
-  private static Failure told(ErrorCode code, Throwable cause) {
-    return new Failure(code, String.valueOf(cause.getMessage()), Map.of());
+  private static Failure withRemedy(ErrorCode code, Throwable cause) {
+    String message = String.valueOf(cause.getMessage());
+    return new Failure(code, message, Map.of("message", message));
   }
 }

@@ -46,7 +46,7 @@ final class ErrorDocument {
             "message",
             schema(
                 SchemaType.STRING,
-                "malformed_json, missing_histogram, metrics_unavailable: cause and remedy."))
+                "malformed_json, missing_histogram, metrics_unavailable, invalid_capacity: cause and remedy."))
         .addProperty(
             "violations",
             schema(SchemaType.ARRAY, "validation_failed: every wrong field.").items(violation))
