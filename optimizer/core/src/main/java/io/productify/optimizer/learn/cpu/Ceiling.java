@@ -26,7 +26,7 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
   /** The next ceiling that the reason names is higher by at least this share of the request. */
   private static final double STEP = 0.1;
 
-  /** What a ceiling rests on. */
+  /** The source of a ceiling. */
   public enum Basis {
     TYPED,
     /** Warm replicas have run at it. */

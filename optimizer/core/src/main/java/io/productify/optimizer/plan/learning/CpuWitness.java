@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the CPU of the replicas says beside their counted requests. It can lower a capacity, raise a
- * count and guide a probe, but only good requests prove a capacity.
+ * The evidence of the CPU of replicas, beside their counted requests. It can lower a capacity,
+ * raise a count and guide a probe, but only good requests prove a capacity.
  */
 public final class CpuWitness {
 
