@@ -48,9 +48,10 @@ def before_call(context, case, kwargs):
         wait = overrides.get("max_wait")
         if not isinstance(wait, bool) and wait in range(1, 7201):
             del overrides["max_wait"]
-        # A valid max_cpu_utilization still needs cpu as the load.
-        ceiling = overrides.get("max_cpu_utilization")
-        if type(ceiling) in (int, float) and 1 <= ceiling <= 10000:
-            del overrides["max_cpu_utilization"]
+        # A valid utilization still needs cpu as the load.
+        for key in ("max_cpu_utilization", "target_cpu_utilization"):
+            percent = overrides.get(key)
+            if type(percent) in (int, float) and 1 <= percent <= 10000:
+                del overrides[key]
     if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):
         overrides["schedule"] = "Mon-Fri 08:00-20:00 min 2 max 5; Europe/Berlin"

@@ -89,6 +89,15 @@ public record OptimizerClient(Transport transport) {
     transport.post("/events", application(event), event);
   }
 
+  /** Asks for the load of a workload on Kubernetes. */
+  public Json loadOf(Map<String, String> workload) {
+    Json answer = transport.post("/loads/match", "", Json.of(workload));
+    if (answer.text("load").isEmpty()) {
+      throw PlanJson.unusable("names no load");
+    }
+    return answer;
+  }
+
   /** Asks whether a node may leave its pool, and fails with the reason if it may not. */
   public void requireScaleIn(Json question) {
     Json answer = transport.post("/hosts/scale-in-request", "", question);

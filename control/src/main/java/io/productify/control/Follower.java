@@ -161,6 +161,15 @@ public record Follower(
     return state.at(workload.replicas()).released().unplanned(now);
   }
 
+  /**
+   * Returns the state after a look at a workload that another autoscaler scales. A zero is then no
+   * person's decision, so the follower may end it after a takeover.
+   */
+  public State besideAnother(State state, Workload workload, Moment now) {
+    State next = standingBy(state, workload, now);
+    return workload.current() == 0 ? next.withDesired(0) : next.withoutDesired();
+  }
+
   /** Returns the state after the platform has taken a count. */
   public State applied(State state, int count, Moment now) {
     State next = state.withDesired(count).at(OptionalInt.of(count));

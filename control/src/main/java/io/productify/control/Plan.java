@@ -88,7 +88,7 @@ public record Plan(
   }
 
   /** Tells whether the optimizer leaves the workload to others: it observes, or is switched off. */
-  boolean onlyObserves() {
+  public boolean onlyObserves() {
     return noChange && !fallback && floors.isEmpty();
   }
 

@@ -25,6 +25,13 @@ public record Platform(
   public static final Platform KUBERNETES =
       new Platform(Restore.EVERY_FALL, true, true, false, Optional.empty());
 
+  /**
+   * The count is the minimum of an HPA or a ScaledObject. The user may lower it, and a minimum of 0
+   * is a usual one.
+   */
+  public static final Platform ASSIST =
+      new Platform(Restore.NEVER, false, true, false, Optional.empty());
+
   /** The falls of the count that are undone, if the follower has not ordered them. */
   public enum Restore {
     NEVER,

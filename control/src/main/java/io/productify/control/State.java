@@ -155,6 +155,10 @@ public record State(
     return new State(kept, floors, role, OptionalInt.of(count), orders, stabilizer);
   }
 
+  State withoutDesired() {
+    return new State(kept, floors, role, OptionalInt.empty(), orders, stabilizer);
+  }
+
   State withOrders(Optional<Orders> other) {
     return new State(kept, floors, role, desired, other, stabilizer);
   }

@@ -1,6 +1,7 @@
 // The page of one application: the sentence, the four answers, the chart, then the numbers.
 
 import * as api from './api.js';
+import * as assist from './assist.js';
 import * as capacity from './capacity.js';
 import * as chart from './chart.js';
 import * as cpu from './cpu.js';
@@ -37,7 +38,7 @@ export function show(newest) {
   render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
     ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);
   render('answers', words.answers(page).map(figure));
-  render('observation', observation.card(page));
+  render('observation', page.assist && !page.observing ? assist.card(page.assist) : observation.card(page));
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);

@@ -7,6 +7,7 @@ import { figure, html, percent, rate } from './format.js';
 
 const BASIS = {
   typed: 'as max_cpu_utilization says',
+  target: 'the target of the autoscaler that ran before',
   history: 'the 99th percentile of what replicas have run at',
   default: 'until a day is known; no count falls meanwhile',
   limit: '90 % of the use at which a replica is full',

@@ -38,6 +38,7 @@ final class OverrideKeys {
           "latency_percent",
           "max_wait",
           "max_cpu_utilization",
+          "target_cpu_utilization",
           "cpu_witness",
           "learn_capacity",
           "refusals_are_overload",

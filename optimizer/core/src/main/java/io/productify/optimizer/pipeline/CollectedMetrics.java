@@ -4,6 +4,7 @@ import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.learning.Lesson;
+import io.productify.optimizer.plan.request.Assist;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.state.ApplicationState;
@@ -30,10 +31,11 @@ record CollectedMetrics(
     DataQuality quality,
     OptionalInt startupSeconds) {
 
-  /** Returns a context with the startup time that was learned. */
+  /** Returns a context with the startup time that was learned, and the delay of an assisted HPA. */
   PlanningContext learned(PlanningContext context) {
+    int delay = context.request().reported().assist().isPresent() ? Assist.SYNC_PERIOD_SECONDS : 0;
     return startupSeconds.isPresent()
-        ? context.withLearnedStartup(startupSeconds.getAsInt())
+        ? context.withLearnedStartup(startupSeconds.getAsInt() + delay)
         : context;
   }
 

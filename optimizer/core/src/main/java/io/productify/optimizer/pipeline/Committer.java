@@ -136,13 +136,13 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
   }
 
   /**
-   * Follows the first order of an answer, or that of the observed autoscaler, to learn the startup
-   * time.
+   * Follows the first order of an answer, or that of the observed or assisted autoscaler, to learn
+   * the startup time.
    */
   private static StartupTime after(Decision answer, StartupTime known) {
     PlanRequest request = answer.request();
     int running = request.counts().current();
-    boolean observed = request.reported().observed();
+    boolean observed = request.reported().observed() || request.reported().assist().isPresent();
     int[] desired = observed ? new int[] {running + request.counts().pending()} : answer.desired();
     boolean open =
         known

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The answer to a planning request, with the results of all stages. Because of its size it lives
@@ -201,6 +202,31 @@ public record Decision(
   /** Returns the CPU, if that is the load. */
   public Optional<CpuFigures> cpu() {
     return load.flatMap(expected -> expected.lesson().need().cpu());
+  }
+
+  /** Returns the replicas that the load needs, whatever the limits say; empty in doubt. */
+  public Optional<Integer> need() {
+    return loadProblem().filter(any -> served.doubt().isEmpty()).map(served::need);
+  }
+
+  /**
+   * Returns the load of a running replica, as a share of the most that it may serve; empty while
+   * only a lower bound of that is known.
+   */
+  public OptionalDouble utilization() {
+    boolean bounded =
+        cpu().isPresent()
+            || capacity().filter(known -> known.basis() != Capacity.Basis.LOWER_BOUND).isPresent();
+    return loadProblem().filter(any -> bounded).stream()
+        .mapToDouble(
+            posed ->
+                load.orElseThrow().collected().load().latest()
+                    / request.counts().current()
+                    / cpu()
+                        .map(figures -> figures.ceiling().cores())
+                        .orElse(posed.replica().requestsPerSecond()))
+        .filter(Double::isFinite)
+        .findAny();
   }
 
   /** Returns the signals and the verdict of an engine with triggers; empty for the others. */

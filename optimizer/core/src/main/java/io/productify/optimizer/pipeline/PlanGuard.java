@@ -4,6 +4,7 @@ import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
+import io.productify.optimizer.plan.safety.AssistGuard;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
@@ -43,6 +44,19 @@ public record PlanGuard(SafetyShell shell) {
             context.orderSteps());
     // The rescue engine gets the time that is left.
     PlanProblem inTime = problem.withTimeLimit(context.solverTimeLimit());
-    return new Guarded(problem, served, shell.admit(solved.proposal(), inTime, served));
+    SafePlan safe = shell.admit(solved.proposal(), inTime, served);
+    return new Guarded(
+        problem,
+        served,
+        context
+            .request()
+            .reported()
+            .assist()
+            .filter(any -> load.isPresent() || safe.fallback())
+            .map(
+                assist ->
+                    new AssistGuard(assist.minimum())
+                        .withoutTheReplicasOfOthers(safe, problem, served))
+            .orElse(safe));
   }
 }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param observing whether plans are only recorded
  * @param recommended the count that it would run now; missing unless it observes, and has a plan
  * @param observation missing unless the caller has sent one
+ * @param assist missing unless the answers become the minimum of another autoscaler
  * @param startupSeconds time from starting a replica until it serves; null if every request failed
  * @param startupLearned whether that time was learned
  * @param capacity missing unless it is learned
@@ -59,6 +60,7 @@ public record ApplicationBody(
     boolean observing,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer recommended,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ObservationBody observation,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AssistBody assist,
     @Nullable Integer startupSeconds,
     boolean startupLearned,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
@@ -147,6 +149,7 @@ public record ApplicationBody(
             .map(PlanProjection::recommended)
             .orElse(null),
         view.flatMap(told -> told.reported().observation()).map(ObservationBody::of).orElse(null),
+        view.flatMap(told -> told.reported().assist()).map(AssistBody::of).orElse(null),
         view.map(ApplicationView::startupSeconds).orElse(null),
         view.filter(ApplicationView::startupLearned).isPresent(),
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
@@ -205,6 +208,7 @@ public record ApplicationBody(
     view.reported()
         .allocation()
         .ifPresent(size -> request.put("allocation", OptimizeRequest.AllocationBody.of(size)));
+    view.reported().assist().ifPresent(facts -> request.put("assist", AssistBody.of(facts)));
     return request;
   }
 }

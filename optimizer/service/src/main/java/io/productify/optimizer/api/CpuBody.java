@@ -23,7 +23,7 @@ public record CpuBody(
     @Schema(description = "The use that a replica should not exceed.") double ceilingPercent,
     @Schema(
             description = "What the ceiling rests on.",
-            enumeration = {"typed", "history", "default", "limit"})
+            enumeration = {"typed", "history", "target", "default", "limit"})
         String ceilingBasis) {
 
   static CpuBody of(CpuFigures cpu) {

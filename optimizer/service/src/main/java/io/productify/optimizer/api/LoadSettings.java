@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Checks that the settings of a request fit the kind of its load. */
 record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
@@ -51,11 +52,13 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
       }
       return violations;
     }
-    if (typed.containsKey(Parameter.MAX_CPU_UTILIZATION)) {
-      refuse.accept(
-          Parameter.MAX_CPU_UTILIZATION,
-          "needs cpu as the load; beside requests, what a replica serves is learned");
-    }
+    Stream.of(Parameter.MAX_CPU_UTILIZATION, Parameter.TARGET_CPU_UTILIZATION)
+        .filter(typed::containsKey)
+        .forEach(
+            parameter ->
+                refuse.accept(
+                    parameter,
+                    "needs cpu as the load; beside requests, what a replica serves is learned"));
     if (!sources.isQueue(request.target().identity().loadOrDefault())) {
       if (typed.containsKey(Parameter.MAX_WAIT)) {
         refuse.accept(

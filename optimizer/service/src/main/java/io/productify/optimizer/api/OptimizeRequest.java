@@ -14,6 +14,7 @@ import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.engine.policy.PolicyCatalog;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
+import io.productify.optimizer.plan.request.Assist;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.view.Excerpt;
@@ -122,6 +123,11 @@ public record OptimizeRequest(
         @Nullable Boolean observe,
     @Schema(description = "The caller's account of observe mode, for the console.") @Valid
         @Nullable ObservationBody observation,
+    @Schema(
+            description =
+                "Present if the answer becomes the minimum of another autoscaler. It then has no replica that only this one keeps.")
+        @Valid
+        @Nullable AssistBody assist,
     @Schema(
             description = "The bearer token, for callers that cannot send a header.",
             deprecated = true)
@@ -232,6 +238,7 @@ public record OptimizeRequest(
         Optional.ofNullable(signals).map(sent -> sent.reading(violations));
     Optional<PlanRequest.Observation> account =
         Optional.ofNullable(observation).flatMap(sent -> sent.read(violations));
+    Optional<Assist> assisted = Optional.ofNullable(assist).flatMap(sent -> sent.read(violations));
     Map<Parameter, Object> parameters = Map.of();
     List<PluginSamples.Sample> samples = List.of();
     // A body with too many entries is refused for their number alone.
@@ -272,7 +279,8 @@ public record OptimizeRequest(
             Boolean.TRUE.equals(rollingOut),
             clusterNodes(),
             Boolean.TRUE.equals(observe),
-            account));
+            account,
+            assisted));
   }
 
   /** An empty list is missing data, not a cluster without nodes. */

@@ -39,6 +39,9 @@ public record OptimizeResponse(
                 "The count that it would run now, without the ramp. Only in observe mode, and if an engine has planned.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Integer recommended,
+    @Schema(description = "What the load needs. Only in assist mode, and if it is not in doubt.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable NeedBody need,
     @Schema(description = "True if the plan of the engine was replaced.") boolean fallback,
     @Schema(description = "Growth of the forecast error since the fit. 0.5 is twice the error.")
         @Nullable Double driftScore,
@@ -89,6 +92,27 @@ public record OptimizeResponse(
   }
 
   /**
+   * The need of the load.
+   *
+   * @param replicas whatever the limits and the ramp say
+   * @param utilization the load of a running replica, as a share of the most that it may serve;
+   *     missing while that is not known
+   */
+  public record NeedBody(
+      int replicas, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double utilization) {
+
+    static @Nullable NeedBody of(Decision decision) {
+      return decision
+          .request()
+          .reported()
+          .assist()
+          .flatMap(any -> decision.need())
+          .map(replicas -> new NeedBody(replicas, Nullables.orNull(decision.utilization())))
+          .orElse(null);
+    }
+  }
+
+  /**
    * A need for nodes.
    *
    * @param replicas replicas for which the pool has no room
@@ -134,6 +158,7 @@ public record OptimizeResponse(
         decision.mode() == Decision.Mode.OBSERVE && decision.plan().plan().isPresent()
             ? (Integer) PlanProjection.of(decision).recommended()
             : null,
+        NeedBody.of(decision),
         decision.fallback(),
         Nullables.orNull(health.driftScore()),
         health.regime(),

@@ -35,6 +35,7 @@ class LoadSettingsTest {
       cpu             | service_level=0                                   | overrides.service_level
       cpu             | requests_per_second_per_replica=10                | overrides.requests_per_second_per_replica
       cpu             | cpu_witness=false                                 | overrides.cpu_witness
+      traefik:shop    | target_cpu_utilization=70                         | overrides.target_cpu_utilization
       traefik:shop    | service_level=99 max_cpu_utilization=80           | overrides.max_cpu_utilization
       traefik:shop    | service_level=99 max_wait=2m                      | overrides.max_wait
       """)

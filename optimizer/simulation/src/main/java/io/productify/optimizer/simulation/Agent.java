@@ -31,6 +31,10 @@ public final class Agent {
     this.policy = policy;
   }
 
+  public Autoscaler autoscaler() {
+    return autoscaler;
+  }
+
   /**
    * Returns the change of the desired count. During a cooldown the autoscaler's count is dropped.
    */

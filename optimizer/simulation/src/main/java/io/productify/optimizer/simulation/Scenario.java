@@ -25,8 +25,6 @@ import io.productify.optimizer.simulation.service.ServiceProfile;
 import io.productify.optimizer.simulation.service.SimulatedService;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.view.baseline.Autoscaler;
-import io.productify.optimizer.view.baseline.NamedSettings;
-import io.productify.optimizer.view.baseline.PodAutoscaler;
 import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
@@ -39,6 +37,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -88,6 +87,7 @@ public final class Scenario {
   private boolean hybrid;
   private boolean byCpu;
   private long seed = 1;
+  private OptionalDouble assistedTarget = OptionalDouble.empty();
   private BrokerProfile broker = new BrokerProfile();
   private Optional<ReplicaKind> coarse = Optional.empty();
 
@@ -190,6 +190,12 @@ public final class Scenario {
     return this;
   }
 
+  /** Lets the optimizer assist an HPA with a target, as a share of a replica's throughput. */
+  public Scenario assisting(double target) {
+    assistedTarget = OptionalDouble.of(target);
+    return this;
+  }
+
   /** Lets Nomad refuse orders while it deploys an earlier one, or a rollout. */
   public Scenario withDeployments() {
     deployments = true;
@@ -221,6 +227,10 @@ public final class Scenario {
   public Scenario with(Event... further) {
     events.addAll(List.of(further));
     return this;
+  }
+
+  public ServiceProfile profile() {
+    return profile;
   }
 
   /** Plays the history, and hands the service to the optimizer. */
@@ -255,6 +265,10 @@ public final class Scenario {
             queueSetup().isPresent() ? STEP_SECONDS : PLAN_SECONDS,
             Optional.of("hybrid").filter(any -> hybrid),
             policy);
+    if (assistedTarget.isPresent()) {
+      Autoscaler hpa = new AssistedHpa(installation, options, limits, assistedTarget.getAsDouble());
+      return new Run(simulation, agent(hpa), installation);
+    }
     return new Run(
         simulation,
         agent(
@@ -275,6 +289,22 @@ public final class Scenario {
   /** Returns these steps under another autoscaler. */
   public Stream<Step> under(Autoscaler rule) {
     return under(agent(rule));
+  }
+
+  /** Plays the history, and then for a time an HPA with a target that nothing assists. */
+  public Timeline underAnHpa(double target, String length) {
+    Events all = new Events(origin(), events);
+    Simulation simulation = simulation(simulated(all), all, Optional.empty());
+    Agent earlier = earlierAgent();
+    while (simulation.epochSecond() < origin()) {
+      simulation.step(earlier);
+    }
+    Agent hpa = agent(AssistedHpa.alone(target));
+    Timeline timeline = new Timeline();
+    while (simulation.epochSecond() < origin() + Event.seconds(length)) {
+      timeline.add(simulation.step(hpa));
+    }
+    return timeline;
   }
 
   private Stream<Step> under(Agent agent) {
@@ -328,7 +358,7 @@ public final class Scenario {
     return agent(
         earlierCount.isPresent()
             ? snapshot -> earlierCount
-            : new PodAutoscaler(NamedSettings.parse("hpa:target=" + earlierUtilization)));
+            : AssistedHpa.alone(earlierUtilization));
   }
 
   private SimulatedService byRates(LongToDoubleFunction rates, long begin, Events all) {

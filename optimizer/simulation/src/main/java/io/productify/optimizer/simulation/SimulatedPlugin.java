@@ -132,13 +132,14 @@ public final class SimulatedPlugin implements Autoscaler {
                     rollingOut,
                     Optional.empty(),
                     false,
+                    Optional.empty(),
                     Optional.empty())));
     plans += answer.isPresent() ? 1 : 0;
     fallbacks += answer.filter(Decision::fallback).isPresent() ? 1 : 0;
     return answer;
   }
 
-  private static Plan planOf(Decision decision) {
+  static Plan planOf(Decision decision) {
     return new Plan(
         Arrays.stream(decision.desired()).boxed().toList(),
         Math.min(decision.stepSeconds(), Plan.MAX_STEP_SECONDS),

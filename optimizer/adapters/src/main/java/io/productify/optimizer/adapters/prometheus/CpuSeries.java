@@ -5,6 +5,7 @@ import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.load.source.PodNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,22 +29,6 @@ final class CpuSeries {
   private static final String SERVICE = "container_label_com_docker_swarm_service_name";
   private static final String POD = "pod";
   private static final String CONTAINER = "container";
-
-  /** The letters of the names that Kubernetes generates. Without vowels they spell no word. */
-  private static final String LETTER = "[bcdfghjklmnpqrstvwxz2456789]";
-
-  private static final String RANDOM = "-" + LETTER + "{5}";
-
-  /** The hash of a template. That of a CronJob's pod is its minute, which begins with 2 or 3. */
-  private static final String HASHED =
-      "-(?:[4-9bcdf]{1,7}|[4-9b-z]%s{7,9})%s".formatted(LETTER, RANDOM);
-
-  private static final String ORDINAL = "-[0-9]+";
-
-  /** Kubernetes cuts the name of a pod to so many letters before its random end. */
-  private static final int LONGEST_PREFIX = 58;
-
-  private static final int LONGEST_HASH = "-0123456789-".length();
 
   private final ScalingTarget first;
   private final Orchestrator orchestrator;
@@ -106,18 +91,11 @@ final class CpuSeries {
   }
 
   private boolean isCut() {
-    return orchestrator == Orchestrator.KUBERNETES
-        && !podEnding().equals(ORDINAL)
-        && first.name().length() + LONGEST_HASH > LONGEST_PREFIX;
+    return orchestrator == Orchestrator.KUBERNETES && podNames().isCut();
   }
 
-  private String podEnding() {
-    return switch (first.identity().job()) {
-      case "deployment", "rollout" -> HASHED;
-      case "statefulset" -> ORDINAL;
-      case "replicaset", "replicationcontroller", "cloneset" -> RANDOM;
-      default -> "(?:%s|%s|%s)".formatted(HASHED, RANDOM, ORDINAL);
-    };
+  private PodNames podNames() {
+    return new PodNames(first.identity().job(), first.name());
   }
 
   /** Returns the label that tells the replicas apart. */
@@ -223,7 +201,7 @@ final class CpuSeries {
         "{__name__=~\"kube_pod_container_resource_%1$s|kube_pod_init_container_resource_%1$s\",resource=\"cpu\",%2$s}"
             .formatted(amounts, conditions(pods())),
         POD,
-        "(.+?)" + podEnding());
+        "(.+?)" + podNames().ending());
   }
 
   private String select(String metric, String further, UnaryOperator<String> expression) {
@@ -233,7 +211,7 @@ final class CpuSeries {
                 "%s{%s%s}"
                     .formatted(metric, further.isEmpty() ? "" : further + ",", conditions(name)));
     return switch (orchestrator) {
-      case KUBERNETES -> tagged(named.apply(pods()), POD, "(.+?)" + podEnding());
+      case KUBERNETES -> tagged(named.apply(pods()), POD, "(.+?)" + podNames().ending());
       case SWARM -> tagged(named.apply(namesIn(SERVICE)), SERVICE, "(.+)");
       // Nomad's label job is exported_job, unless the scrape has honor_labels.
       case NOMAD ->
@@ -265,18 +243,11 @@ final class CpuSeries {
 
   private LabelMatcher pods() {
     if (isCut()) {
-      String prefix = first.name() + "-";
-      return new LabelMatcher(
-          POD,
-          "=~",
-          "%1$s%2$s{0,10}-?%2$s{5}"
-              .formatted(
-                  PromQl.literal(prefix.substring(0, Math.min(LONGEST_PREFIX, prefix.length()))),
-                  LETTER));
+      return new LabelMatcher(POD, "=~", podNames().regex(PromQl::literal));
     }
     String regex =
         names.operator().equals("=") ? PromQl.literal(names.value()) : "(?:" + names.value() + ")";
-    return new LabelMatcher(POD, "=~", regex + podEnding());
+    return new LabelMatcher(POD, "=~", regex + podNames().ending());
   }
 
   private String tagged(String series, String label, String regex) {

@@ -4,6 +4,7 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Endings;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Naming;
@@ -17,11 +18,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,6 +37,13 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private static final int SHORT_SECONDS = 60;
 
   private static final int LONG_SECONDS = 600;
+
+  /** The labels of a pod and of its namespace. Those of a collector's own target come last. */
+  private static final List<String> POD_LABELS =
+      List.of("k8s_pod_name", "exported_pod", "pod", "kubernetes_pod_name");
+
+  private static final List<String> NAMESPACE_LABELS =
+      List.of("k8s_namespace_name", "exported_namespace", "namespace", "kubernetes_namespace");
 
   private final SeriesSettings settings;
   private final RateSpans assumed;
@@ -113,7 +123,51 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                         .flatMap(
                             rhythms ->
                                 withFlushed(convention, rates, rhythms, now)
-                                    .map(all -> loads(source, convention, all, rhythms))));
+                                    .map(all -> loads(source, convention, all, rhythms)))
+                        .flatMap(loads -> withPods(source, convention, loads, now)));
+  }
+
+  private Uni<List<FoundLoad>> withPods(
+      String source, Convention convention, Map<Key, FoundLoad> loads, Instant now) {
+    if (settings.sources().named(source).filter(LoadSource::perReplica).isEmpty()) {
+      return Uni.createFrom().item(List.copyOf(loads.values()));
+    }
+    Selector counter = convention.requests().where(settings.configured());
+    List<String> labels =
+        Stream.of(grouping(convention, client.dialect()), POD_LABELS, NAMESPACE_LABELS)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    String query =
+        "count %s (%s)"
+            .formatted(
+                PromQl.by(labels),
+                PromQl.classicOrNative(counter, client.dialect(), PromQl::selector));
+    return client
+        .instant(List.of(counter.metric()), query, now)
+        .map(answer -> byKey(convention, answer))
+        .map(
+            series ->
+                loads.entrySet().stream()
+                    .map(
+                        load ->
+                            load.getValue()
+                                .with(
+                                    pods(
+                                        series.getOrDefault(load.getKey(), PrometheusAnswer.NONE))))
+                    .toList());
+  }
+
+  private static Set<String> pods(PrometheusAnswer answer) {
+    Set<String> pods = new HashSet<>();
+    for (SampleSeries series : answer.series()) {
+      String namespace =
+          present(NAMESPACE_LABELS, series).map(LabelMatcher::value).findFirst().orElse("");
+      present(POD_LABELS, series)
+          .findFirst()
+          .ifPresent(pod -> pods.add(namespace + "/" + pod.value()));
+    }
+    return pods;
   }
 
   private Uni<Map<Key, Double>> rates(Convention convention, RateSpans spans, Instant now) {
@@ -283,24 +337,25 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .map(label -> new LabelMatcher(label, "=", series.label(label)));
   }
 
-  private static List<FoundLoad> loads(
+  private static Map<Key, FoundLoad> loads(
       String source, Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms) {
     Map<String, List<Key>> namesakes =
         rates.keySet().stream().collect(Collectors.groupingBy(Key::name));
     return rates.entrySet().stream()
-        .map(
-            rate -> {
-              Key key = rate.getKey();
-              RateSpans spans = rhythms.get(key);
-              return new FoundLoad(
-                  new NamedLoad(source, key.name()),
-                  convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
-                  key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
-                  rate.getValue(),
-                  spans == null ? OptionalInt.empty() : OptionalInt.of(spans.intervalSeconds()),
-                  convention.queue().isPresent());
-            })
-        .toList();
+        .collect(
+            Collectors.toMap(
+                Map.Entry::getKey,
+                rate -> {
+                  Key key = rate.getKey();
+                  RateSpans spans = rhythms.get(key);
+                  return new FoundLoad(
+                      new NamedLoad(source, key.name()),
+                      convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
+                      key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
+                      rate.getValue(),
+                      spans == null ? OptionalInt.empty() : OptionalInt.of(spans.intervalSeconds()),
+                      convention.queue().isPresent());
+                }));
   }
 
   /** Of several conventions of a source, a plan reads the first. */

@@ -37,6 +37,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
    * @param spare those that must be able to fail
    * @param newest the load of the last step, which shows a rise first
    * @param peak the highest load of two minutes in the last half hour
+   * @param held whether another autoscaler keeps more replicas than the plan
    */
   public record Situation(
       long epochSecond,
@@ -45,10 +46,12 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
       int spare,
       double load,
       double newest,
-      double peak) {
+      double peak,
+      boolean held) {
 
     Situation withPeakAtMost(double most) {
-      return new Situation(epochSecond, running, lowest, spare, load, newest, Math.min(peak, most));
+      return new Situation(
+          epochSecond, running, lowest, spare, load, newest, Math.min(peak, most), held);
     }
   }
 
@@ -64,7 +67,8 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
   Probe next(Situation now, Optional<Sample> served, CapacityModel model, Conditions conditions) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
     if (replicas > 0 && (age > LONGEST_STEP_SECONDS || rises(peak, now.load))) {
-      return ended(now.epochSecond);
+      // A step that was prevented was not in vain. Without a peak, the shortest pause follows.
+      return now.held ? new Probe(0, now.epochSecond, 0) : ended(now.epochSecond);
     }
     double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
     boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(now, model);

@@ -31,6 +31,8 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
     TYPED,
     /** Warm replicas have run at it. */
     HISTORY,
+    /** The autoscaler that ran before has aimed at it. */
+    TARGET,
     /** Less than a day is known. */
     DEFAULT,
     /** The limit has lowered one of the others. */
@@ -42,21 +44,36 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
   }
 
   /**
+   * The settings, as shares of the request.
+   *
+   * @param target that of the autoscaler which ran before
+   */
+  public record Typed(OptionalDouble ceiling, OptionalDouble target) {}
+
+  /**
    * Returns the ceiling that applies.
    *
-   * @param typedShare of the request
    * @param learnedCores 0 until a day is known
    */
-  public static Ceiling of(
-      OptionalDouble typedShare, double learnedCores, double request, double limit) {
-    Basis basis = learnedCores > 0 ? Basis.HISTORY : Basis.DEFAULT;
+  public static Ceiling of(Typed typed, double learnedCores, double request, double limit) {
+    Basis basis = basis(typed, learnedCores / request);
     double cores =
-        typedShare.isEmpty() && learnedCores > 0
+        basis == Basis.HISTORY
             ? learnedCores
-            : request * typedShare.orElse(DEFAULT_SHARE);
+            : request * typed.ceiling.orElse(typed.target.orElse(DEFAULT_SHARE));
     return (float) cores > (float) (LIMIT_SHARE * limit)
         ? new Ceiling(LIMIT_SHARE * limit, Basis.LIMIT, request, limit)
-        : new Ceiling(cores, typedShare.isPresent() ? Basis.TYPED : basis, request, limit);
+        : new Ceiling(cores, basis, request, limit);
+  }
+
+  private static Basis basis(Typed typed, double learnedShare) {
+    if (typed.ceiling.isPresent()) {
+      return Basis.TYPED;
+    }
+    if (learnedShare > typed.target.orElse(0)) {
+      return Basis.HISTORY;
+    }
+    return typed.target.isPresent() ? Basis.TARGET : Basis.DEFAULT;
   }
 
   /**

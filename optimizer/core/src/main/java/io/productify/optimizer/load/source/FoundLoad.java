@@ -3,6 +3,7 @@ package io.productify.optimizer.load.source;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
  * @param matchers tell it from others of the same name; none if it is the only one
  * @param scrapeIntervalSeconds time between its samples; empty if it could not be read
  * @param isQueue whether its rate is that of the items which workers finish
+ * @param pods those that count it themselves, as {@code NAMESPACE/NAME}; none if a proxy counts
  */
 public record FoundLoad(
     NamedLoad load,
@@ -20,10 +22,28 @@ public record FoundLoad(
     List<LabelMatcher> matchers,
     double requestsPerSecond,
     OptionalInt scrapeIntervalSeconds,
-    boolean isQueue) {
+    boolean isQueue,
+    Set<String> pods) {
 
   public FoundLoad {
     matchers = List.copyOf(matchers);
+    pods = Set.copyOf(pods);
+  }
+
+  /** Creates a load that names no pods. */
+  public FoundLoad(
+      NamedLoad load,
+      String namespace,
+      List<LabelMatcher> matchers,
+      double requestsPerSecond,
+      OptionalInt scrapeIntervalSeconds,
+      boolean isQueue) {
+    this(load, namespace, matchers, requestsPerSecond, scrapeIntervalSeconds, isQueue, Set.of());
+  }
+
+  public FoundLoad with(Set<String> itsPods) {
+    return new FoundLoad(
+        load, namespace, matchers, requestsPerSecond, scrapeIntervalSeconds, isQueue, itsPods);
   }
 
   /**

@@ -134,6 +134,11 @@ public record NamedLoad(String source, String name) {
     return query;
   }
 
+  /** Tells whether its source names the workload itself. */
+  public boolean isOfAMesh() {
+    return source.equals("istio") || source.equals("linkerd");
+  }
+
   public boolean isQuery() {
     return source.equals(QUERY);
   }

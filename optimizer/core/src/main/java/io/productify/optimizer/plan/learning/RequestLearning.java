@@ -196,7 +196,7 @@ final class RequestLearning {
             Floor.ofATrial(context.inOneOrder(tried, fleet)),
             Floor.ofTheProvenRate(
                 parameters.learnsCapacity()
-                    ? Math.min(learner.keptReplicas(load, conditions, end), fleet.withPending())
+                    ? Math.min(learner.keptReplicas(load, conditions, end), context.standing(fleet))
                     : 0),
             Floor.ofSlowResponses(slow.minReplicas()),
             Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
@@ -313,7 +313,8 @@ final class RequestLearning {
                 parameters.spareReplicas().within(running),
                 load,
                 means.newestLoad(),
-                means.peak()),
+                means.peak(),
+                running > context.standing(fleet)),
             conditions);
     return steady ? replicas : 0;
   }

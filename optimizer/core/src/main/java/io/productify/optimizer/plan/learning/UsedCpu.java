@@ -112,7 +112,10 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
     double ceilingCores = ran > 0 ? ran : known.ceilingCores();
     Ceiling ceiling =
         Ceiling.of(
-            parameters.maxCpuShare(), ceilingCores, read.request, saturation.limit(read.cpu));
+            new Ceiling.Typed(parameters.maxCpuShare(), parameters.targetCpuShare()),
+            ceilingCores,
+            read.request,
+            saturation.limit(read.cpu));
     double idle = IdleUse.after(known.idleCores(), read.cpu, ceiling.cores());
     boolean first = known.firstCount() == 0 && ceilingCores == 0 && !observed;
     LearnedCpu next =
@@ -152,7 +155,11 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private static List<Floor> floors(Read read, LearnedCpu next, Ceiling ceiling) {
     Fleet fleet = read.fleet;
     int full = next.saturation().hidesLoad(read.cpu) ? fleet.withPending() : 0;
-    boolean guessed = read.context.parameters().maxCpuShare().isEmpty() && next.ceilingCores() == 0;
+    PlanningParameters parameters = read.context.parameters();
+    boolean guessed =
+        parameters.maxCpuShare().isEmpty()
+            && parameters.targetCpuShare().isEmpty()
+            && next.ceilingCores() == 0;
     return Stream.concat(
             Stream.of(Floor.inDoubt(fleet, "less than a day of CPU is known"))
                 .filter(any -> guessed),

@@ -42,6 +42,7 @@ public final class CpuReason {
     return switch (cpu.ceiling().basis()) {
       case TYPED -> "max_cpu_utilization";
       case HISTORY -> "the 99th percentile of what they have run at";
+      case TARGET -> "target_cpu_utilization";
       case DEFAULT -> "the default until a day is known";
       case LIMIT ->
           "%d %% of the %s %s at which one is full"

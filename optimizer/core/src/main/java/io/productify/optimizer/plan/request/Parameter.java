@@ -86,6 +86,12 @@ public enum Parameter {
    */
   MAX_CPU_UTILIZATION(number(1, 10_000).inPercent(), null),
 
+  /**
+   * The CPU target of the autoscaler that ran before, in percent of the request. A learned ceiling
+   * is never lower, and the first day has this one.
+   */
+  TARGET_CPU_UTILIZATION(number(1, 10_000).inPercent(), null),
+
   /** False leaves out the CPU of the replicas beside counted requests; by default it is read. */
   CPU_WITNESS(flag(), null),
 

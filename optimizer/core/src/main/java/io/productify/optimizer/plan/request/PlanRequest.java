@@ -40,6 +40,7 @@ public record PlanRequest(
    * @param nodes the nodes of the cluster
    * @param observed whether something else scales the application, so that no plan is followed
    * @param observation the caller's account of that time
+   * @param assist present if the answer becomes the minimum of another autoscaler
    */
   public record Reported(
       Optional<SignalReading> signals,
@@ -50,7 +51,8 @@ public record PlanRequest(
       boolean rollingOut,
       Optional<List<ClusterNode>> nodes,
       boolean observed,
-      Optional<Observation> observation) {
+      Optional<Observation> observation,
+      Optional<Assist> assist) {
 
     /** Creates the facts of a caller that follows its plans, without nodes. */
     public Reported(
@@ -68,6 +70,7 @@ public record PlanRequest(
           false,
           Optional.empty(),
           false,
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -133,7 +136,8 @@ public record PlanRequest(
             reported.rollingOut,
             reported.nodes,
             true,
-            reported.observation);
+            reported.observation,
+            reported.assist);
     return new PlanRequest(target, check, counts, options, facts);
   }
 

@@ -78,6 +78,14 @@ public record PlanningContext(
         replicas, parameters.isScaleUpTyped() ? fleet.highestNext() : fleet.limits().ceiling());
   }
 
+  /**
+   * Returns the replicas that stay unless the plan removes some. Beside an assisted autoscaler
+   * these are only those of the minimum.
+   */
+  public int standing(Fleet fleet) {
+    return request.reported().assist().map(Assist::minimum).orElse(fleet.withPending());
+  }
+
   public int startupSeconds() {
     return parameters.startupDelaySteps() * horizon.stepSeconds();
   }

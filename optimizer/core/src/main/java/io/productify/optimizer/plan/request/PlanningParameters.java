@@ -318,9 +318,16 @@ public final class PlanningParameters {
 
   /** Returns the share of its CPU request that a replica should not exceed, if it is typed. */
   public OptionalDouble maxCpuShare() {
-    return optionalDecimal(Parameter.MAX_CPU_UTILIZATION).stream()
-        .map(percent -> percent / 100)
-        .findAny();
+    return share(Parameter.MAX_CPU_UTILIZATION);
+  }
+
+  /** Returns the share at which an earlier autoscaler has aimed, if it is typed. */
+  public OptionalDouble targetCpuShare() {
+    return share(Parameter.TARGET_CPU_UTILIZATION);
+  }
+
+  private OptionalDouble share(Parameter inPercent) {
+    return optionalDecimal(inPercent).stream().map(percent -> percent / 100).findAny();
   }
 
   /** Tells whether CPU is read beside counted requests. */

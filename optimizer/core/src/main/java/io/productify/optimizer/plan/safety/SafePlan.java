@@ -2,9 +2,13 @@ package io.productify.optimizer.plan.safety;
 
 import io.productify.control.Floors;
 import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.engine.Proportional;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A plan after the safety rules.
@@ -109,7 +113,9 @@ public record SafePlan(
       /** The plan had fewer replicas than usual for a load that has vanished. */
       VANISHED_LOAD,
       /** A changed count was too low for the time until the next order can take effect. */
-      NEXT_ORDER
+      NEXT_ORDER,
+      /** The answer becomes a minimum, and had replicas that only the assisted autoscaler keeps. */
+      ASSIST
     }
   }
 
@@ -144,6 +150,23 @@ public record SafePlan(
       return floors.stream()
           .filter(floor -> floor.replicas() > 0)
           .reduce((one, other) -> other.replicas() > one.replicas() ? other : one);
+    }
+
+    /**
+     * Returns the replicas that load and floors need until new ones would serve, whatever the
+     * limits, the ramp and a doubt say.
+     */
+    public int need(PlanProblem problem) {
+      return IntStream.concat(
+              Arrays.stream(problem.workload().coverage())
+                  .limit(first + 1L)
+                  .skip(problem.stepsPassed())
+                  .mapToInt(step -> problem.countFor(Proportional.coveredInMostCases(step))),
+              floors.stream()
+                  .filter(floor -> floor.kind() != Correction.Kind.DOUBT)
+                  .mapToInt(Floor::replicas))
+          .max()
+          .orElse(0);
     }
 
     /** Returns why no replica may be removed, such as a partly read load; empty without a doubt. */

@@ -6,7 +6,6 @@ import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.Proportional;
 import io.productify.optimizer.plan.engine.policy.Limits;
-import io.productify.optimizer.plan.safety.Floor;
 import java.util.Arrays;
 import java.util.OptionalDouble;
 
@@ -80,22 +79,16 @@ public record PlanProjection(
         replicas,
         limits,
         served(forecast, replicas, problem.replica().requestsPerSecond()),
-        limits.clamp(recommended(decision, problem, needed)));
+        limits.clamp(recommended(decision, problem)));
   }
 
   /**
    * A plan begins at the running count, so the ramp keeps its first step near that. The need until
    * new replicas serve does not depend on it.
    */
-  private static int recommended(Decision decision, PlanProblem problem, int[] needed) {
-    int untilServing = decision.served().first() - problem.stepsPassed() + 1;
-    int need = Arrays.stream(needed).limit(untilServing).max().orElse(0);
+  private static int recommended(Decision decision, PlanProblem problem) {
     boolean inDoubt = decision.served().doubt().isPresent();
-    return Math.max(
-        need,
-        inDoubt
-            ? decision.plan().desired()[0]
-            : decision.served().highestFloor().map(Floor::replicas).orElse(0));
+    return Math.max(decision.served().need(problem), inDoubt ? decision.plan().desired()[0] : 0);
   }
 
   /**

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +24,6 @@ final class WorkloadMatcher {
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
 
   private static final String WITH_NAMESPACE = "by its namespace and name";
-
-  /** These sources name the workload itself. */
-  private static final Set<String> MESHES = Set.of("istio", "linkerd");
 
   private final List<Workload> workloads;
   private final Map<String, String> typed;
@@ -132,7 +128,7 @@ final class WorkloadMatcher {
       }
     }
     Matcher suffix = SUFFIX.matcher(name);
-    return suffix.find() && suffix.start() > 0 && !MESHES.contains(load.load().source())
+    return suffix.find() && suffix.start() > 0 && !load.load().isOfAMesh()
         ? byName(load, name.substring(0, suffix.start()), suffix.group() + dropped)
         : new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty());
   }
