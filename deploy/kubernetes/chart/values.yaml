@@ -21,10 +21,14 @@ tokenSecret: ''
 # Kinds to scale beside Deployments and StatefulSets, for example {apiGroup: argoproj.io, resource: rollouts}.
 scaleTargets: []
 
+# Gives the controller the right to patch all HPAs and ScaledObjects, which the mode assist needs.
+assist:
+  enabled: false
+
 controller:
   # One is the leader; the other takes over within 15 s.
   replicas: 2
-  # See productify-controller --help, for example [--scale-down-stabilization=5m].
+  # See productify-controller --help, for example [--ready-without-plan].
   args: []
   resources:
     requests: {cpu: 100m, memory: 256Mi}

@@ -33,6 +33,7 @@ spec:
         - {name: Recommended, type: integer, jsonPath: .status.recommendedReplicas}
         - {name: Hours, type: number, jsonPath: .status.observation.replicaHours}
         - {name: Recommended-Hours, type: number, jsonPath: .status.observation.recommendedReplicaHours}
+        - {name: Held-By, type: string, jsonPath: .status.assist.heldBy}
         - {name: Cores, type: number, jsonPath: .status.cpuCores, priority: 1}
         - {name: CPU, type: integer, jsonPath: .status.cpuPercent, priority: 1}
         - {name: Reason, type: string, jsonPath: .status.reason, priority: 1}
@@ -66,9 +67,9 @@ spec:
                   message: 'below nodeShare.minServers no replica runs: remove minReplicas'
               properties:
                 mode:
-                  description: With observe it plans beside an HPA or KEDA, and changes no count. By default serve.
+                  description: With observe it plans beside an HPA or KEDA, and changes nothing. With assist it writes the plan as their minimum. By default serve.
                   type: string
-                  enum: [serve, observe]
+                  enum: [serve, observe, assist]
                 scaleTargetRef:
                   description: A workload in this namespace that has the subresource scale.
                   type: object
@@ -189,7 +190,7 @@ spec:
                 measured: {type: boolean, description: False if servedPercent is an estimate.}
                 errorBudgetLeftPercent: {type: number, description: Below 0 if it is overspent.}
                 lastHeartbeatTime: {type: string, format: date-time, description: A controller that runs renews it every five minutes.}
-                recommendedReplicas: {type: integer, description: 'In observe mode, the count that it would run.'}
+                recommendedReplicas: {type: integer, description: 'In observe mode the count that it would run, and in assist mode the one that the load needs.'}
                 observation:
                   description: In observe mode, the cost of the real and of the recommended count while there was a plan.
                   type: object
@@ -197,6 +198,26 @@ spec:
                     since: {type: string, format: date-time}
                     replicaHours: {type: number}
                     recommendedReplicaHours: {type: number}
+                assist:
+                  description: In assist mode, who holds the count, and what that costs.
+                  type: object
+                  properties:
+                    autoscaler: {type: string}
+                    minReplicas: {type: integer, description: Its minimum in force.}
+                    ownMinReplicas: {type: integer, description: 'Your minimum, which comes back when the mode ends.'}
+                    heldBy: {type: string, enum: [plan, minimum, target]}
+                    message: {type: string}
+                    surplus:
+                      description: The settings that have kept replicas beyond the plan.
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          setting: {type: string}
+                          value: {type: number}
+                          advised: {type: number, description: The value that would free them. Missing if no safe one would.}
+                          replicaHours: {type: number}
+                          since: {type: string, format: date-time}
                 scaling:
                   description: The state of the stabilization. Missing for a static count.
                   type: object

@@ -9,12 +9,17 @@ kind: ClusterRole
 metadata:
   name: productify-controller
 rules:
-  - {apiGroups: [productify.io], resources: [productifyautoscalers], verbs: [get, list, watch]}
+  - {apiGroups: [productify.io], resources: [productifyautoscalers], verbs: [get, list, watch, create, patch, delete]}
   - {apiGroups: [productify.io], resources: [productifyautoscalers/status], verbs: [patch]}
   - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list, watch]}
   - {apiGroups: [apps], resources: [deployments/scale, statefulsets/scale], verbs: [get, patch]}
   - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [list, watch]}
-  - {apiGroups: [''], resources: [nodes], verbs: [list, watch]}
+  - {apiGroups: [keda.sh], resources: [scaledobjects], verbs: [list, watch]}
+  {{- if (.Values.assist).enabled }}
+  - {apiGroups: [autoscaling], resources: [horizontalpodautoscalers], verbs: [patch]}
+  - {apiGroups: [keda.sh], resources: [scaledobjects], verbs: [patch]}
+  {{- end }}
+  - {apiGroups: [''], resources: [namespaces, nodes], verbs: [list, watch]}
   - {apiGroups: [''], resources: [pods], verbs: [list]}
   - {apiGroups: [''], resources: [events], verbs: [create, list]}
   {{- range .Values.scaleTargets }}

@@ -30,6 +30,7 @@ public final class Installation {
   final Api api;
   public final Mesh mesh;
   final OptimizerService optimizer;
+  final PrometheusServer prometheus;
 
   private final Scene scene;
   private final String token = UUID.randomUUID().toString();
@@ -70,7 +71,7 @@ public final class Installation {
     api = plane.api;
     scene.own(new Kubelet(api));
     mesh = scene.own(new Mesh(api, step.toSeconds() > 5 ? step : Duration.ofMillis(250)));
-    PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", mesh.port(), step);
+    prometheus = PrometheusServer.start(scene, "prometheus", mesh.port(), step);
     api.create(
         "/api/v1/namespaces",
         "metadata: {name: productify, labels: {pod-security.kubernetes.io/enforce: restricted}}");

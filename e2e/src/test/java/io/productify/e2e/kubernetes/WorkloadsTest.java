@@ -138,7 +138,7 @@ class WorkloadsTest {
                 .orThrow()
                 .replaceAll(" +", " ")
                 .matches(
-                    "NAME TARGET LOAD REPLICAS DESIRED SERVED MEASURED BUDGET STATUS AGE HEARTBEAT LIMITED RECOMMENDED HOURS RECOMMENDED-HOURS\ncart cart [0-9.]+ \\d \\d 100 true 100 \\w+ \\w+ \\w+ NotLimited ?"));
+                    "NAME TARGET LOAD REPLICAS DESIRED SERVED MEASURED BUDGET STATUS AGE HEARTBEAT LIMITED RECOMMENDED HOURS RECOMMENDED-HOURS HELD-BY\ncart cart [0-9.]+ \\d \\d 100 true 100 \\w+ \\w+ \\w+ NotLimited ?"));
   }
 
   @Test
@@ -446,7 +446,8 @@ class WorkloadsTest {
     "patch, apps, deployments, ''",
     "delete, '', pods, ''",
     "patch, '', nodes, ''",
-    "patch, productify.io, productifyautoscalers, ''",
+    "patch, autoscaling, horizontalpodautoscalers, ''",
+    "patch, keda.sh, scaledobjects, ''",
     "patch, coordination.k8s.io, leases, another"
   })
   void theControllerHasNoFurtherRights(String verb, String group, String resource, String name) {
@@ -474,8 +475,7 @@ class WorkloadsTest {
   @Test
   void theManifestsOfTheDocumentationAreAccepted() throws IOException {
     List<String> manifests = new ArrayList<>();
-    for (String page :
-        List.of("tutorials/kubernetes.md", "reference/kubernetes.md", "how-to/replace-an-hpa.md")) {
+    for (String page : List.of("reference/kubernetes.md", "how-to/replace-an-hpa.md")) {
       Pattern.compile("(?s)```yaml\n(apiVersion: productify.*?)```")
           .matcher(Files.readString(SCENE.parts().home().resolve("docs/" + page)))
           .results()

@@ -71,7 +71,12 @@ public final class Main implements Runnable {
     Controller controller =
         new Controller(
             new Controller.Setup(
-                new WatchedCluster(client), planner, stabilization, settings.clock(), log));
+                new WatchedCluster(client),
+                planner,
+                stabilization,
+                settings.readyWithoutPlan,
+                settings.clock(),
+                log));
     Probes.listen(settings.socket(), controller::metrics);
     Election election = new Election(client, settings.leaseSeconds(), log);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(controller, election)));

@@ -71,6 +71,12 @@ final class Settings {
   boolean allowsQueries;
 
   @Option(
+      names = "--ready-without-plan",
+      arity = "0..1",
+      description = "Keep a missing plan out of the condition Ready, so that it fails no deploy.")
+  boolean readyWithoutPlan;
+
+  @Option(
       names = "--lease-duration",
       converter = Seconds.class,
       paramLabel = "TIME",

@@ -8,6 +8,7 @@ import io.productify.client.Failure;
 import io.productify.client.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -20,15 +21,22 @@ record Api(KubernetesClient client) {
   }
 
   void create(String path, Json object) {
-    send(request(path).post("application/json", object.toString()));
+    send(request(managed(path)).post("application/json", object.toString()));
   }
 
   /** Changes an object with a merge patch, or with a JSON patch if it is a list. */
-  void patch(String path, Json patch) {
+  Json patch(String path, Json patch) {
     String type = patch.tree().isJsonArray() ? "json-patch" : "merge-patch";
-    send(
-        request(path + "?fieldManager=productify")
-            .patch("application/" + type + "+json", patch.toString()));
+    return send(request(managed(path)).patch("application/" + type + "+json", patch.toString()));
+  }
+
+  void delete(String path, Json preconditions) {
+    Json options = Json.of(Map.of("preconditions", preconditions.tree()));
+    send(request(path).delete("application/json", options.toString()));
+  }
+
+  private static String managed(String path) {
+    return path + (path.contains("?") ? "&" : "?") + "fieldManager=" + Managers.OWN;
   }
 
   static String encoded(String text) {

@@ -17,16 +17,34 @@ public record Autoscaler(
     String created,
     Target target,
     Json spec,
-    Map<String, String> pauses) {
+    Map<String, String> pauses,
+    Author author) {
 
   static final String API_VERSION = "productify.io/v1alpha1";
   static final String PLURAL = "productifyautoscalers";
 
+  static final String KIND = "ProductifyAutoscaler";
+
+  /** The label of a resource that the controller has made. */
+  static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+
+  /** The origin of a spec. */
+  public enum Author {
+    PERSON,
+    /** A person has changed a resource that was made for a label, and it is theirs now. */
+    EDITOR,
+    LABEL
+  }
+
   /** The name of a resource in the cluster. */
   public record Name(String namespace, String name) {
 
+    String collection() {
+      return "/apis/%s/namespaces/%s/%s".formatted(API_VERSION, namespace, PLURAL);
+    }
+
     String path() {
-      return "/apis/%s/namespaces/%s/%s/%s".formatted(API_VERSION, namespace, PLURAL, name);
+      return collection() + "/" + name;
     }
 
     @Override
@@ -45,7 +63,31 @@ public record Autoscaler(
         object.text("metadata/creationTimestamp"),
         Target.of(object),
         object.at("spec"),
-        pauses);
+        pauses,
+        author(object));
+  }
+
+  private static Author author(Json object) {
+    if (!Managers.OWN.equals(object.texts("metadata/labels").get(MANAGED_BY))) {
+      return Author.PERSON;
+    }
+    return Managers.ofOthers(object, "f:spec").isEmpty()
+            && !Managers.lastApplied(object).has("spec")
+        ? Author.LABEL
+        : Author.EDITOR;
+  }
+
+  public Reference reference() {
+    return new Reference(API_VERSION, KIND, name.namespace(), name.name(), uid);
+  }
+
+  /** Tells whether it writes the minimum of an HPA or a ScaledObject, and never the count. */
+  public boolean assists() {
+    return spec.text("mode").equals("assist");
+  }
+
+  public boolean followsCpu() {
+    return spec.text("load/name").equals("cpu");
   }
 
   /** Tells whether it plans beside whatever scales its target, and changes no count. */
@@ -76,10 +118,6 @@ public record Autoscaler(
       return (int) spec.number("static/numServers");
     }
     return spec.has("maxReplicas") ? (int) spec.number("maxReplicas") : Integer.MAX_VALUE;
-  }
-
-  public boolean allows(int count) {
-    return count >= min() && count <= max();
   }
 
   /** Tells whether it follows the nodes, and one is among those that it selects. */

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.productify.client.Failure;
 import io.productify.client.Json;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -29,9 +32,13 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
 
   private static final long PAGE = 200;
 
+  /** The time after which a kind that was not served is asked for again. */
+  private static final Duration RETRY = Duration.ofMinutes(1);
+
   private final KubernetesClient client;
   private final Function<Json, T> parser;
   private final Function<T, Object> indexer;
+  private final Function<T, Object> watched;
   private final Map<String, T> values = new HashMap<>();
   private final Map<Object, Set<T>> index = new HashMap<>();
   private volatile Consumer<T> listener = value -> {};
@@ -40,10 +47,22 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
    * @param indexer returns what {@link #indexedBy} finds a value by
    */
   Cache(KubernetesClient client, Function<Json, T> parser, Function<T, Object> indexer) {
+    this(client, parser, indexer, value -> value);
+  }
+
+  /**
+   * @param watched returns the part of a value whose change is an event
+   */
+  Cache(
+      KubernetesClient client,
+      Function<Json, T> parser,
+      Function<T, Object> indexer,
+      Function<T, Object> watched) {
     super(object -> key(object.getMetadata()));
     this.client = client;
     this.parser = parser;
     this.indexer = indexer;
+    this.watched = watched;
   }
 
   private static String key(ObjectMeta metadata) {
@@ -80,6 +99,41 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
     return informer.stopped();
   }
 
+  /**
+   * Starts like {@link #start}, but waits in the background for a kind that is not installed, or
+   * that an older role may not list.
+   */
+  CompletionStage<Void> startOnceServed(String kind) {
+    try {
+      requireServed(kind);
+      return start(kind);
+    } catch (ApiFailure refusal) {
+      if (!refusal.isNotFound() && !refusal.isForbidden()) {
+        throw refusal;
+      }
+      CompletableFuture<Void> ended = new CompletableFuture<>();
+      retry(kind, ended);
+      return ended;
+    }
+  }
+
+  private void retry(String kind, CompletableFuture<Void> ended) {
+    CompletableFuture.delayedExecutor(RETRY.toSeconds(), TimeUnit.SECONDS)
+        .execute(
+            () -> {
+              try {
+                requireServed(kind);
+                var unused = start(kind).whenComplete((done, failure) -> ended.complete(null));
+              } catch (Failure notYet) {
+                retry(kind, ended);
+              }
+            });
+  }
+
+  private void requireServed(String kind) {
+    new Api(client).get((kind.startsWith("v1/") ? "/api/" : "/apis/") + kind + "?limit=1");
+  }
+
   private static String remedy(KubernetesClientException failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
@@ -113,7 +167,7 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
   public GenericKubernetesResource put(String key, GenericKubernetesResource object) {
     T value = parser.apply(Json.parse(client.getKubernetesSerialization().asJson(object)));
     Optional<T> before = replace(key, Optional.of(value));
-    if (!before.equals(Optional.of(value))) {
+    if (!before.map(watched).equals(Optional.of(watched.apply(value)))) {
       before.ifPresent(listener);
       listener.accept(value);
     }

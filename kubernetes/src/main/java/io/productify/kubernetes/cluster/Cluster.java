@@ -4,30 +4,45 @@ import io.productify.client.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** The port to the API server. Its calls fail with {@code Failure}. Thread-safe. */
 public interface Cluster {
 
-  /** An event of a resource; a warning unless it is normal. */
+  /** An event of an object; a warning unless it is normal. */
   record Event(boolean normal, String reason, String message) {}
 
   /**
-   * Reads the cluster, and then names each resource: once at the start, and after every change that
-   * concerns it.
+   * Reads the cluster, and then names each resource, and each workload with any autoscaler: once at
+   * the start, and after every change that concerns it.
    *
    * @return completes if a watch ends for good
    */
-  CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed);
+  CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed, Consumer<Target> around);
 
   Optional<Autoscaler> autoscaler(Autoscaler.Name name);
+
+  List<Autoscaler> autoscalers(Target target);
+
+  /** Returns the HPAs and ScaledObjects of a workload, without the HPA of a known ScaledObject. */
+  List<PodAutoscaler> podAutoscalers(Target target);
+
+  /** Returns the workloads that have one, or a resource. */
+  Set<Target> targets();
+
+  /** Returns those of a Deployment or a StatefulSet. */
+  Wishes wishes(Target target);
+
+  Wishes wishes(String namespace);
 
   List<Node> nodes();
 
   /**
-   * Names an HPA with the same target as a resource, unless that only observes. Else it names the
-   * resource that comes before it: one that scales, and then the oldest.
+   * Names an HPA with the same target as a resource, unless that observes it or assists it. Else it
+   * names the resource that comes before it: one that a person wrote, one that does not observe,
+   * and then the oldest.
    */
   Optional<String> rival(Autoscaler resource);
 
@@ -37,11 +52,34 @@ public interface Cluster {
   /** Sets the count. Fails with a conflict if the workload has changed since it was read. */
   void scale(Workload workload, int replicas);
 
+  /** Fails if the controller may not write the minimum. */
+  void requireRightToPatch(PodAutoscaler scaler);
+
+  /**
+   * Sets a minimum, and saves the user's own one; at or below that, it is restored. Fails with a
+   * conflict if the object has changed since it was read.
+   */
+  void setMinimum(PodAutoscaler scaler, int replicas);
+
+  /** Makes the resource of a label. */
+  void create(Autoscaler.Name name, Json spec);
+
+  /** Fails if the spec has changed since it was read. */
+  void replaceSpec(Autoscaler resource, Json spec);
+
+  /** Takes the controller's label from a resource. */
+  void disown(Autoscaler resource);
+
+  void delete(Autoscaler resource);
+
+  /** Tells whether the controller's own Deployment has been scaled to 0. */
+  boolean isSwitchedOff();
+
   /** Reads the status of a resource from the API server. */
   Json status(Autoscaler resource);
 
   /** Replaces the status of a resource, unless another one has taken its name. */
   void writeStatus(Autoscaler resource, Json status);
 
-  void record(Autoscaler resource, Event event, Instant now);
+  void record(Reference about, Event event, Instant now);
 }

@@ -2,6 +2,7 @@ package io.productify.kubernetes.cluster;
 
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.productify.client.Json;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,8 +44,12 @@ public record Workload(
     }
   }
 
-  /** The CPUs and the memory that the containers of a pod request; 0 if they name none. */
-  public record Size(double cpus, long memoryBytes) {}
+  /**
+   * The CPUs and the memory that the containers of a pod request; 0 if they name none.
+   *
+   * @param fullCpus the limit of the container that requests the most, or else its request
+   */
+  public record Size(double cpus, long memoryBytes, double fullCpus) {}
 
   static Workload of(String path, Json object, int replicas, Pods pods) {
     return new Workload(
@@ -54,7 +59,7 @@ public record Workload(
         pods,
         isRollingOut(object),
         object.is("spec/paused"),
-        new Size(requested(object, "cpu"), (long) requested(object, "memory")));
+        new Size(requested(object, "cpu"), (long) requested(object, "memory"), fullCpus(object)));
   }
 
   /** Returns the ready pods, without those that a rollout adds beyond the count. */
@@ -63,15 +68,27 @@ public record Workload(
   }
 
   private static double requested(Json object, String resource) {
+    return containers(object).mapToDouble(one -> amount(one, "requests/" + resource)).sum();
+  }
+
+  private static double fullCpus(Json object) {
+    return containers(object)
+        .max(Comparator.comparingDouble(one -> amount(one, "requests/cpu")))
+        .map(main -> Math.max(amount(main, "requests/cpu"), amount(main, "limits/cpu")))
+        .orElse(0.0);
+  }
+
+  private static Stream<Json> containers(Json object) {
     Json pod = object.at("spec/template/spec");
     Stream<Json> sidecars =
         pod.list("initContainers").stream()
             .filter(container -> container.text("restartPolicy").equals("Always"));
-    return Stream.concat(pod.list("containers").stream(), sidecars)
-        .map(container -> container.text("resources/requests/" + resource))
-        .filter(amount -> !amount.isEmpty())
-        .mapToDouble(amount -> new Quantity(amount).getNumericalAmount().doubleValue())
-        .sum();
+    return Stream.concat(pod.list("containers").stream(), sidecars);
+  }
+
+  private static double amount(Json container, String path) {
+    String amount = container.text("resources/" + path);
+    return amount.isEmpty() ? 0 : new Quantity(amount).getNumericalAmount().doubleValue();
   }
 
   /** Other kinds mostly name their status as a Deployment or a StatefulSet does. */

@@ -5,16 +5,19 @@ import io.productify.client.Log;
 import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
+import io.productify.kubernetes.cluster.Target;
 import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** Keeps a {@link Reconciler} for each resource, and runs it after changes and when it asks to. */
 public final class Controller {
@@ -22,7 +25,15 @@ public final class Controller {
   private static final int THREADS = 8;
   private static final Duration STOP_LIMIT = FixedTimeout.ofSeconds(6);
 
+  /** With the time for the reconcilers, it ends within the 30 s that a pod gets to stop. */
+  private static final Duration FAREWELL_LIMIT = FixedTimeout.ofSeconds(20);
+
+  /** An HPA writes its status in each evaluation, which may meet one attempt. */
+  private static final int ATTEMPTS = 3;
+
   private final Setup setup;
+  private final Keeper keeper;
+  private final WorkQueue<Target> workloads;
   private final Counters counters = new Counters();
   private final Map<Autoscaler.Name, Reconciler> reconcilers = new ConcurrentHashMap<>();
   private final WorkQueue<Autoscaler.Name> queue = new WorkQueue<>(THREADS, this::reconcile);
@@ -31,41 +42,74 @@ public final class Controller {
    * The parts that all reconcilers share.
    *
    * @param stabilization that of a share of the nodes, unless its resource has its own
+   * @param readyWithoutPlan whether a missing plan leaves the condition {@code Ready} true
    */
   public record Setup(
       Cluster cluster,
       Planner planner,
       Stabilizer.Stabilization stabilization,
+      boolean readyWithoutPlan,
       InstantSource clock,
       Log log) {}
 
   public Controller(Setup setup) {
     this.setup = setup;
+    this.keeper = new Keeper(setup);
+    this.workloads = new WorkQueue<>(THREADS, keeper::keep);
   }
 
   /** Begins to reconcile. The result completes if the cluster can no longer be watched. */
   public CompletableFuture<?> start() {
-    return setup.cluster().watch(queue::add);
+    return setup.cluster().watch(queue::add, workloads::add);
   }
 
   /** Returns when no reconciler runs any more. */
   public void stop() throws InterruptedException {
+    workloads.stop(Duration.ZERO);
     queue.stop(STOP_LIMIT);
   }
 
   /**
    * Says in each status that nothing reconciles it, as far as the time allows. The next leader
-   * undoes that.
+   * undoes that. If none will come, the users get their minimums back first.
    */
   public void reportStop() throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    Set<Target> targets = setup.cluster().targets();
+    if (!targets.isEmpty() && isSwitchedOff()) {
+      targets.forEach(target -> threads.execute(() -> giveBack(target)));
+    }
     reconcilers.forEach(
         (name, reconciler) ->
             threads.execute(
                 () -> setup.cluster().autoscaler(name).ifPresent(reconciler::reportStop)));
     threads.shutdown();
-    threads.awaitTermination(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    threads.awaitTermination(FAREWELL_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     threads.shutdownNow();
+  }
+
+  private boolean isSwitchedOff() {
+    try {
+      return setup.cluster().isSwitchedOff();
+    } catch (Failure unknown) {
+      return false;
+    }
+  }
+
+  private void giveBack(Target target) {
+    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+      try {
+        keeper.giveBack(target, false);
+        return;
+      } catch (Failure e) {
+        setup
+            .log()
+            .warn(
+                target.namespace() + "/" + target.name(),
+                "its minimum is not restored yet: " + Failure.explain(e));
+        LockSupport.parkNanos(Reconciler.AFTER_CONFLICT.toNanos());
+      }
+    }
   }
 
   private Optional<Duration> reconcile(Autoscaler.Name name) {

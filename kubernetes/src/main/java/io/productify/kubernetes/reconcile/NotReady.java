@@ -11,6 +11,7 @@ final class NotReady extends Failure {
   enum Reason {
     CONFLICTING_AUTOSCALER("ConflictingAutoscaler"),
     COUNT_CONTESTED("CountContested"),
+    NO_AUTOSCALER("NoAutoscaler"),
     TARGET_NOT_FOUND("TargetNotFound"),
     FORBIDDEN("Forbidden"),
     API_UNAVAILABLE("ApiUnavailable"),
@@ -24,6 +25,11 @@ final class NotReady extends Failure {
 
     Reason(String label) {
       this.label = label;
+    }
+
+    /** Tells whether nothing is wrong with the resource, which only waits for a plan. */
+    static boolean isMissingPlan(String label) {
+      return label.equals(OPTIMIZER_UNAVAILABLE.label) || label.equals(NO_PLAN.label);
     }
 
     /** Tells whether the count is in other hands, so that the last one must not be restored. */

@@ -6,11 +6,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The order of an annotation to stop scaling.
+ * A stop of scaling, mostly by the order of an annotation.
  *
  * @param replicas the count to keep; empty to leave the count alone
+ * @param reason that of the condition {@code Ready}
  */
-record Pause(OptionalInt replicas) {
+record Pause(OptionalInt replicas, String reason, String message) {
 
   private static final String PAUSED = "productify.io/paused";
   private static final String PAUSED_REPLICAS = "productify.io/paused-replicas";
@@ -23,9 +24,9 @@ record Pause(OptionalInt replicas) {
     resource.pauses().forEach(Pause::check);
     String count = resource.pauses().get(PAUSED_REPLICAS);
     return count == null
-        ? Optional.of(new Pause(OptionalInt.empty()))
+        ? Optional.of(annotated(OptionalInt.empty()))
             .filter(any -> Boolean.parseBoolean(resource.pauses().get(PAUSED)))
-        : Optional.of(new Pause(OptionalInt.of(Integer.parseInt(count))));
+        : Optional.of(annotated(OptionalInt.of(Integer.parseInt(count))));
   }
 
   private static void check(String key, String value) {
@@ -45,9 +46,13 @@ record Pause(OptionalInt replicas) {
     }
   }
 
-  String message() {
-    return replicas.isPresent()
-        ? "the annotation %s keeps the count at %d".formatted(PAUSED_REPLICAS, replicas.getAsInt())
-        : "the annotation " + PAUSED + " leaves the count alone";
+  private static Pause annotated(OptionalInt replicas) {
+    return new Pause(
+        replicas,
+        "Paused",
+        replicas.isPresent()
+            ? "the annotation %s keeps the count at %d"
+                .formatted(PAUSED_REPLICAS, replicas.getAsInt())
+            : "the annotation " + PAUSED + " leaves the count alone");
   }
 }

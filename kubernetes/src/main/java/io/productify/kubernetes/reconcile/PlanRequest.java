@@ -1,6 +1,7 @@
 package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Json;
+import io.productify.control.Limits;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Node;
 import io.productify.kubernetes.cluster.Target;
@@ -25,7 +26,8 @@ record PlanRequest(
     Workload workload,
     Instant now,
     boolean observes,
-    Optional<Observation> observation) {
+    Optional<Observation> observation,
+    Optional<Assistance> assistance) {
 
   /** A share of the nodes and a static count jump to their target. */
   private static final int NO_RAMP = 10_000;
@@ -49,6 +51,10 @@ record PlanRequest(
     return check;
   }
 
+  Limits limits() {
+    return FollowerInput.limits(resource, assistance.map(Assistance::scaler));
+  }
+
   /**
    * @param interval time until the next request
    */
@@ -57,17 +63,20 @@ record PlanRequest(
     body.put("check", check(resource, "controller"));
     body.put("current_replicas", workload.running());
     body.put("pending_replicas", workload.replicas() - workload.running());
-    body.put("min_replicas", resource.min());
-    body.put("max_replicas", resource.spec().number("maxReplicas"));
+    body.put("min_replicas", limits().min());
+    body.put(
+        "max_replicas",
+        assistance.isPresent() ? limits().max() : resource.spec().number("maxReplicas"));
     body.put("plan_interval_seconds", interval.toSeconds());
     body.put("engine", resource.followsLoad() ? "milp" : "node-share");
     body.put("overrides", overrides());
     body.put("observe", observes);
     observation.ifPresent(account -> body.put("observation", account.inRequest()));
+    assistance.ifPresent(state -> body.put("assist", state.inRequest()));
     if (resource.followsLoad()) {
       // Without a size, the optimizer would look for that of a Nomad allocation. But CPU as a load
       // is measured against the request, so there none is made up.
-      if (workload.size().cpus() > 0 || !resource.spec().text("load/name").equals("cpu")) {
+      if (workload.size().cpus() > 0 || !resource.followsCpu()) {
         double cpus = workload.size().cpus() > 0 ? workload.size().cpus() : 1;
         body.put("allocation", Map.of("cpus", cpus, "memory_bytes", workload.size().memoryBytes()));
       }

@@ -9,6 +9,7 @@ import io.productify.client.OptimizerClient;
 import io.productify.control.Plan;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Node;
+import io.productify.kubernetes.cluster.Target;
 import io.productify.kubernetes.reconcile.NotReady.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class Planner {
     if (!plan.noChange()
         && !plan.isBlind()
         && count != request.workload().replicas()
-        && !resource.allows(count)) {
+        && (count < request.limits().min() || count > request.limits().max())) {
       throw new NotReady(
           Reason.NO_PLAN, "the optimizer's count " + count + " is outside the limits");
     }
@@ -109,6 +110,26 @@ public final class Planner {
       return !plan.noChange() && !plan.fallback();
     } catch (NotReady unknown) {
       return false;
+    }
+  }
+
+  /**
+   * Returns the load of a workload, or fails with {@link NotReady}.
+   *
+   * @param chosen the load so far; empty without one
+   */
+  Json loadOf(Target target, String chosen) {
+    try {
+      return client.loadOf(
+          Map.of(
+              "namespace", target.namespace(),
+              "kind", target.kind(),
+              "name", target.name(),
+              "chosen", chosen));
+    } catch (CallFailure failure) {
+      throw explained(failure);
+    } catch (Failure failure) {
+      throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(failure));
     }
   }
 

@@ -8,14 +8,15 @@ import io.productify.control.Moment;
 import io.productify.control.Plan;
 import io.productify.control.Result;
 import io.productify.control.State;
+import io.productify.control.Surplus;
 import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.PodAutoscaler;
 import io.productify.kubernetes.cluster.Workload;
 import io.productify.kubernetes.reconcile.NotReady.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -27,31 +28,33 @@ import java.util.OptionalInt;
 final class Reconciler {
 
   /** The wait after a write has met a newer version of the workload. */
-  private static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
+  static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
 
   private final Controller.Setup setup;
   private final Reporter reporter;
 
+  private final Answers answers;
   private State state = State.NONE;
   private Optional<Workload> lastRead = Optional.empty();
-  private Optional<Answer> answer = Optional.empty();
+
   private Optional<Instant> restoredAt = Optional.empty();
   private Optional<Observer> observer;
+  private Assistant assistant;
+  private Optional<PodAutoscaler> assisted = Optional.empty();
   private Autoscaler lastSeen;
-
-  /** The decision behind the follower's plan. */
-  private record Answer(Decision decision, Instant madeAt) {}
 
   Reconciler(Autoscaler resource, Controller.Setup setup, Counters counters) {
     Json status = setup.cluster().status(resource);
     this.setup = setup;
     this.reporter = new Reporter(status, setup, counters);
+    this.answers = new Answers(setup);
+    this.assistant = new Assistant(setup, Assistance.savedIn(status));
     this.lastSeen = resource;
     this.observer =
         Observation.of(status).map(saved -> new Observer(saved, setup.clock().instant()));
     if (status.has("desiredReplicas")) {
       state =
-          FollowerInput.follower(resource, setup.stabilization())
+          FollowerInput.follower(resource, Optional.empty(), setup.stabilization())
               .resume(
                   (int) status.number("desiredReplicas"),
                   status.number("observedGeneration") == resource.generation(),
@@ -78,11 +81,9 @@ final class Reconciler {
     Status status;
     begin(resource, now.time());
     try {
-      requireNoRival(resource);
+      requireNoRival(resource, now);
       workload = Optional.of(read(resource));
-      Follower follower = FollowerInput.follower(resource, setup.stabilization());
-      Optional<Pause> pause = Pause.of(resource).filter(any -> !resource.observes());
-      Pass pass = new Pass(resource, follower, workload.get(), pause, now);
+      Pass pass = pass(resource, workload.get(), now);
       observe(pass);
       if (!pass.standsBy() && restore(pass)) {
         return setup.planner().interval();
@@ -93,21 +94,45 @@ final class Reconciler {
         return AFTER_CONFLICT;
       }
       NotReady cause = NotReady.of(failure);
-      answer = Optional.empty();
+      answers.forget();
       state = (cause.reason().yields() ? state.released() : state).withoutPlan().unplanned(now);
       status = Statuses.notReady(resource, workload, state.desired(), cause);
     }
-    reporter.publish(resource, status.with(observer.map(Observer::account)), now.time());
-    return untilNext(status, now.time());
+    publish(resource, status, now);
+    return answers.untilNext(status, now.time());
+  }
+
+  private void publish(Autoscaler resource, Status status, Moment now) {
+    reporter.publish(
+        resource,
+        status.with(observer.map(Observer::account), assisted.map(assistant::assistance)),
+        now.time());
+  }
+
+  private Pass pass(Autoscaler resource, Workload workload, Moment now) {
+    assisted = resource.assists() ? Optional.of(assistant.find(resource)) : Optional.empty();
+    return new Pass(
+        resource,
+        FollowerInput.follower(resource, assisted, setup.stabilization()),
+        workload,
+        assisted,
+        Pause.of(resource)
+            .filter(any -> !resource.observes())
+            .or(() -> assisted.flatMap(scaler -> assistant.truce(scaler, now.time()))),
+        now);
   }
 
   /** Forgets the workload and the plan if the resource has changed. */
   private void begin(Autoscaler resource, Instant now) {
     if (!resource.equals(lastSeen)) {
       lastRead = Optional.empty();
-      answer = Optional.empty();
+      answers.forget();
       restoredAt = Optional.empty();
     }
+    if (resource.assists() != lastSeen.assists()) {
+      assistant = new Assistant(setup, Surplus.NONE);
+    }
+    assisted = Optional.empty();
     lastSeen = resource;
     observer =
         observer
@@ -116,9 +141,17 @@ final class Reconciler {
     observer.ifPresent(one -> one.advanceTo(now, setup.planner().interval()));
   }
 
-  private void requireNoRival(Autoscaler resource) {
+  private void requireNoRival(Autoscaler resource, Moment now) {
     Optional<String> rival = setup.cluster().rival(resource);
     if (rival.isPresent()) {
+      if (setup.cluster().podAutoscalers(resource.target()).stream()
+          .anyMatch(PodAutoscaler::isOfKeda)) {
+        Workload workload = read(resource);
+        state =
+            FollowerInput.follower(resource, Optional.empty(), setup.stabilization())
+                .besideAnother(
+                    state, FollowerInput.workload(resource, workload, workload.replicas()), now);
+      }
       throw new NotReady(
           Reason.CONFLICTING_AUTOSCALER,
           "%s also scales %s: delete one of the two".formatted(rival.get(), resource.target()));
@@ -134,7 +167,16 @@ final class Reconciler {
 
   private void observe(Pass pass) {
     state = pass.follower().observe(state, pass.seen(), pass.now());
-    if (!pass.standsBy() && pass.follower().suspension(state, pass.seen()).isPresent()) {
+    // An HPA leaves a workload at 0 alone, whatever its minimum.
+    boolean stopped =
+        pass.assisted()
+            .map(
+                scaler ->
+                    !scaler.isScaledObject()
+                        && pass.workload().replicas() == 0
+                        && scaler.minimum().own() > 0)
+            .orElseGet(() -> pass.follower().suspension(state, pass.seen()).isPresent());
+    if (!pass.standsBy() && stopped) {
       throw new NotReady(
           Reason.SCALED_TO_ZERO,
           pass.resource().target()
@@ -144,12 +186,19 @@ final class Reconciler {
 
   /** Undoes a lower count, such as that of a manifest, without waiting for the optimizer. */
   private boolean restore(Pass pass) {
-    OptionalInt count = pass.follower().resetFrom(state, pass.seen());
+    OptionalInt count =
+        pass.assisted()
+            .map(assistant::resetFrom)
+            .orElseGet(() -> pass.follower().resetFrom(state, pass.seen()));
     if (count.isEmpty()) {
       return false;
     }
-    enforce(pass, count.getAsInt());
-    reporter.restored(pass.resource(), pass.workload(), count.getAsInt());
+    if (pass.assisted().isPresent()) {
+      write(pass, count.getAsInt());
+    } else {
+      enforce(pass, count.getAsInt());
+    }
+    reporter.restored(pass, count.getAsInt());
     return true;
   }
 
@@ -157,7 +206,7 @@ final class Reconciler {
    * Each write causes an event, so a fight with another tool is slowed to one write in an interval.
    */
   private void enforce(Pass pass, int count) {
-    if (restoredAt.filter(time -> isRecent(time, pass.now().time())).isPresent()) {
+    if (restoredAt.filter(time -> answers.isRecent(time, pass.now().time())).isPresent()) {
       throw new NotReady(
           Reason.COUNT_CONTESTED,
           "something keeps changing the count of %s: make it leave replicas alone"
@@ -172,8 +221,11 @@ final class Reconciler {
         .filter(pause -> pause.replicas().isPresent())
         .ifPresent(pause -> keep(pass, pause));
     Optional<NotReady> failure = plan(pass);
-    state = pass.follower().standingBy(state, pass.seen(), pass.now());
-    Optional<Decision> decision = answer.map(Answer::decision);
+    state =
+        observer.isPresent()
+            ? pass.follower().besideAnother(state, pass.seen(), pass.now())
+            : pass.follower().standingBy(state, pass.seen(), pass.now());
+    Optional<Decision> decision = answers.newest();
     if (failure.isPresent() && observer.isPresent()) {
       throw failure.get();
     }
@@ -181,14 +233,18 @@ final class Reconciler {
         one ->
             one.follow(
                 pass.follower(), decision.orElseThrow(), pass.workload().replicas(), pass.now()));
-    return Statuses.standingBy(pass, state.desired(), decision);
+    return Statuses.standingBy(pass, state.desired(), decision, failure);
   }
 
   private void keep(Pass pass, Pause pause) {
-    int count = pause.replicas().orElseThrow();
-    if (count != pass.workload().replicas()) {
+    int wanted = pause.replicas().orElseThrow();
+    int count =
+        pass.assisted()
+            .map(scaler -> Math.max(pass.ownMinimum(), Math.min(wanted, scaler.max())))
+            .orElse(wanted);
+    if (count != pass.count()) {
       enforce(pass, count);
-      reporter.paused(pass.resource(), pass.workload(), pause);
+      reporter.paused(pass, count, pause);
     }
     // A pause at 0 ends with its annotation, whoever has set that count.
     state = pass.follower().applied(state, count, pass.now());
@@ -198,51 +254,54 @@ final class Reconciler {
     Optional<NotReady> failure = plan(pass);
     if (failure.isPresent()
         && state.role() != State.Role.IN_CHARGE
-        && pass.workload().replicas() < pass.resource().min()
-        && setup.planner().wouldRaise(pass.request(Optional.empty()))) {
+        && pass.count() < pass.follower().limits().min()
+        && setup
+            .planner()
+            .wouldRaise(pass.request(Optional.empty(), assisted.map(assistant::assistance)))) {
       state = state.inCharge();
     }
-    Result result =
-        pass.follower()
-            .follow(state, pass.seen(), failure.map(Failure::explain).orElse(""), pass.now());
+    Result result = follow(pass, failure);
     state = result.next();
-    if (result.count() < pass.workload().replicas()) {
+    if (result.count() < pass.count()) {
       // If this controller dies or the answer is lost, the lower count must be known as ours.
-      reporter.publish(pass.resource(), status(pass, result, failure), pass.now().time());
+      publish(pass.resource(), status(pass, result, failure), pass.now());
     }
-    if (result.count() != pass.workload().replicas()) {
+    if (result.count() != pass.count()) {
       write(pass, result.count());
-      reporter.scaled(pass.resource(), pass.workload(), result, answer.map(Answer::decision));
+      reporter.scaled(pass, result, answers.newest());
     }
     return status(pass, result, failure);
   }
 
-  /**
-   * Gives the follower a plan, or returns why there is none. A plan from the load lasts for the
-   * interval. With a new one after each event, a scale would cause the next, and the ramp would not
-   * hold.
-   */
+  /** An optimizer that only observes, or has the application switched off, keeps no minimum. */
+  private Result follow(Pass pass, Optional<NotReady> failure) {
+    Result result =
+        pass.follower()
+            .follow(state, pass.seen(), failure.map(Failure::explain).orElse(""), pass.now());
+    return pass.assisted().isPresent()
+            && answers.newest().filter(made -> made.plan().onlyObserves()).isPresent()
+        ? new Result(pass.ownMinimum(), result.cause(), List.of(), result.next())
+        : result;
+  }
+
+  /** Gives the follower a plan, or returns why there is none. */
   private Optional<NotReady> plan(Pass pass) {
-    Autoscaler resource = pass.resource();
     Moment now = pass.now();
-    answer =
-        answer
-            .filter(last -> resource.followsLoad())
-            .filter(last -> isRecent(last.madeAt(), now.time()) && !state.needsPlan(now));
     try {
-      if (answer.isEmpty()) {
+      if (!answers.isFresh(pass.resource(), now.time()) || state.needsPlan(now)) {
         state = state.withoutPlan();
-        Decision decision =
-            setup
-                .planner()
-                .plan(pass.request(observer.map(Observer::account)), setup.cluster()::nodes);
-        answer = Optional.of(new Answer(decision, now.time()));
-        state = state.keeping(decision.plan(), now);
+        PlanRequest request =
+            pass.request(observer.map(Observer::account), assisted.map(assistant::assistance));
+        state = state.keeping(answers.ask(request), now);
       }
     } catch (NotReady cause) {
       return Optional.of(cause);
+    } finally {
+      assisted.ifPresent(any -> assistant.account(pass, answers.newest()));
     }
-    return Optional.of(answer.get().decision().plan())
+    return answers
+        .newest()
+        .map(Decision::plan)
         .filter(Plan::isBlind)
         .map(plan -> new NotReady(Reason.NO_PLAN, plan.origin().reason()));
   }
@@ -259,29 +318,16 @@ final class Reconciler {
                     pass.resource(),
                     pass.workload(),
                     result.with(state),
-                    answer.orElseThrow().decision()));
+                    answers.newest().orElseThrow()));
   }
 
   private void write(Pass pass, int count) {
-    lastRead = Optional.empty();
-    setup.cluster().scale(pass.workload(), count);
+    if (pass.assisted().isPresent()) {
+      assistant.write(pass, count);
+    } else {
+      lastRead = Optional.empty();
+      setup.cluster().scale(pass.workload(), count);
+    }
     state = pass.follower().applied(state, count, pass.now());
-  }
-
-  private boolean isRecent(Instant time, Instant now) {
-    return !now.isBefore(time) && now.isBefore(expiry(time));
-  }
-
-  private Instant expiry(Instant madeAt) {
-    return madeAt.plus(setup.planner().interval());
-  }
-
-  /** It runs again when the plan expires, or earlier at the end of a stabilization window. */
-  private Duration untilNext(Status status, Instant now) {
-    Instant expiry = expiry(answer.map(Answer::madeAt).orElse(now));
-    Instant due =
-        status.scaling().flatMap(Status.Scaling::ends).filter(expiry::isAfter).orElse(expiry);
-    Duration wait = Duration.between(setup.clock().instant(), due);
-    return Collections.min(List.of(wait, setup.planner().interval()));
   }
 }

@@ -7,6 +7,7 @@ import io.productify.client.OptimizerClient;
 import io.productify.control.Result;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
+import io.productify.kubernetes.cluster.Reference;
 import io.productify.kubernetes.cluster.Workload;
 import java.time.Instant;
 import java.util.List;
@@ -32,14 +33,19 @@ final class Reporter {
     this.counters = counters;
   }
 
+  /** A missing plan counts against it, also where the condition leaves that out. */
   boolean isReady() {
     return written.list("conditions").stream()
         .anyMatch(
-            one -> one.text("type").equals(Status.READY) && one.text("status").equals("True"));
+            one ->
+                one.text("type").equals(Status.READY)
+                    && one.text("status").equals("True")
+                    && !NotReady.Reason.isMissingPlan(one.text("reason")));
   }
 
   /** Writes a status if it has changed, and makes an event of each warning that begins. */
-  void publish(Autoscaler resource, Status status, Instant now) {
+  void publish(Autoscaler resource, Status strict, Instant now) {
+    Status status = setup.readyWithoutPlan() ? strict.readyWithoutPlan() : strict;
     if (status.agreesWith(written, resource.followsLoad())
         && !Status.needsHeartbeat(written, now)) {
       return;
@@ -61,32 +67,48 @@ final class Reporter {
   /**
    * @param decision empty if the follower has raised the count without a plan
    */
-  void scaled(Autoscaler resource, Workload from, Result result, Optional<Decision> decision) {
-    counters.scales().increment();
-    String change = from.replicas() + " -> " + result.count() + ": " + result.reason();
-    tell(resource, new Cluster.Event(true, "Scaled", change));
+  void scaled(Pass pass, Result result, Optional<Decision> decision) {
+    Workload from = pass.workload();
+    String change = changed(pass, "Scaled", result.count(), result.reason());
     open.ifPresent(order -> close(order, from, "the count was changed again"));
-    open = decision.map(made -> new Order(made, from.replicas(), result.count()));
+    // A minimum is no order: the assisted autoscaler may keep more.
+    open =
+        decision
+            .filter(any -> pass.assisted().isEmpty())
+            .map(made -> new Order(made, from.replicas(), result.count()));
     if (decision.isEmpty()) {
-      record(resource, "floor", from.running(), change);
+      record(pass.resource(), "floor", from.running(), change);
     }
   }
 
-  void restored(Autoscaler resource, Workload from, int count) {
-    counters.scales().increment();
-    String text =
-        "%s -> %s: something else had lowered the count; leave replicas out of the manifest"
-            .formatted(from.replicas(), count);
-    tell(resource, new Cluster.Event(true, "Restored", text));
-    record(resource, "restore", from.running(), text);
+  void restored(Pass pass, int count) {
+    String why =
+        pass.assisted()
+            .map(scaler -> "something else had lowered it; yours is " + scaler.minimum().own())
+            .orElse("something else had lowered the count; leave replicas out of the manifest");
+    record(
+        pass.resource(),
+        "restore",
+        pass.workload().running(),
+        changed(pass, "Restored", count, why));
   }
 
-  void paused(Autoscaler resource, Workload from, Pause pause) {
+  void paused(Pass pass, int count, Pause pause) {
+    record(
+        pass.resource(),
+        "pause",
+        pass.workload().running(),
+        changed(pass, "Scaled", count, pause.message()));
+  }
+
+  /** Counts a write, and returns the message of its event. */
+  private String changed(Pass pass, String reason, int count, String why) {
     counters.scales().increment();
     String text =
-        "%s -> %s: %s".formatted(from.replicas(), pause.replicas().orElseThrow(), pause.message());
-    tell(resource, new Cluster.Event(true, "Scaled", text));
-    record(resource, "pause", from.running(), text);
+        "%s%s -> %s: %s"
+            .formatted(pass.assisted().isPresent() ? "minimum " : "", pass.count(), count, why);
+    tell(pass.resource(), new Cluster.Event(true, reason, text));
+    return text;
   }
 
   void stopped(Autoscaler resource) {
@@ -123,11 +145,15 @@ final class Reporter {
   }
 
   private void tell(Autoscaler resource, Cluster.Event event) {
-    setup
-        .log()
-        .info((event.normal() ? "" : "warning: ") + resource.name() + ": " + event.message());
+    tell(setup, resource.reference(), event);
+  }
+
+  /** Logs an event and records it. Never fails. */
+  static void tell(Controller.Setup setup, Reference about, Cluster.Event event) {
+    String subject = about.namespace() + "/" + about.name();
+    setup.log().info((event.normal() ? "" : "warning: ") + subject + ": " + event.message());
     try {
-      setup.cluster().record(resource, event, setup.clock().instant());
+      setup.cluster().record(about, event, setup.clock().instant());
     } catch (Failure e) {
       setup.log().warn("events", "one is not recorded: " + Failure.explain(e));
     }

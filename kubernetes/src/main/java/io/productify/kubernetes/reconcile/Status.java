@@ -5,11 +5,13 @@ import io.productify.control.Follower;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  * @param reason that of the optimizer; empty without a plan
  * @param scaling empty for a static count
  * @param observation present in observe mode
+ * @param assistance present in assist mode, once the autoscaler is found
  */
 record Status(
     long generation,
@@ -32,9 +35,12 @@ record Status(
     Figures figures,
     Optional<Scaling> scaling,
     List<Condition> conditions,
-    Optional<Observation> observation) {
+    Optional<Observation> observation,
+    Optional<Assistance> assistance) {
 
   static final String READY = "Ready";
+  static final String PLANNED = "Planned";
+  static final String LIMITED = "ScalingLimited";
 
   private static final String HEARTBEAT = "lastHeartbeatTime";
 
@@ -140,7 +146,7 @@ record Status(
 
     /** Tells whether an operator should hear of it. */
     boolean isWarning() {
-      return type.equals(READY) != holds;
+      return type.equals(LIMITED) == holds;
     }
 
     String status() {
@@ -148,8 +154,44 @@ record Status(
     }
   }
 
-  Status with(Optional<Observation> account) {
-    return new Status(generation, current, desired, reason, figures, scaling, conditions, account);
+  /** Creates a status without the account of a mode. */
+  Status(
+      long generation,
+      OptionalInt current,
+      OptionalInt desired,
+      String reason,
+      Figures figures,
+      Optional<Scaling> scaling,
+      List<Condition> conditions) {
+    this(
+        generation,
+        current,
+        desired,
+        reason,
+        figures,
+        scaling,
+        conditions,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  Status with(Optional<Observation> account, Optional<Assistance> state) {
+    return new Status(
+        generation, current, desired, reason, figures, scaling, conditions, account, state);
+  }
+
+  /** Returns this status with {@code Ready} true, if nothing but a plan is missing. */
+  Status readyWithoutPlan() {
+    List<Condition> lenient =
+        conditions.stream()
+            .map(
+                one ->
+                    one.type.equals(READY) && NotReady.Reason.isMissingPlan(one.reason)
+                        ? new Condition(READY, true, one.reason, one.message)
+                        : one)
+            .toList();
+    return new Status(
+        generation, current, desired, reason, figures, scaling, lenient, observation, assistance);
   }
 
   static boolean needsHeartbeat(Json written, Instant now) {
@@ -182,6 +224,11 @@ record Status(
           body.put("observation", account.inStatus());
           account.recommended().ifPresent(count -> body.put("recommendedReplicas", count));
         });
+    assistance.ifPresent(
+        state -> {
+          body.put("assist", state.inStatus());
+          state.look().ifPresent(look -> body.put("recommendedReplicas", look.need().replicas()));
+        });
     body.put(HEARTBEAT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     body.put("conditions", conditions.stream().map(one -> body(one, before, now)).toList());
     return Json.of(body);
@@ -210,10 +257,11 @@ record Status(
         .findAny();
   }
 
-  /** Returns the warnings that a written status does not have yet. */
+  /** Returns the warnings that a written status does not have yet, each reason once. */
   List<Condition> newWarnings(Json written) {
+    Set<String> reasons = new HashSet<>();
     return conditions.stream()
-        .filter(Condition::isWarning)
+        .filter(one -> one.isWarning() && reasons.add(one.reason()))
         .filter(
             one ->
                 like(one, written).filter(old -> old.text("reason").equals(one.reason())).isEmpty())
@@ -252,13 +300,18 @@ record Status(
                 "currentReplicas",
                 "desiredReplicas",
                 "recommendedReplicas",
+                "assist/minReplicas",
+                "assist/ownMinReplicas",
+                "assist/heldBy",
                 "scaling/targetServers",
                 "scaling/stabilizationEnds")
             .map(status::at)
             .toList(),
         Stream.concat(
                 // The first clause describes the load; the others name what bounds the count.
-                Stream.of(status.text("reason").replaceFirst("^(observe mode[^;]*;)?[^;]*", "")),
+                Stream.of(
+                    status.text("reason").replaceFirst("^(observe mode[^;]*;)?[^;]*", ""),
+                    status.text("assist/message")),
                 status.list("conditions").stream()
                     .map(one -> one.text("status") + one.text("reason") + one.text("message")))
             .map(text -> NUMBER.matcher(text).replaceAll("#"))

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** Makes the status of a resource from the result of a reconciliation. */
 final class Statuses {
 
-  private static final String LIMITED = "ScalingLimited";
+  private static final Status.Condition HAS_PLAN =
+      new Status.Condition(Status.PLANNED, true, "PlanAvailable", "the optimizer has a plan");
 
   private Statuses() {}
 
@@ -31,24 +32,32 @@ final class Statuses {
         Status.Figures.of(decision.answer()),
         Optional.of(scaling(result)).filter(any -> !resource.isStatic()),
         List.of(
-            new Status.Condition(Status.READY, true, "Planned", "the optimizer plans the count"),
-            limit(resource, workload, result.isCorrectedBy(Rule.ROLLOUT))),
-        Optional.empty());
+            resource.assists()
+                ? new Status.Condition(
+                    Status.READY,
+                    true,
+                    "Assisting",
+                    "the plan sets the minimum of the workload's autoscaler")
+                : new Status.Condition(
+                    Status.READY, true, "Planned", "the optimizer plans the count"),
+            limit(resource, workload, result.isCorrectedBy(Rule.ROLLOUT)),
+            HAS_PLAN));
   }
 
   /** Returns the status of a resource that observes or is paused. */
-  static Status standingBy(Pass pass, OptionalInt desired, Optional<Decision> decision) {
+  static Status standingBy(
+      Pass pass, OptionalInt desired, Optional<Decision> decision, Optional<NotReady> failure) {
     Autoscaler resource = pass.resource();
     Status.Condition ready =
         pass.pause()
-            .map(pause -> new Status.Condition(Status.READY, true, "Paused", pause.message()))
+            .map(pause -> new Status.Condition(Status.READY, true, pause.reason(), pause.message()))
             .orElseGet(
                 () ->
                     new Status.Condition(
                         Status.READY,
                         true,
                         "Observing",
-                        "no count is changed until the mode is serve"));
+                        "no count is changed until the mode is assist or serve"));
     return new Status(
         resource.generation(),
         OptionalInt.of(pass.workload().running()),
@@ -56,8 +65,19 @@ final class Statuses {
         decision.map(made -> made.plan().origin().reason()).orElse(""),
         decision.map(made -> Status.Figures.of(made.answer())).orElse(Status.Figures.UNKNOWN),
         Optional.empty(),
-        List.of(ready, limit(resource, pass.workload(), false)),
-        Optional.empty());
+        List.of(
+            ready,
+            pass.pause()
+                .filter(pause -> pause.reason().equals(Assistant.CONTESTED))
+                .map(
+                    pause ->
+                        new Status.Condition(Status.LIMITED, true, pause.reason(), pause.message()))
+                .orElseGet(() -> limit(resource, pass.workload(), false)),
+            failure.map(cause -> condition(Status.PLANNED, false, cause)).orElse(HAS_PLAN)));
+  }
+
+  private static Status.Condition condition(String type, boolean holds, NotReady cause) {
+    return new Status.Condition(type, holds, cause.reason().label, Failure.explain(cause));
   }
 
   /** Returns a written status as a controller leaves it behind. */
@@ -83,11 +103,12 @@ final class Statuses {
         "",
         Status.Figures.UNKNOWN,
         Optional.of(Status.Scaling.failed(message)).filter(any -> !resource.isStatic()),
-        Stream.concat(
-                Stream.of(new Status.Condition(Status.READY, false, cause.reason().label, message)),
-                workload.flatMap(Statuses::obstacle).stream())
-            .toList(),
-        Optional.empty());
+        Stream.of(
+                Optional.of(condition(Status.READY, false, cause)),
+                workload.flatMap(Statuses::obstacle),
+                Optional.of(condition(Status.PLANNED, false, cause)))
+            .flatMap(Optional::stream)
+            .toList());
   }
 
   private static Status.Scaling scaling(Result result) {
@@ -113,14 +134,14 @@ final class Statuses {
             () ->
                 heldByRollout
                     ? new Status.Condition(
-                        LIMITED,
+                        Status.LIMITED,
                         true,
                         "Rollout",
                         "no replica is removed until the rollout of "
                             + resource.target()
                             + " has ended")
                     : new Status.Condition(
-                        LIMITED,
+                        Status.LIMITED,
                         false,
                         "NotLimited",
                         "nothing in the cluster holds the count back"));
@@ -130,6 +151,6 @@ final class Statuses {
     return workload
         .pods()
         .obstacle()
-        .map(cause -> new Status.Condition(LIMITED, true, cause.reason(), cause.message()));
+        .map(cause -> new Status.Condition(Status.LIMITED, true, cause.reason(), cause.message()));
   }
 }

@@ -47,11 +47,11 @@ class WorkloadTest {
   void theSizeIsTheSumOfTheRequests() {
     Json object =
         Json.parse(
-            "{spec: {template: {spec: {initContainers: [{restartPolicy: Always, resources: {requests: {cpu: '1'}}}, {resources: {requests: {cpu: '8'}}}], containers: [{resources: {requests: {cpu: '250m', memory: '1Mi'}}}, {resources: {requests: {cpu: '2'}}}, {}]}}}}");
+            "{spec: {template: {spec: {initContainers: [{restartPolicy: Always, resources: {requests: {cpu: '1'}}}, {resources: {requests: {cpu: '8'}}}], containers: [{resources: {requests: {cpu: '250m', memory: '1Mi'}}}, {resources: {requests: {cpu: '2'}, limits: {cpu: '3'}}}, {}]}}}}");
     assertThat(
             Workload.of("", object, 1, new Workload.Pods(1, Optional.empty(), Optional.empty()))
                 .size())
-        .isEqualTo(new Workload.Size(3.25, 1 << 20));
+        .isEqualTo(new Workload.Size(3.25, 1 << 20, 3));
   }
 
   @ParameterizedTest

@@ -1,21 +1,55 @@
 package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Json;
+import io.productify.client.Log;
+import io.productify.client.OptimizerClient;
+import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.Autoscaler.Author;
 import io.productify.kubernetes.cluster.Cluster;
+import io.productify.kubernetes.cluster.Manifests;
+import io.productify.kubernetes.cluster.Minimum;
 import io.productify.kubernetes.cluster.Node;
 import io.productify.kubernetes.cluster.Obstacle;
+import io.productify.kubernetes.cluster.PodAutoscaler;
+import io.productify.kubernetes.cluster.Reference;
+import io.productify.kubernetes.cluster.Target;
+import io.productify.kubernetes.cluster.Wishes;
 import io.productify.kubernetes.cluster.Workload;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** One workload in memory, whose pods are ready at once, with the status of its resource. */
 final class FakeCluster implements Cluster {
+
+  static final Target TARGET = new Target("prod", "apps", "Deployment", "shop");
+  static final Json HPA =
+      Json.parse(
+          """
+          {metadata: {name: shop, namespace: prod, resourceVersion: first},
+           spec: {scaleTargetRef: {apiVersion: 'apps/v1', kind: Deployment, name: shop}, minReplicas: 2, maxReplicas: 10,
+             metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 50}}}]},
+           status: {currentMetrics: [{type: Resource, resource: {name: cpu, current: {averageUtilization: 50}}}]}}
+          """);
+  static final Json SCALED_OBJECT =
+      Json.parse(
+          "{kind: ScaledObject, metadata: {name: shop, namespace: prod, resourceVersion: first}, spec: {scaleTargetRef: {name: shop}}}");
+
+  final List<Autoscaler> resources = new ArrayList<>();
+  Optional<Json> scaler = Optional.empty();
+  Wishes ofNamespace = Wishes.NONE;
+  Wishes ofWorkload = Wishes.NONE;
+  boolean mayPatch = true;
+  private int version;
 
   final List<Integer> scales = new ArrayList<>();
   final List<String> events = new ArrayList<>();
@@ -28,8 +62,113 @@ final class FakeCluster implements Cluster {
   int statusWrites;
   Optional<Obstacle> obstacle = Optional.empty();
 
+  static Autoscaler resource(String name, String spec, Map<String, String> pauses, Author author) {
+    return new Autoscaler(
+        new Autoscaler.Name("prod", name),
+        "",
+        spec.hashCode(),
+        "",
+        TARGET,
+        Json.parse("{" + spec + "}"),
+        pauses,
+        author);
+  }
+
+  /** Returns the parts of a controller that asks every 15 s. */
+  Controller.Setup setup(
+      OptimizerClient.Transport optimizer, InstantSource clock, boolean readyWithoutPlan) {
+    Log log = new Log(line -> {});
+    Stabilizer.Side side = new Stabilizer.Side(10, Duration.ofMinutes(15));
+    return new Controller.Setup(
+        this,
+        new Planner(new OptimizerClient(optimizer), Duration.ofSeconds(15), false, log),
+        new Stabilizer.Stabilization(side, side),
+        readyWithoutPlan,
+        clock,
+        log);
+  }
+
+  /** Patches the HPA as its user does. */
+  void apply(String patch) {
+    store(Manifests.patched(scaler.orElseThrow(), Json.parse(patch)));
+  }
+
+  private void store(Json object) {
+    scaler = Optional.of(object.with("metadata/resourceVersion", "v" + version++));
+  }
+
+  Minimum minimum() {
+    return podAutoscalers(TARGET).get(0).minimum();
+  }
+
   @Override
-  public CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed) {
+  public List<Autoscaler> autoscalers(Target target) {
+    return List.copyOf(resources);
+  }
+
+  @Override
+  public List<PodAutoscaler> podAutoscalers(Target target) {
+    return scaler.map(Manifests::podAutoscaler).stream().toList();
+  }
+
+  @Override
+  public Set<Target> targets() {
+    return Set.of(TARGET);
+  }
+
+  @Override
+  public Wishes wishes(Target target) {
+    return ofWorkload;
+  }
+
+  @Override
+  public Wishes wishes(String namespace) {
+    return ofNamespace;
+  }
+
+  @Override
+  public void requireRightToPatch(PodAutoscaler any) {
+    if (!mayPatch) {
+      throw new ApiFailure(403, "forbidden");
+    }
+  }
+
+  @Override
+  public void setMinimum(PodAutoscaler read, int count) {
+    store(Manifests.withMinimum(scaler.orElseThrow(), count));
+  }
+
+  @Override
+  public void create(Autoscaler.Name name, Json spec) {
+    resources.add(new Autoscaler(name, "", 1, "", TARGET, spec, Map.of(), Author.LABEL));
+  }
+
+  @Override
+  public void replaceSpec(Autoscaler resource, Json spec) {
+    delete(resource);
+    create(resource.name(), spec);
+  }
+
+  @Override
+  public void disown(Autoscaler resource) {
+    delete(resource);
+    resources.add(
+        new Autoscaler(
+            resource.name(), "", 1, "", TARGET, resource.spec(), Map.of(), Author.PERSON));
+  }
+
+  @Override
+  public void delete(Autoscaler resource) {
+    resources.remove(resource);
+  }
+
+  @Override
+  public boolean isSwitchedOff() {
+    return false;
+  }
+
+  @Override
+  public CompletableFuture<?> watch(Consumer<Autoscaler.Name> changed, Consumer<Target> around) {
     return new CompletableFuture<>();
   }
 
@@ -57,7 +196,7 @@ final class FakeCluster implements Cluster {
         new Workload.Pods(replicas, obstacle, Optional.of(List.of())),
         rollingOut,
         paused,
-        new Workload.Size(1, 0));
+        new Workload.Size(1, 0, 1));
   }
 
   @Override
@@ -81,7 +220,7 @@ final class FakeCluster implements Cluster {
   }
 
   @Override
-  public void record(Autoscaler resource, Event event, Instant now) {
+  public void record(Reference about, Event event, Instant now) {
     events.add(event.reason() + " " + event.message());
   }
 }

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.client.CallFailure;
 import io.productify.client.Json;
-import io.productify.client.Log;
-import io.productify.client.OptimizerClient;
-import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Obstacle;
@@ -26,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReconcilerTest {
 
   private static final Instant START = Instant.parse("2030-01-01T10:00:00Z");
-  private static final Duration INTERVAL = Duration.ofSeconds(15);
+
   private static final String LOAD = "load:{name:'istio:shop',serviceLevel:99.9},maxReplicas:12";
   private static final String SHARE = "nodeShare:{percentageOfNodesToUse:100}";
   private static final String NO_METRICS = "{error:metrics_unavailable,message:'no series'}";
@@ -49,21 +46,13 @@ class ReconcilerTest {
         "",
         new Target("prod", "apps", "Deployment", "shop"),
         Json.parse("{" + spec + "}"),
-        annotations);
+        annotations,
+        Autoscaler.Author.PERSON);
   }
 
   private Reconciler newLeader() {
-    Log log = new Log(line -> {});
-    Stabilizer.Side side = new Stabilizer.Side(10, Duration.ofMinutes(15));
     return new Reconciler(
-        resource(),
-        new Controller.Setup(
-            cluster,
-            new Planner(new OptimizerClient(this::optimizer), INTERVAL, false, log),
-            new Stabilizer.Stabilization(side, side),
-            () -> now,
-            log),
-        new Counters());
+        resource(), cluster.setup(this::optimizer, () -> now, false), new Counters());
   }
 
   private Json optimizer(String path, String application, Json body) {
@@ -296,7 +285,7 @@ class ReconcilerTest {
   }
 
   private void repeat(long from, long to, String given) {
-    for (long second = from; second <= to; second += INTERVAL.toSeconds()) {
+    for (long second = from; second <= to; second += Duration.ofSeconds(15).toSeconds()) {
       at(second, given);
     }
   }

@@ -27,8 +27,7 @@ class StatusTest {
         reason,
         Status.Figures.of(answer),
         Optional.of(Status.Scaling.at(3, "settled at 3")),
-        List.of(new Status.Condition(Status.READY, true, "Planned", "")),
-        Optional.empty());
+        List.of(new Status.Condition(Status.READY, true, "Planned", "")));
   }
 
   @ParameterizedTest
@@ -62,8 +61,7 @@ class StatusTest {
             "",
             Status.Figures.UNKNOWN,
             Optional.empty(),
-            List.of(),
-            Optional.empty());
+            List.of());
     assertThat(unknown.body(Json.parse(""), NOW).fields())
         .containsOnlyKeys("observedGeneration", "conditions", "lastHeartbeatTime");
   }

@@ -1,0 +1,46 @@
+package io.productify.kubernetes.cluster;
+
+import io.productify.client.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Reads which tools have set the fields of an object. */
+final class Managers {
+
+  /** The name under which the controller writes. */
+  static final String OWN = "productify";
+
+  private Managers() {}
+
+  /** Returns the entries of {@code managedFields} by which others own a field. */
+  static List<Json> ofOthers(Json object, String path) {
+    return object.list("metadata/managedFields").stream()
+        .filter(entry -> !entry.text("manager").equals(OWN) && entry.has("fieldsV1/" + path))
+        .toList();
+  }
+
+  /** Returns the manifest of the last {@code kubectl apply} on the client; missing without one. */
+  static Json lastApplied(Json object) {
+    return Json.parse(
+        object
+            .texts("metadata/annotations")
+            .getOrDefault("kubectl.kubernetes.io/last-applied-configuration", ""));
+  }
+
+  /** Returns the JSON patch by which the controller gives up its fields; empty if it has none. */
+  static Optional<Json> release(Json object) {
+    List<Json> entries = object.list("metadata/managedFields");
+    return IntStream.range(0, entries.size())
+        .filter(index -> entries.get(index).text("manager").equals(OWN))
+        .mapToObj(index -> "/metadata/managedFields/" + index)
+        .findFirst()
+        .map(
+            path ->
+                Json.of(
+                    List.of(
+                        Map.of("op", "test", "path", path + "/manager", "value", OWN),
+                        Map.of("op", "remove", "path", path))));
+  }
+}

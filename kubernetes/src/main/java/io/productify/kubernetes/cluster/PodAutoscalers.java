@@ -1,0 +1,88 @@
+package io.productify.kubernetes.cluster;
+
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Watches HPAs and ScaledObjects, and writes their minimum. Thread-safe. */
+final class PodAutoscalers {
+
+  private final Api api;
+  private final Cache<PodAutoscaler> hpas;
+  private final Cache<PodAutoscaler> scaledObjects;
+
+  PodAutoscalers(Api api) {
+    this.api = api;
+    hpas = cache(PodAutoscaler::ofHpa);
+    scaledObjects = cache(PodAutoscaler::ofScaledObject);
+  }
+
+  private Cache<PodAutoscaler> cache(Function<Json, PodAutoscaler> parser) {
+    return new Cache<>(api.client(), parser, PodAutoscaler::target, PodAutoscaler::settings);
+  }
+
+  /** Returns the watches, which complete when they have ended for good. */
+  List<CompletionStage<Void>> start() {
+    return List.of(
+        hpas.start(PodAutoscaler.HPAS),
+        scaledObjects.startOnceServed(PodAutoscaler.SCALED_OBJECTS));
+  }
+
+  void onChange(Consumer<Target> changed) {
+    hpas.onChange(one -> changed.accept(one.target()));
+    scaledObjects.onChange(one -> changed.accept(one.target()));
+  }
+
+  List<PodAutoscaler> hpasOf(Target target) {
+    return hpas.indexedBy(target);
+  }
+
+  /** A ScaledObject stands for the HPA that KEDA has made of it, and has its metrics. */
+  List<PodAutoscaler> of(Target target) {
+    List<PodAutoscaler> ofKeda = scaledObjects.indexedBy(target);
+    List<PodAutoscaler> all = hpasOf(target);
+    return Stream.concat(
+            ofKeda.stream()
+                .map(
+                    one ->
+                        one.with(
+                            all.stream()
+                                .filter(one::owns)
+                                .flatMap(hpa -> hpa.metrics().stream())
+                                .toList())),
+            all.stream().filter(hpa -> ofKeda.stream().noneMatch(one -> one.owns(hpa))))
+        .sorted(Comparator.comparing(PodAutoscaler::toString))
+        .toList();
+  }
+
+  Stream<Target> targets() {
+    return Stream.concat(hpas.all().stream(), scaledObjects.all().stream())
+        .map(PodAutoscaler::target);
+  }
+
+  void requireRightToPatch(PodAutoscaler scaler) {
+    api.patch(scaler.reference().path() + "?dryRun=All", Json.of(Map.of()));
+  }
+
+  /**
+   * A field that the controller owned would fail the next server-side apply, such as that of Helm
+   * 4, with a conflict. So it gives up its fields at once.
+   */
+  void setMinimum(PodAutoscaler scaler, int count) {
+    String path = scaler.reference().path();
+    Json written =
+        api.patch(
+            path, scaler.minimum().patch(count).with("metadata/resourceVersion", scaler.version()));
+    try {
+      Managers.release(written).ifPresent(patch -> api.patch(path, patch));
+    } catch (Failure e) {
+      // The minimum stands. Another has written meanwhile, or the next write gives them up.
+    }
+  }
+}

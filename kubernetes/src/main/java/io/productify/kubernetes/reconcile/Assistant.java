@@ -1,0 +1,194 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.Decision;
+import io.productify.client.Json;
+import io.productify.control.Follower;
+import io.productify.control.Surplus;
+import io.productify.kubernetes.cluster.ApiFailure;
+import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.HpaMetric;
+import io.productify.kubernetes.cluster.Minimum;
+import io.productify.kubernetes.cluster.PodAutoscaler;
+import io.productify.kubernetes.cluster.Workload;
+import io.productify.kubernetes.reconcile.NotReady.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+
+/**
+ * The part of a reconciler for assist mode: it finds the HPA or the ScaledObject, writes its
+ * minimum, and keeps the account of the replicas beyond the plan. One thread uses it at a time.
+ */
+final class Assistant {
+
+  static final String CONTESTED = "MinimumContested";
+
+  /** Deploys reset a minimum too, so it takes this many resets in a row to show a fight. */
+  private static final int RESETS_OF_A_FIGHT = 3;
+
+  /**
+   * Resets within this time are in a row, and a fight rests for as long. Flux usually applies every
+   * ten minutes.
+   */
+  private static final Duration TRUCE = Duration.ofMinutes(30);
+
+  private final Controller.Setup setup;
+  private boolean mayPatch;
+  private String overwrittenVersion = "";
+
+  /** The minimum that the controller stands for; empty if that is the user's own. */
+  private OptionalInt raised = OptionalInt.empty();
+
+  private boolean resetCounted;
+  private int resets;
+  private Instant newestReset = Instant.EPOCH;
+  private Surplus surplus;
+  private Optional<Surplus.Look> look = Optional.empty();
+  private Instant lookedAt = Instant.EPOCH;
+
+  Assistant(Controller.Setup setup, Surplus saved) {
+    this.setup = setup;
+    this.surplus = saved;
+  }
+
+  /** Returns the autoscaler to assist. Fails with a conflict until the last write has been seen. */
+  PodAutoscaler find(Autoscaler resource) {
+    PodAutoscaler scaler =
+        setup.cluster().podAutoscalers(resource.target()).stream()
+            .findFirst()
+            .filter(one -> one.owner().isEmpty())
+            .orElseThrow(
+                () ->
+                    new NotReady(
+                        Reason.NO_AUTOSCALER,
+                        "no HPA and no ScaledObject is known for %s: create one, or set the mode to serve"
+                            .formatted(resource.target())));
+    if (scaler.version().equals(overwrittenVersion)) {
+      throw new ApiFailure(409, "the watch has not shown the last write yet");
+    }
+    if (!mayPatch) {
+      patching(scaler, () -> setup.cluster().requireRightToPatch(scaler));
+      mayPatch = true;
+      raised = scaler.minimum().written();
+    }
+    return scaler;
+  }
+
+  /** Runs a request, and names the remedy if it is forbidden. */
+  static void patching(PodAutoscaler scaler, Runnable request) {
+    try {
+      request.run();
+    } catch (ApiFailure refusal) {
+      throw refusal.isForbidden()
+          ? new NotReady(
+              Reason.FORBIDDEN,
+              "the controller may not change the minimum of %s: set the chart's value assist.enabled=true"
+                  .formatted(scaler))
+          : refusal;
+    }
+  }
+
+  /** Returns the pause for which a tool that keeps resetting the minimum has its way. */
+  Optional<Pause> truce(PodAutoscaler scaler, Instant now) {
+    if (resetFrom(scaler).isPresent() && !resetCounted) {
+      resetCounted = true;
+      // After a truce, the next reset goes on with the same fight.
+      Duration inARow = resets < RESETS_OF_A_FIGHT ? TRUCE : TRUCE.multipliedBy(2);
+      resets = isWithin(inARow, now) ? resets + 1 : 1;
+      newestReset = now;
+    }
+    if (resets < RESETS_OF_A_FIGHT || !isWithin(TRUCE, now)) {
+      return Optional.empty();
+    }
+    raised = OptionalInt.empty();
+    Minimum minimum = scaler.minimum();
+    return Optional.of(
+        new Pause(
+            OptionalInt.empty(),
+            CONTESTED,
+            "%s keeps resetting %s of %s, so it stays until %s: let that tool ignore the field, or leave it out of the manifest"
+                .formatted(
+                    minimum.manager().isEmpty() ? "something" : minimum.manager(),
+                    minimum.field(),
+                    scaler,
+                    Follower.roundedUp(newestReset.plus(TRUCE)))));
+  }
+
+  private boolean isWithin(Duration span, Instant now) {
+    return Duration.between(newestReset, now).abs().compareTo(span) < 0;
+  }
+
+  /** Returns the minimum to write again, after something else has lowered it. */
+  OptionalInt resetFrom(PodAutoscaler scaler) {
+    return raised.stream()
+        .map(count -> Math.min(count, scaler.max()))
+        .filter(count -> count > scaler.minimum().current() && !scaler.minimum().isRaised())
+        .findAny();
+  }
+
+  void write(Pass pass, int count) {
+    PodAutoscaler scaler = pass.assisted().orElseThrow();
+    int minimum = pass.minimumFor(count);
+    patching(scaler, () -> setup.cluster().setMinimum(scaler, minimum));
+    overwrittenVersion = scaler.version();
+    raised = minimum > scaler.minimum().own() ? OptionalInt.of(minimum) : OptionalInt.empty();
+    resetCounted = false;
+  }
+
+  /** Counts the time since the last look, as far as a plan has covered it, and takes the next. */
+  void account(Pass pass, Optional<Decision> decision) {
+    Instant now = pass.now().time();
+    Duration time = Duration.between(lookedAt, now);
+    boolean covered =
+        !time.isNegative() && time.compareTo(setup.planner().interval().multipliedBy(2)) <= 0;
+    look.filter(any -> covered).ifPresent(last -> surplus = surplus.after(last, time, now));
+    look = decision.flatMap(Assistant::need).map(need -> look(pass, need));
+    look.ifPresent(next -> surplus = surplus.after(next, Duration.ZERO, now));
+    lookedAt = now;
+  }
+
+  private static Optional<Surplus.Need> need(Decision decision) {
+    Json need = decision.answer().at("need");
+    return Optional.of(new Surplus.Need((int) need.number("replicas"), need.decimal("utilization")))
+        .filter(any -> need.has("replicas"));
+  }
+
+  private static Surplus.Look look(Pass pass, Surplus.Need need) {
+    PodAutoscaler scaler = pass.assisted().orElseThrow();
+    Workload workload = pass.workload();
+    return new Surplus.Look(
+        scaler.minimum().own(),
+        scaler.minimum().current(),
+        workload.replicas(),
+        new Surplus.Need(Math.max(1, need.replicas()), need.utilization()),
+        scaler.metrics().stream()
+            // While pods start or are replaced, a mean over them tells nothing of a target.
+            .filter(any -> workload.running() == workload.replicas() && !workload.rollingOut())
+            .filter(metric -> metric.current().isPresent())
+            .map(
+                metric ->
+                    new Surplus.Metric(
+                        metric.name(),
+                        metric.target(),
+                        metric.current().getAsDouble(),
+                        full(metric, workload.size())))
+            .toList());
+  }
+
+  private static OptionalDouble full(HpaMetric metric, Workload.Size size) {
+    return switch (metric.unit()) {
+      case PERCENT_OF_THE_CPU_REQUEST ->
+          OptionalDouble.of(size.cpus() > 0 ? 100 * size.fullCpus() / size.cpus() : 100);
+      case CORES ->
+          OptionalDouble.of(size.fullCpus() > 0 ? size.fullCpus() : Double.POSITIVE_INFINITY);
+      case PER_POD -> OptionalDouble.of(Double.POSITIVE_INFINITY);
+      case UNSHARED -> OptionalDouble.empty();
+    };
+  }
+
+  Assistance assistance(PodAutoscaler scaler) {
+    return new Assistance(scaler, look, surplus);
+  }
+}

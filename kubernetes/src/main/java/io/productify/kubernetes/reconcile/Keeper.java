@@ -1,0 +1,163 @@
+package io.productify.kubernetes.reconcile;
+
+import io.productify.client.Failure;
+import io.productify.client.Json;
+import io.productify.kubernetes.cluster.ApiFailure;
+import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.Autoscaler.Author;
+import io.productify.kubernetes.cluster.Cluster;
+import io.productify.kubernetes.cluster.Minimum;
+import io.productify.kubernetes.cluster.PodAutoscaler;
+import io.productify.kubernetes.cluster.Reference;
+import io.productify.kubernetes.cluster.Target;
+import io.productify.kubernetes.cluster.Wishes;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Keeps the objects around one workload as its labels and resources say: it makes and deletes the
+ * resource of a label, and gives back a minimum that no resource assists any more. It needs no
+ * finalizer, since all that it must undo is written on the objects. Thread-safe, with one thread
+ * for a workload.
+ */
+final class Keeper {
+
+  /** All workloads ask for their load in the same minute, so that they share one search. */
+  private static final Duration LOAD_INTERVAL = Duration.ofMinutes(10);
+
+  private final Controller.Setup setup;
+  private final Cluster cluster;
+  private final Map<Target, Long> askedInInterval = new ConcurrentHashMap<>();
+  private final Map<Target, String> warned = new ConcurrentHashMap<>();
+
+  Keeper(Controller.Setup setup) {
+    this.setup = setup;
+    this.cluster = setup.cluster();
+  }
+
+  /** Returns the time until it must run again; nothing if only a change can give it work. */
+  Optional<Duration> keep(Target target) {
+    try {
+      try {
+        giveBack(target, isAssisted(target));
+      } finally {
+        keepResource(target);
+      }
+      warned.remove(target);
+      return Optional.of(untilTheNextInterval()).filter(any -> askedInInterval.containsKey(target));
+    } catch (RuntimeException failure) {
+      if (failure instanceof ApiFailure refusal && refusal.isConflict()) {
+        return Optional.of(Reconciler.AFTER_CONFLICT);
+      }
+      warn(target, Failure.explain(failure));
+      return Optional.of(setup.planner().interval());
+    }
+  }
+
+  private boolean isAssisted(Target target) {
+    return cluster.autoscalers(target).stream()
+        .anyMatch(resource -> resource.assists() && cluster.rival(resource).isEmpty());
+  }
+
+  /**
+   * Restores the user's minimum unless a resource assists. Annotations that the user's own write
+   * has outdated go in any case.
+   */
+  void giveBack(Target target, boolean assisted) {
+    for (PodAutoscaler scaler : cluster.podAutoscalers(target)) {
+      Minimum minimum = scaler.minimum();
+      if (scaler.owner().isEmpty()
+          && minimum.written().isPresent()
+          && !(assisted && minimum.isRaised())) {
+        Assistant.patching(scaler, () -> cluster.setMinimum(scaler, minimum.own()));
+        if (minimum.isRaised()) {
+          String text = "%s is %d again".formatted(minimum.field(), minimum.own());
+          tell(scaler.reference(), new Cluster.Event(true, "MinimumRestored", text));
+        }
+      }
+    }
+  }
+
+  private void keepResource(Target target) {
+    List<Autoscaler> resources = cluster.autoscalers(target);
+    resources.stream().filter(one -> one.author() == Author.EDITOR).forEach(cluster::disown);
+    List<Autoscaler> own = resources.stream().filter(one -> one.author() == Author.LABEL).toList();
+    Optional<PodAutoscaler> scaler = cluster.podAutoscalers(target).stream().findFirst();
+    if (scaler.flatMap(PodAutoscaler::owner).isPresent()) {
+      // Its ScaledObject is about to be seen, or has just gone.
+      return;
+    }
+    Optional<LabelledSpec> wanted =
+        scaler
+            .filter(any -> own.size() == resources.size())
+            .flatMap(
+                one ->
+                    LabelledSpec.of(
+                        one, cluster.wishes(target), cluster.wishes(target.namespace())));
+    Optional<Autoscaler> kept =
+        wanted.flatMap(
+            spec -> own.stream().filter(one -> one.name().equals(spec.name())).findAny());
+    own.stream().filter(one -> !kept.equals(Optional.of(one))).forEach(cluster::delete);
+    if (wanted.filter(spec -> spec.wishes().load().isEmpty()).isEmpty()) {
+      askedInInterval.remove(target);
+    }
+    wanted.ifPresent(spec -> apply(spec, kept));
+  }
+
+  private void apply(LabelledSpec wanted, Optional<Autoscaler> present) {
+    Json spec = wanted.with(() -> load(wanted.scaler().target(), present));
+    if (present.isEmpty()) {
+      cluster.create(wanted.name(), spec);
+      setup.log().info(wanted.name() + ": made for the label " + Wishes.MODE);
+    } else if (!present.get().spec().equals(spec)) {
+      cluster.replaceSpec(present.get(), spec);
+    }
+  }
+
+  /** A resource keeps its load while the optimizer cannot name one, and a new one waits. */
+  private Json load(Target target, Optional<Autoscaler> present) {
+    Optional<Json> known =
+        present.map(one -> fields(one.spec().text("load/name"), one.spec().text("load/matchers")));
+    Long before = askedInInterval.put(target, interval());
+    if (known.isPresent() && Long.valueOf(interval()).equals(before)) {
+      return known.get();
+    }
+    try {
+      Json found = setup.planner().loadOf(target, known.map(load -> load.text("name")).orElse(""));
+      return fields(found.text("load"), found.text("load_matchers"));
+    } catch (NotReady cause) {
+      return known.orElseThrow(
+          () -> new Failure("its load is not known yet: " + Failure.explain(cause)));
+    }
+  }
+
+  private static Json fields(String name, String matchers) {
+    Json load = Json.of(Map.of("name", name));
+    return matchers.isEmpty() ? load : load.with("matchers", matchers);
+  }
+
+  private long interval() {
+    return setup.clock().millis() / LOAD_INTERVAL.toMillis();
+  }
+
+  private Duration untilTheNextInterval() {
+    return LOAD_INTERVAL.minusMillis(setup.clock().millis() % LOAD_INTERVAL.toMillis());
+  }
+
+  private void warn(Target target, String text) {
+    if (!text.equals(warned.put(target, text))) {
+      cluster.podAutoscalers(target).stream()
+          .findFirst()
+          .ifPresentOrElse(
+              scaler -> tell(scaler.reference(), new Cluster.Event(false, "NotApplied", text)),
+              () -> setup.log().warn(target.namespace() + "/" + target.name(), text));
+    }
+  }
+
+  private void tell(Reference about, Cluster.Event event) {
+    Reporter.tell(setup, about, event);
+  }
+}

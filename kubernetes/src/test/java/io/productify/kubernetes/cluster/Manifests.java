@@ -1,0 +1,43 @@
+package io.productify.kubernetes.cluster;
+
+import com.google.gson.JsonObject;
+import io.productify.client.Json;
+
+/** Reads objects as the watches do, for the tests of other packages. */
+public final class Manifests {
+
+  private Manifests() {}
+
+  public static PodAutoscaler podAutoscaler(Json object) {
+    return object.text("kind").equals("ScaledObject")
+        ? PodAutoscaler.ofScaledObject(object)
+        : PodAutoscaler.ofHpa(object);
+  }
+
+  public static Json withMinimum(Json object, int count) {
+    return patched(object, podAutoscaler(object).minimum().patch(count));
+  }
+
+  /** Applies a merge patch, as the API server does. */
+  public static Json patched(Json object, Json patch) {
+    if (!patch.tree().isJsonObject()) {
+      return patch;
+    }
+    JsonObject merged =
+        object.tree() instanceof JsonObject given ? given.deepCopy() : new JsonObject();
+    patch
+        .fields()
+        .forEach(
+            (name, value) -> {
+              if (value.tree().isJsonNull()) {
+                merged.remove(name);
+              } else {
+                merged.add(
+                    name,
+                    patched(new Json(merged.has(name) ? merged.get(name) : new JsonObject()), value)
+                        .tree());
+              }
+            });
+    return new Json(merged);
+  }
+}

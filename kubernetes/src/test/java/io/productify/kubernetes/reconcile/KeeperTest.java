@@ -1,0 +1,147 @@
+package io.productify.kubernetes.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.client.CallFailure;
+import io.productify.client.Json;
+import io.productify.kubernetes.cluster.Autoscaler;
+import io.productify.kubernetes.cluster.Autoscaler.Author;
+import io.productify.kubernetes.cluster.Wishes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The objects around one workload, whose HPA has 2 to 10 pods at 50 % of their CPU. */
+class KeeperTest {
+
+  private final FakeCluster cluster = new FakeCluster();
+  private Instant now = Instant.parse("2030-01-01T10:00:00Z");
+  private String answer = "{load:cpu}";
+  private final Keeper keeper = new Keeper(cluster.setup(this::optimizer, () -> now, false));
+
+  KeeperTest() {
+    cluster.scaler = Optional.of(FakeCluster.HPA);
+    cluster.ofNamespace = new Wishes("assist", "", "");
+  }
+
+  private Json optimizer(String path, String application, Json body) {
+    Json json = Json.parse(answer);
+    if (json.has("error")) {
+      throw CallFailure.ofStatus(503, json);
+    }
+    return json;
+  }
+
+  private List<Json> specs() {
+    keeper.keep(FakeCluster.TARGET);
+    return cluster.resources.stream().map(Autoscaler::spec).toList();
+  }
+
+  private void raiseTheMinimum() {
+    cluster.setMinimum(cluster.podAutoscalers(FakeCluster.TARGET).get(0), 7);
+  }
+
+  @Test
+  void aLabelGivesAResourceWithTheUsersLimitsAndTheTargetOfTheHpa() {
+    specs();
+    raiseTheMinimum();
+
+    assertThat(specs())
+        .containsExactly(
+            Json.parse(
+                "{mode:assist,minReplicas:2,maxReplicas:10,scaleTargetRef:{apiVersion:'apps/v1',kind:Deployment,name:shop},"
+                    + "load:{name:cpu,serviceLevel:99.9,parameters:{target_cpu_utilization:50}}}"));
+    assertThat(cluster.minimum().current()).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "assist, '', '', assist",
+    "assist, observe, '', observe",
+    "off, assist, '', assist",
+    "assist, off, assist, ''",
+    "assist, assist, off, ''",
+    "'', '', '', ''"
+  })
+  void theNearestLabelDecidesAndAnyOptOutWins(
+      String namespace, String hpa, String workload, String mode) {
+    cluster.ofNamespace = new Wishes(namespace, "", "");
+    cluster.ofWorkload = new Wishes(workload, "", "");
+    cluster.apply("{metadata:{labels:{'productify.io/mode':'%s'}}}".formatted(hpa));
+
+    assertThat(specs().stream().map(spec -> spec.text("mode")).findAny().orElse(""))
+        .isEqualTo(mode);
+  }
+
+  @Test
+  void removingTheLabelUndoesEverything() {
+    specs();
+    raiseTheMinimum();
+    cluster.ofNamespace = Wishes.NONE;
+
+    assertThat(specs()).isEmpty();
+    specs();
+    assertThat(cluster.minimum().current()).isEqualTo(2);
+    assertThat(cluster.minimum().written()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PERSON", "EDITOR"})
+  void aResourceThatAPersonWroteOrChangedWinsAndOutlivesTheLabel(Author author) {
+    specs();
+    cluster.resources.add(FakeCluster.resource("mine", "mode:observe", Map.of(), author));
+
+    assertThat(specs()).containsExactly(Json.parse("{mode:observe}"));
+    cluster.ofNamespace = Wishes.NONE;
+    assertThat(specs()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "asist, '', ''",
+    "assist, NaN, ''",
+    "assist, '99,9', ''",
+    "assist, 100, ''",
+    "assist, '', shop"
+  })
+  void aWishThatCannotBeReadIsNamedOnceAndChangesNothing(String mode, String level, String load) {
+    List<Json> before = specs();
+    cluster.ofNamespace = new Wishes(mode, level, load);
+
+    specs();
+
+    assertThat(specs()).isEqualTo(before);
+    assertThat(cluster.events).singleElement().asString().contains("cannot be read", "set it to");
+  }
+
+  @Test
+  void annotationsGiveTheServiceLevelAndTheLoad() {
+    cluster.ofNamespace = new Wishes("observe", "99", "");
+    cluster.ofWorkload = new Wishes("", "99.5", "nginx:store");
+
+    assertThat(specs().get(0).at("load"))
+        .isEqualTo(Json.parse("{name:'nginx:store',serviceLevel:99.5}"));
+  }
+
+  @Test
+  void aResourceWaitsForItsLoadKeepsItInAnOutageAndFollowsANewOne() {
+    String outage = "{error:metrics_unavailable,message:'Prometheus is away'}";
+    answer = outage;
+    assertThat(specs()).isEmpty();
+    assertThat(cluster.events).singleElement().asString().endsWith("Prometheus is away");
+
+    List<String> loads = new ArrayList<>();
+    for (String next : List.of("{load:cpu}", "{load:'istio:shop'}", outage)) {
+      answer = next;
+      now = now.plusSeconds(600);
+      loads.add(specs().get(0).text("load/name"));
+    }
+    assertThat(loads).containsExactly("cpu", "istio:shop", "istio:shop");
+  }
+}
