@@ -36,6 +36,7 @@ spec:
         - {name: Held-By, type: string, jsonPath: .status.assist.heldBy}
         - {name: Cores, type: number, jsonPath: .status.cpuCores, priority: 1}
         - {name: CPU, type: integer, jsonPath: .status.cpuPercent, priority: 1}
+        - {name: Why, type: string, jsonPath: .status.shortReason, priority: 1}
         - {name: Reason, type: string, jsonPath: .status.reason, priority: 1}
       schema:
         openAPIV3Schema:
@@ -180,7 +181,8 @@ spec:
                 observedGeneration: {type: integer, format: int64}
                 currentReplicas: {type: integer, description: Ready pods.}
                 desiredReplicas: {type: integer, description: The count that the controller would restore.}
-                reason: {type: string, description: The optimizer's reason for its count.}
+                shortReason: {type: string, description: The decision and its one deciding cause.}
+                reason: {type: string, description: All that the optimizer's count follows from.}
                 requestsPerSecond: {type: number, description: 'The load in requests or items, within a tenth.'}
                 backlog: {type: integer, description: The items of a queue that are not done.}
                 waitSeconds: {type: integer, description: The age of the oldest of them.}

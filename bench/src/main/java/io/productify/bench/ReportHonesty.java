@@ -56,8 +56,10 @@ public final class ReportHonesty {
     threads.shutdown();
     List<Result> all = playing.stream().map(CompletableFuture::join).toList();
     System.out.printf(
-        "%d of %d reach the stated saving, at no worse a good share%n",
-        all.stream().filter(Result::holds).count(), all.size());
+        "%d of %d reach the stated saving, and %d of them at no worse a good share%n",
+        all.stream().filter(one -> one.reached().savedHours() >= one.stated().savedHours()).count(),
+        all.size(),
+        all.stream().filter(Result::holds).count());
     printSums("savings", all, week -> Math.max(0, week.savedHours()));
     printSums("savings less extra costs", all, Week::savedHours);
   }

@@ -64,7 +64,8 @@ public final class PlanJson {
         line(answer, "reason", MAX_REASON_LENGTH),
         line(answer, "decision_id", MAX_NAME_LENGTH),
         line(answer, "regime", MAX_NAME_LENGTH),
-        answer.decimal("drift_score").stream().filter(Double::isFinite).findAny());
+        answer.decimal("drift_score").stream().filter(Double::isFinite).findAny(),
+        line(answer, "short_reason", MAX_REASON_LENGTH));
   }
 
   /** The plan holds without them, so floors that cannot be read are none. */

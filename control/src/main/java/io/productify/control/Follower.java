@@ -144,7 +144,7 @@ public record Follower(
     if (plan.isBlind() || (plan.origin().engine().equals("hold") && !plan.noChange())) {
       count = Math.max(count, standing(seen, workload));
     }
-    Result planned = new Result(count, plan.origin().reason(), List.of(), seen);
+    Result planned = new Result(count, plan.origin().bothReasons(), List.of(), seen);
     if (plan.isBlind()) {
       return blind(planned, workload, now);
     }

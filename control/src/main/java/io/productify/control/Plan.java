@@ -27,17 +27,28 @@ public record Plan(
   /**
    * What the optimizer says of its plan. A text that it leaves out is empty.
    *
-   * @param reason one sentence on the cause of the count
+   * @param reason all that the count follows from
+   * @param shortReason the decision and its one cause; empty from an older optimizer
    * @param decisionId key of the decision in the optimizer's log
    * @param regime the load's pattern in one word
    * @param driftScore drift of the forecast since its last fit, 0 for none
    */
   public record Origin(
-      String engine, String reason, String decisionId, String regime, OptionalDouble driftScore) {
+      String engine,
+      String reason,
+      String decisionId,
+      String regime,
+      OptionalDouble driftScore,
+      String shortReason) {
+
+    /** Returns the short reason, and then the details. */
+    public String bothReasons() {
+      return shortReason.isEmpty() ? reason : shortReason + " | " + reason;
+    }
 
     /** Creates an origin with the engine and the reason alone. */
     public Origin(String engine, String reason) {
-      this(engine, reason, "", "", OptionalDouble.empty());
+      this(engine, reason, "", "", OptionalDouble.empty(), "");
     }
   }
 

@@ -302,7 +302,7 @@ class PredictiveStrategyTest {
                     true,
                     Optional.of(new Floors(Instant.EPOCH, 60, List.of(1))),
                     new Plan.Origin(
-                        "milp", "demand is 4.2", "01J", "steady", OptionalDouble.of(0.5)))));
+                        "milp", "demand is 4.2", "01J", "steady", OptionalDouble.of(0.5), ""))));
     answers.add(evaluate(steady, 20, samples(42)));
     now.addAndGet(TimeUnit.SECONDS.toNanos(15));
     answers.add(evaluate(steady, 0, samples(42)));

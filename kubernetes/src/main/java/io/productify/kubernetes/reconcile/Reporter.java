@@ -58,7 +58,7 @@ final class Reporter {
     for (Status.Condition warning : warnings) {
       tell(resource, new Cluster.Event(false, warning.reason(), warning.message()));
       // The optimizer knows of its own refusals.
-      if (status.current().isEmpty() || !status.reason().isEmpty()) {
+      if (status.current().isEmpty() || !status.reason().details().isEmpty()) {
         record(resource, "hold", status.current().orElse(0), warning.message());
       }
     }

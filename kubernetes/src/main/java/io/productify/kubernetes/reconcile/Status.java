@@ -1,5 +1,6 @@
 package io.productify.kubernetes.reconcile;
 
+import io.productify.client.Decision;
 import io.productify.client.Json;
 import io.productify.control.Follower;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * @param generation that of the spec which it describes
  * @param current ready pods; empty if the workload could not be read
  * @param desired the count that the controller stands for, and restores; empty if there is none
- * @param reason that of the optimizer; empty without a plan
+ * @param reason those of the optimizer
  * @param scaling empty for a static count
  * @param observation present in observe mode
  * @param assistance present in assist mode, once the autoscaler is found
@@ -31,7 +32,7 @@ record Status(
     long generation,
     OptionalInt current,
     OptionalInt desired,
-    String reason,
+    Reasons reason,
     Figures figures,
     Optional<Scaling> scaling,
     List<Condition> conditions,
@@ -54,6 +55,16 @@ record Status(
   private static final double LOAD_TOLERANCE = 0.1;
 
   private static final Pattern NUMBER = Pattern.compile("\\d[\\d.,]*");
+
+  /** The decision with its one cause, and the details. Both are empty without a plan. */
+  record Reasons(String brief, String details) {
+
+    static final Reasons NONE = new Reasons("", "");
+
+    static Reasons of(Decision decision) {
+      return new Reasons(decision.plan().origin().shortReason(), decision.plan().origin().reason());
+    }
+  }
 
   /**
    * The load, and the promise. Each is empty while it is unknown.
@@ -159,7 +170,7 @@ record Status(
       long generation,
       OptionalInt current,
       OptionalInt desired,
-      String reason,
+      Reasons reason,
       Figures figures,
       Optional<Scaling> scaling,
       List<Condition> conditions) {
@@ -207,7 +218,8 @@ record Status(
     Map<String, Object> body = new TreeMap<>(Map.of("observedGeneration", generation));
     current.ifPresent(count -> body.put("currentReplicas", count));
     desired.ifPresent(count -> body.put("desiredReplicas", count));
-    Optional.of(reason).filter(text -> !text.isEmpty()).ifPresent(text -> body.put("reason", text));
+    body.putAll(Map.of("shortReason", reason.brief(), "reason", reason.details()));
+    body.values().removeIf(""::equals);
     figures.load().ifPresent(rate -> body.put("requestsPerSecond", rate));
     figures
         .served()

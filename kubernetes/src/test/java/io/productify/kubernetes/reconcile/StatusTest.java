@@ -24,7 +24,7 @@ class StatusTest {
         1,
         OptionalInt.of(3),
         OptionalInt.of(3),
-        reason,
+        new Status.Reasons("", reason),
         Status.Figures.of(answer),
         Optional.of(Status.Scaling.at(3, "settled at 3")),
         List.of(new Status.Condition(Status.READY, true, "Planned", "")));
@@ -58,7 +58,7 @@ class StatusTest {
             1,
             OptionalInt.empty(),
             OptionalInt.empty(),
-            "",
+            Status.Reasons.NONE,
             Status.Figures.UNKNOWN,
             Optional.empty(),
             List.of());

@@ -27,7 +27,11 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
-    int exitCode = commandLine().execute(arguments);
+    CommandLine commands = commandLine();
+    int exitCode = commands.execute(arguments);
+    if (exitCode == 0) {
+      Tool.nameUnusedVariables(commands.getParseResult(), System.getenv().keySet());
+    }
     if (exitCode != 0) {
       System.exit(exitCode);
     }
@@ -36,15 +40,15 @@ public final class Main {
   /** Returns the command with all others below it. */
   public static CommandLine commandLine() {
     return new CommandLine(new Optimizer())
-        .addSubcommand(new Serve())
         .addSubcommand(new Report(Clock.systemUTC()))
         .addSubcommand(new Doctor(Clock.systemUTC()))
         .addSubcommand(new Demo())
-        .addSubcommand(new DemoExporter())
-        .addSubcommand(new SelectOrder())
+        .addSubcommand(new Serve())
+        .addSubcommand(Decisions.commandLine(Clock.systemUTC()))
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))
         .addSubcommand(new Calibrate(Clock.systemUTC()))
-        .addSubcommand(Decisions.commandLine(Clock.systemUTC()))
+        .addSubcommand(new DemoExporter())
+        .addSubcommand(new SelectOrder())
         .setParameterExceptionHandler(Tool::explain);
   }
 
@@ -63,6 +67,7 @@ public final class Main {
 
   @Command(
       name = "serve",
+      header = "Runs the optimizer, with its API and its console.",
       mixinStandardHelpOptions = true,
       description = {
         "Serves the HTTP API and the console until stopped. Configured by the environment, or by a file"

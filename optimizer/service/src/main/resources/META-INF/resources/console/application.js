@@ -9,6 +9,7 @@ import * as decisions from './decisions.js';
 import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, rateUnit, render, seconds, unit } from './format.js';
 import * as observation from './observation.js';
 import * as queue from './queue.js';
+import * as week from './week.js';
 import * as whatIf from './what-if.js';
 import * as words from './words.js';
 
@@ -36,8 +37,8 @@ export function show(newest) {
   element('excess').textContent = WORDS[unit].excess;
   const { summary } = page;
   render('headline', html`<nav><a id="to-overview" href="#/">Applications</a> / ${words.placeOf(summary) && `${words.placeOf(summary)} /`} <b>${words.nameOf(summary)}</b>
-    ${words.badge(summary.status)}</nav><h1>${words.headline(page)}</h1>`);
-  render('answers', words.answers(page).map(figure));
+    ${words.badge(summary)}</nav><h1>${words.headline(page)}</h1>`);
+  showEvidence();
   render('observation', page.assist && !page.observing ? assist.card(page.assist) : observation.card(page));
   render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
@@ -52,11 +53,17 @@ export function show(newest) {
   draw();
 }
 
+function showEvidence() {
+  const read = week.follow(page.summary, showEvidence);
+  render('answers', words.answers(page, read.week).map(figure));
+  render('week', week.card(read, page.summary.service_level?.promised));
+}
+
 function replicaCard(shown) {
   if (shown.cpu) {
     return cpu.card(shown.cpu);
   }
-  return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised);
+  return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised, shown.timed);
 }
 
 function draw() {
@@ -94,14 +101,14 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
-    <p>You promise that ${level(promise.promised)} of the ${WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. So far: ${words.served(promise)}.</p>
+    <p>You promise that ${level(promise.promised)} of the ${WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. In ${words.covered(promise)}: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
     <p class="quiet">Not served, by day (UTC). The line is the promise.</p>
     ${limited > 0 ? html`<p>A rate limiter refuses ${number(limited)} requests/s. They are no load, and spend no budget.</p>` : ''}
     ${blind?.length ? html`<p class="quiet">Blind spots of this source: ${blind.join('; ')}.</p>` : ''}`;
 }
 
-function compared({ compared: day, observing }) {
+function compared({ compared: day, summary: { mode } }) {
   if (!day) {
     return html`<p class="value">Not known yet</p><p>After an hour with forecasts, the load is replayed with reactive rules and with a fixed count.</p>`;
   }
@@ -113,14 +120,14 @@ function compared({ compared: day, observing }) {
     <small>${number(result.replica_hours)} replica-hours, ${level(result.served)} served (estimated)</small></div>`;
   return html`<p class="value">${same ? 'As many' : `${percent(Math.abs(saved))} ${saved > 0 ? 'fewer' : 'more'}`} replica-hours</p>
     <p>${same ? 'as' : 'than'} the best reactive rule, chosen in hindsight for the load of the last ${duration(day.hours * HOUR)}.</p>
-    ${line(actual, observing ? 'Your current scaling' : 'This autoscaler', 'as it ran')}
+    ${line(actual, mode !== 'serve' ? 'Your current scaling' : 'This autoscaler', 'as it ran')}
     ${line(reactive, 'Reactive rule', words.rule(reactive.name))}
     ${line(fixed, 'Fixed count', `${counted(Math.round(fixed.replica_hours / day.hours), 'replica')}, for the peak`)}`;
 }
 
 function accuracy() {
-  const errors = words.errors(page);
-  const { grade, detail } = words.trust(page);
+  const { grade, detail, tone } = words.trust(page);
+  const errors = tone === 'calm' ? [] : words.errors(page);
   const covered = errors[0]?.coverage ?? null;
   return html`<p class="value">${grade}</p>
     ${errors.length === 0 ? html`<p>${detail}</p>` : errors.map(({ ahead, error, share }) => html`

@@ -12,7 +12,7 @@ import { clock, html, number, percent, rate, seconds } from './format.js';
 
 const BASIS = {
   typed: 'As typed. No lower rate has done harm, and no higher one is tried.',
-  lower_bound: 'Learned. The knee is not found yet, so probes try fewer replicas in small steps.',
+  lower_bound: 'Learned. The knee is not found yet. Where the plan sets the count, probes try fewer replicas in small steps.',
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
@@ -50,8 +50,9 @@ function plot({ requests_per_second: capacity, points }, title, read, marks) {
  * The card; nothing if the capacity is not learned.
  * @param {Capacity | undefined} capacity
  * @param {number} promised percent
+ * @param {boolean} timed whether response times are measured
  */
-export function card(capacity, promised) {
+export function card(capacity, promised, timed) {
   if (!capacity) {
     return '';
   }
@@ -63,8 +64,8 @@ export function card(capacity, promised) {
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
     <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
     <p>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
-      ${clock(seconds(evidence.since))}: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting.</p>
-    <div class="two">${plot(capacity, 'Mean response time, by requests/s of one replica',
+      ${clock(seconds(evidence.since))}${timed ? `: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting` : ''}.</p>
+    <div class="two" ${points.length > 0 ? '' : 'hidden'}>${!timed ? '' : plot(capacity, 'Mean response time, by requests/s of one replica',
       ({ response_ms: ms }) => (ms === null ? null : [Math.min(1, ms / top), `${number(ms)} ms`, ms > evidence.knee_ms ? 'short' : 'day']),
       [[evidence.unloaded_ms / top, `unloaded: ${number(evidence.unloaded_ms)} ms`], [evidence.knee_ms / top, `knee: ${number(evidence.knee_ms)} ms`]])}
     ${plot(capacity, 'Bad requests, by requests/s of one replica',

@@ -38,7 +38,11 @@ export async function follow({ summary: { group, app }, as_of: now, events }, an
     <ol>${lines.slice(0, MOST_LINES).map(({ markup }) => html`<li>${markup}</li>`)}</ol>`);
 }
 
-const countOf = ({ answer, counts }) => answer?.planned[0] ?? counts.current;
+/** In observe mode the count stays, whatever was planned. */
+const countOf = ({ answer, counts, engine }) => (engine.mode === 'observe' ? counts.current : answer?.planned[0] ?? counts.current);
+
+/** In observe mode, the recommendation that a short reason begins with. */
+const changeOf = ({ engine, short_reason: brief }) => (engine.mode === 'observe' ? brief.split(':')[0] : '');
 
 /** Joins decisions in a row that have the same count, and the same error if any. */
 function groups() {
@@ -48,7 +52,7 @@ function groups() {
     if (last) {
       last.until = decision.at;
     }
-    if (last && countOf(last.first) === countOf(decision) && last.first.error === decision.error) {
+    if (last && countOf(last.first) === countOf(decision) && last.first.error === decision.error && changeOf(last.first) === changeOf(decision)) {
       last.size += 1;
     } else {
       all.push({ first: decision, until: decision.at, size: 1 });

@@ -3,7 +3,7 @@
 import * as api from './api.js';
 import * as chart from './chart.js';
 import { bar, clock, counted, element, figure, html, level, number, onButton, percent, render, seconds, whole } from './format.js';
-import { badge, nameOf, placeOf, STATUS, TROUBLE } from './words.js';
+import { badge, covered, DAY_SECONDS, nameOf, placeOf, STATUS, TROUBLE } from './words.js';
 
 const PAGE = 50;
 const BACK_SECONDS = 7200;
@@ -75,7 +75,10 @@ function headline(totals) {
   if (inTrouble(totals) > 0) {
     return `${whole(inTrouble(totals))} of ${all} need${inTrouble(totals) === 1 ? 's' : ''} you.`;
   }
-  return totals.broken_promises > 0 ? `${all}, ${whole(totals.broken_promises)} with a broken promise.` : `${all}, and nothing to do.`;
+  if (totals.broken_promises > 0) {
+    return `${all}, ${whole(totals.broken_promises)} ${totals.covered_seconds < DAY_SECONDS ? 'over the error budget so far' : 'with a broken promise'}.`;
+  }
+  return totals.not_scaled === totals.applications ? `${all}, and no count is set from here.` : `${all}, and nothing to do.`;
 }
 
 const change = (now, next) => (now === next ? whole(now) : `${whole(now)} → ${whole(next)}`);
@@ -83,9 +86,9 @@ const change = (now, next) => (now === next ? whole(now) : `${whole(now)} → ${
 const figures = (totals) => [
   totals.served === null
     ? ['Load served', '–', 'not known yet']
-    : ['Load served', level(totals.served), `${totals.estimated > 0 ? `estimated for ${counted(totals.estimated, 'application')}` : 'measured'}; ${counted(totals.broken_promises, 'promise')} broken`],
-  ['Replicas', change(totals.replicas_now, totals.replicas_next), 'now, and planned'],
-  totals.saved === null ? ['Saved', '–', 'known after an hour'] : ['Saved', percent(totals.saved), 'of replica-hours, against fixed counts'],
+    : ['Load served', level(totals.served), `${totals.estimated > 0 ? `estimated for ${counted(totals.estimated, 'application')}` : 'measured'}${totals.covered_seconds === null ? '' : `, in at least ${covered(totals)}`}; ${counted(totals.broken_promises, 'error budget')} used up`],
+  ['Replicas', change(totals.replicas_now, totals.replicas_next), totals.not_scaled > 0 ? `${counted(totals.not_scaled, 'application')} only observed or assisted` : 'now, and planned'],
+  totals.saved === null ? ['Saved', '–', 'known after an hour of scaling'] : ['Saved', percent(totals.saved), 'of replica-hours, against fixed counts'],
 ];
 
 function filters(totals) {
@@ -103,15 +106,23 @@ function budget(promise) {
   }
   const left = promise.error_budget_left;
   return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
-    <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'}</small>`;
+    <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'} in ${covered(promise)}</small>`;
+}
+
+function counts({ replicas, mode }) {
+  if (replicas.now === replicas.next) {
+    return whole(replicas.now);
+  }
+  return mode === 'serve'
+    ? html`${change(replicas.now, replicas.next)}<small>at ${clock(seconds(replicas.next_at))}</small>`
+    : html`${whole(replicas.now)}<small>${whole(replicas.next)} recommended</small>`;
 }
 
 function row(summary, now) {
-  const { replicas } = summary;
   return html`<tr>
     <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${nameOf(summary)}</a><small>${placeOf(summary)}</small></th>
-    <td>${badge(summary.status)}<small>${TROUBLE[summary.trouble]?.[0]}</small></td>
-    <td class="count">${change(replicas.now, replicas.next)}<small>${replicas.now === replicas.next ? '' : `at ${clock(seconds(replicas.next_at))}`}</small></td>
+    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0]}</small></td>
+    <td class="count">${counts(summary)}</td>
     <td class="spark">${chart.small(chart.sceneOf(summary, now, BACK_SECONDS))}</td>
     <td class="wide">${budget(summary.service_level)}</td>
     <td class="wide">${summary.saved === null ? '–' : percent(summary.saved)}</td></tr>`;

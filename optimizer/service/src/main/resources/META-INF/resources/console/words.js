@@ -2,6 +2,9 @@
 
 import { clock, counted, duration, html, level, number, percent, rate, rateUnit, seconds, unit } from './format.js';
 
+const JUDGED_AFTER_SECONDS = 3600;
+export const DAY_SECONDS = 86_400;
+
 /** Word, tone and sign of each status. */
 export const STATUS = {
   short: ['Short', 'bad', '!'],
@@ -12,8 +15,14 @@ export const STATUS = {
   off: ['Off', 'calm', '○'],
 };
 
-export function badge(status) {
-  const [word, tone, sign] = STATUS[status];
+/** The same for an application in order whose count the plan does not set. */
+const MODE = {
+  observe: ['Observing', 'calm', '◌'],
+  assist: ['Assisting', 'calm', '⊥'],
+};
+
+export function badge({ status, trouble, mode }) {
+  const [word, tone, sign] = (!trouble && MODE[mode]) || STATUS[status];
   return html`<span class="badge ${tone}"><i aria-hidden="true">${sign}</i>${word}</span>`;
 }
 
@@ -52,20 +61,7 @@ function decisive({ ahead, replicas }) {
   return { at: seconds(ahead.from) + step * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed };
 }
 
-function outlook(summary) {
-  const { now, next } = summary.replicas;
-  const { load } = decisive(summary);
-  const before = loadNow(summary) ?? load;
-  if (next > now) {
-    return load > 1.1 * before ? `load is expected to rise to ${rate(load)}` : `a load of ${rate(load)} needs more room`;
-  }
-  if (next < now) {
-    return load < 0.9 * before ? `load is expected to fall to ${rate(load)}` : `that is enough for ${rate(load)}`;
-  }
-  return `up to ${rate(Math.max(...summary.ahead.load))} are expected`;
-}
-
-export function headline({ summary, observing, queue, measured_at: measured }) {
+export function headline({ summary, observing, queue, measured_at: measured, short_reason: brief }) {
   const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
   const running = counted(now, 'replica');
   if (trouble === 'at_max' && mostNeeded(summary) > max) {
@@ -77,15 +73,15 @@ export function headline({ summary, observing, queue, measured_at: measured }) {
   if (status === 'off') {
     return 'No replica is running, and none is planned.';
   }
-  const change = `${running} now, ${observing ? 'it would run ' : ''}${next} at ${clock(seconds(at))}`;
-  if (queue && (!trouble || trouble === 'overloaded')) {
+  if (!trouble) {
+    return `${observing ? 'It ' : brief[0].toUpperCase()}${observing ? brief : brief.slice(1)}.`;
+  }
+  const change = summary.mode === 'serve' ? `${running} now, ${next} at ${clock(seconds(at))}` : `${running} now, ${next} recommended`;
+  if (queue && trouble === 'overloaded') {
     return `${next === now ? `${running} now` : change}: the backlog is ${counted(queue.backlog, 'item')}, and the oldest has waited ${duration(queue.wait_seconds)}.`;
   }
-  if (trouble) {
-    const held = status === 'holding' ? `Holding ${running}` : `${running} running`;
-    return `${next === now ? held : change}: ${TROUBLE[trouble][1]}.`;
-  }
-  return `${next === now ? `${running} now, and no change ahead` : change}${hasForecast(summary) ? `: ${outlook(summary)}` : ''}.`;
+  const held = status === 'holding' ? `Holding ${running}` : `${running} running`;
+  return `${next === now ? held : change}: ${TROUBLE[trouble][1]}.`;
 }
 
 /** The recent error at each judged horizon; its share is that of the mean load of the last hour. */
@@ -109,23 +105,28 @@ export function trust(page) {
     const detail = page.summary.status === 'holding' ? 'It comes back with the next plan.' : 'The count follows the current signals.';
     return { answer: 'There is none', grade: 'There are none', detail, tone: 'calm' };
   }
-  if (!far) {
-    return { answer: 'Not known yet', grade: 'Not known yet', detail: 'It is judged after eight forecasts.', tone: 'calm' };
+  const { replicas, step_seconds: step } = page.summary.past;
+  if (!far || replicas.filter((count) => count !== null).length * step < JUDGED_AFTER_SECONDS) {
+    return { answer: 'Not known yet', grade: 'Not known yet', detail: 'It is judged after an hour of forecasts.', tone: 'calm' };
   }
   const detail = `Off by ${percent(far.share)} on average, ${far.ahead} ahead.`;
-  if (far.share < 0.1) {
+  const missed = 1 - (errors(page)[0].coverage ?? 1);
+  if (far.share < 0.1 && missed <= 2 * (1 - page.accuracy.band_wanted)) {
     return { answer: 'Yes', grade: 'Good', detail, tone: 'good' };
   }
   return far.share < 0.25 ? { answer: 'With care', grade: 'Fair', detail, tone: 'warn' } : { answer: 'No', grade: 'Poor', detail, tone: 'bad' };
 }
 
-function working({ summary: { status, trouble }, observing, as_of: now, planned_at: planned, measured_at: measured }) {
+function working({ summary: { status, trouble, mode }, observing, as_of: now, planned_at: planned, measured_at: measured }) {
   if (status === 'holding') {
     const effect = trouble === 'in_doubt' ? 'It adds replicas, but removes none.' : 'Your replicas stay as they are.';
     return [trouble === 'not_asked' ? 'No' : 'Partly', effect, 'warn'];
   }
   if (observing) {
     return ['It observes', 'Plans are recorded, and change no count.', 'calm'];
+  }
+  if (mode === 'assist') {
+    return ['It assists', 'Plans set the minimum of your HPA, and the HPA the count.', 'calm'];
   }
   const age = (time) => duration(seconds(now) - seconds(time));
   return ['Yes', `Planned ${age(planned)} ago${measured ? `; the load is ${age(measured)} old` : ''}.`, 'good'];
@@ -148,18 +149,36 @@ export function served({ served: share, measured, lost, latency }) {
   return `${level(share)} good${timely}, ${percent(lost / 100)} lost for lack of replicas`;
 }
 
-function kept(promise) {
+/** The time that a served share is known for. */
+export const covered = ({ covered_seconds: length }) => (length >= 2 * DAY_SECONDS ? counted(Math.floor(length / DAY_SECONDS), 'day') : duration(length));
+
+const isWhole = (promise) => promise.covered_seconds >= promise.window_days * DAY_SECONDS;
+
+/** Until its own share covers the window, the week in Prometheus says more. */
+const brokenLastWeek = (promise, week) => promise && !isWhole(promise) && week?.good !== null && week?.good < promise.promised;
+
+function kept(promise, week) {
   if (!promise) {
     return ['There is none', 'Set service_level in the policy.', 'calm'];
   }
   if (promise.served === undefined) {
     return ['Not known', whyUnknown(), 'warn'];
   }
-  const detail = `${served(promise)}, promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}.`;
-  return promise.error_budget_left < 0 ? ['No', detail, 'bad'] : [promise.learning ? 'Yes, still learning' : 'Yes', detail, 'good'];
+  const promised = `promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}`;
+  if (brokenLastWeek(promise, week)) {
+    return ['Not in the last week', `${level(week.good)} good in Prometheus; ${promised}.`, 'bad'];
+  }
+  const detail = `In ${covered(promise)}: ${served(promise)}; ${promised}.`;
+  if (promise.error_budget_left < 0) {
+    return [isWhole(promise) ? 'No' : 'Not so far', detail, 'bad'];
+  }
+  if (promise.covered_seconds < DAY_SECONDS) {
+    return ['Too early to say', detail, 'calm'];
+  }
+  return isWhole(promise) ? ['Yes', detail, 'good'] : ['So far', detail, 'calm'];
 }
 
-function action({ summary, observing }) {
+function action({ summary, observing }, week) {
   const { trouble, status, replicas: { max } } = summary;
   const needed = mostNeeded(summary);
   if (trouble === 'at_max' && needed > max) {
@@ -173,22 +192,28 @@ function action({ summary, observing }) {
     return [...TROUBLE[trouble].slice(2), STATUS[status][1]];
   }
   const promise = summary.service_level;
+  if (brokenLastWeek(promise, week)) {
+    return ['Look at the last week', 'Failed requests at its peaks mean too few replicas.', 'warn'];
+  }
   if (promise?.error_budget_left < 0) {
     return promise.measured && promise.served + promise.lost < promise.promised
       ? [`Look at the ${unit === 'items' ? 'late items' : 'bad requests'}`, 'They broke the promise, and more replicas would not have helped.', 'warn']
       : ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
   }
+  if (summary.mode !== 'serve') {
+    return ['Nothing now', observing ? 'It changes nothing until you set another mode.' : 'The card below says what would save replicas.', 'calm'];
+  }
   return ['Nothing', max ? `It may go up to ${counted(max, 'replica')} by itself.` : 'It adds replicas without a maximum.', 'good'];
 }
 
 /** The four questions of an operator, each with answer, detail and tone. */
-export function answers(page) {
+export function answers(page, week) {
   const { answer, detail, tone } = trust(page);
   return [
     ['Is it working?', ...working(page)],
-    ['Is the promise kept?', ...kept(page.summary.service_level)],
+    ['Is the promise kept?', ...kept(page.summary.service_level, week)],
     ['Can I trust the forecast?', answer, detail, tone],
-    ['What do I have to do?', ...action(page)],
+    ['What do I have to do?', ...action(page, week)],
   ];
 }
 
@@ -196,9 +221,17 @@ export function answers(page) {
 export function why({ summary, accuracy, startup_seconds: startup, startup_learned: learned }) {
   const { at, load, high, needed } = decisive(summary);
   const { now, next, next_at: nextAt, min, max } = summary.replicas;
+  if (summary.mode !== 'serve') {
+    return [
+      ['Load now', number(loadNow(summary) ?? load), `${rateUnit}, in the last minute`],
+      ['One replica serves', number(summary.requests_per_second_per_replica), rateUnit],
+      ['Your limits', max ? `${min} to ${max}` : `${min} or more`, 'replicas'],
+      ['Recommended', next, `instead of the ${now} that run`],
+    ];
+  }
   const limited = Math.max(min, Math.min(needed, max || needed));
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
-  const timing = next > now ? `ordered ${duration(startup)} before${learned ? ', as learned' : ''}` : 'as long as the load stays so';
+  const timing = next > now ? `ordered ${duration(startup)} before${learned ? ', as learned' : ', as set or assumed'}` : 'as long as the load stays so';
   return [
     ['Load now', number(loadNow(summary) ?? load), `${rateUnit}, in the last minute`],
     [`Expected at ${clock(at)}`, number(load), `${rateUnit}; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
@@ -214,25 +247,10 @@ export function rule(name) {
   return `${name.startsWith('hpa') ? 'Kubernetes’ HPA' : 'target-value'}, replicas ${busy} busy`;
 }
 
-/** The short form of the reason of a decision in the log. */
-export function decided({ error, load, direction, reason }) {
+/** The short reason of a decision in the log. */
+export function decided({ error, short_reason: brief }) {
   if (error) {
     return error === 'metrics_unavailable' ? 'load not measured, so nothing was changed' : 'no plan, so nothing was changed';
   }
-  const limit = reason.match(/at (least|most) \d+ by the \w+|a deploy reset the count/);
-  if (limit) {
-    return limit[0];
-  }
-  const trigger = reason.match(/reactive: \+\d+: (?:[^;]*score[^;]*; )?([^;]*)/);
-  if (trigger) {
-    return trigger[1];
-  }
-  const room = reason.match(/needs (room for [^;]*)/);
-  if (direction === 'up' && room) {
-    return room[1];
-  }
-  if (!load || load.observed === null || load.upper === null) {
-    return reason.replace(/^reactive: [^:]*: /, '');
-  }
-  return direction === 'up' ? `up to ${rate(load.upper)} expected` : `load at ${rate(load.observed)}`;
+  return brief;
 }

@@ -278,10 +278,10 @@ class HttpOptimizerTest {
 
       String cut = name + "...";
       assertThat(longest.origin())
-          .isEqualTo(new Plan.Origin(name, "a b" + reason, name, name, OptionalDouble.empty()));
+          .isEqualTo(new Plan.Origin(name, "a b" + reason, name, name, OptionalDouble.empty(), ""));
       assertThat(longer.origin())
           .isEqualTo(
-              new Plan.Origin(cut, "a b" + reason + "...", cut, cut, OptionalDouble.empty()));
+              new Plan.Origin(cut, "a b" + reason + "...", cut, cut, OptionalDouble.empty(), ""));
     }
   }
 

@@ -81,7 +81,7 @@ public final class Checks {
         false,
         Optional.empty(),
         new Plan.Origin(
-            "milp", "demand rises to 4.2", "01J-1", "diurnal", OptionalDouble.of(0.03)));
+            "milp", "demand rises to 4.2", "01J-1", "diurnal", OptionalDouble.of(0.03), ""));
   }
 
   /** Returns the plugin's optimizer with time limits that no test reaches. */

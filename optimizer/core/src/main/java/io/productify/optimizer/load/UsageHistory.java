@@ -147,7 +147,11 @@ public final class UsageHistory {
     /** Share of the requests of the step that were refused or abandoned. */
     UNANSWERED_SHARE,
     /** Share of the requests of the step that failed. */
-    FAILED_SHARE;
+    FAILED_SHARE,
+    /** The CPU that all replicas use together. */
+    CORES,
+    /** The items of a queue that are not done. */
+    BACKLOG;
 
     /** Returns the name for messages. */
     public String label() {

@@ -204,6 +204,22 @@ public record Decision(
     return load.flatMap(expected -> expected.lesson().need().cpu());
   }
 
+  /**
+   * Returns the count that would run now if earlier plans had been followed too. A plan begins at
+   * the running count, so the ramp keeps its first step near that; the need does not depend on it.
+   */
+  public int recommended() {
+    int kept = served.doubt().isPresent() ? plan.desired()[0] : 0;
+    return loadProblem()
+        .map(posed -> posed.fleet().limits().clamp(Math.max(served.need(posed), kept)))
+        .orElse(plan.desired()[0]);
+  }
+
+  /** Returns the decision and its one deciding cause. */
+  public String shortReason() {
+    return ShortReason.of(this);
+  }
+
   /** Returns the replicas that the load needs, whatever the limits say; empty in doubt. */
   public Optional<Integer> need() {
     return loadProblem().filter(any -> served.doubt().isEmpty()).map(served::need);

@@ -89,6 +89,7 @@ public record DecisionSummary(
    * @param corrections changes by safety rules; not in the decision log
    * @param outcome the result of applying it; only in the decision log, and only if the caller
    *     reports it
+   * @param shortReason the decision and its one deciding cause; empty in rows of older versions
    */
   public record Answer(
       int stepSeconds,
@@ -97,7 +98,20 @@ public record DecisionSummary(
       boolean fallback,
       List<String> limits,
       List<String> corrections,
-      Optional<Outcome> outcome) {
+      Optional<Outcome> outcome,
+      String shortReason) {
+
+    /** Creates an answer without a short reason. */
+    public Answer(
+        int stepSeconds,
+        List<Integer> planned,
+        List<Integer> wholePlan,
+        boolean fallback,
+        List<String> limits,
+        List<String> corrections,
+        Optional<Outcome> outcome) {
+      this(stepSeconds, planned, wholePlan, fallback, limits, corrections, outcome, "");
+    }
 
     public Answer {
       planned = List.copyOf(planned);
@@ -117,7 +131,8 @@ public record DecisionSummary(
           decision.plan().fallback(),
           decision.bindingLimits().orElse(List.of()),
           decision.plan().corrections().stream().map(Correction::reason).toList(),
-          Optional.empty());
+          Optional.empty(),
+          decision.shortReason());
     }
 
     private static List<Integer> listed(int[] counts) {
@@ -218,6 +233,14 @@ public record DecisionSummary(
 
   public DecisionSummary {
     shadows = List.copyOf(shadows);
+  }
+
+  /** Returns the decision and its one cause; without an answer, the beginning of the reason. */
+  public String shortReason() {
+    return answer
+        .map(Answer::shortReason)
+        .filter(text -> !text.isEmpty())
+        .orElseGet(() -> ShortReason.fitted(reason));
   }
 
   /** Returns the summary of a decision. */

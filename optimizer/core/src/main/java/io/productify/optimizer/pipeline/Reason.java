@@ -2,6 +2,7 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.Proportional;
@@ -34,7 +35,8 @@ final class Reason {
             problem,
             firstStep,
             safe.raw()[0],
-            withinLatency);
+            withinLatency,
+            expected.collected().present().contains(Series.RESPONSE_TIME));
     return expected.lesson().need().explain(sized) + bounds(expected, problem, firstStep, safe);
   }
 

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
-import io.productify.optimizer.pipeline.Decision.Mode;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.view.baseline.Comparison;
@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param summary the application with its last 24 hours
  * @param plannedAt time of the newest answer; null if every request failed
  * @param measuredAt time of the newest sample of the load; null if there was none
+ * @param shortReason the newest decision and its one deciding cause
+ * @param timed whether response times are measured
  * @param reason the reason of the newest answer, or of the failure after it
  * @param observing whether plans are only recorded
  * @param recommended the count that it would run now; missing unless it observes, and has a plan
@@ -56,7 +58,9 @@ public record ApplicationBody(
     ApplicationSummary summary,
     @Nullable String plannedAt,
     @Nullable String measuredAt,
+    String shortReason,
     String reason,
+    boolean timed,
     boolean observing,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer recommended,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ObservationBody observation,
@@ -111,11 +115,17 @@ public record ApplicationBody(
       Timeline.Past past = view.past(now, DAY);
       Comparison day = past.replayed(view.projection().limits(), view.startupSeconds());
       Comparison.Result actual = day.of("actual", past.replicas());
+      return of(
+          new Comparison.Ways(
+              hours, actual, day.bestRule(Math.min(promised, actual.served())), day.fixedCount()));
+    }
+
+    static ComparedBody of(Comparison.Ways ways) {
       return new ComparedBody(
-          hours,
-          ResultBody.of(actual),
-          ResultBody.of(day.bestRule(Math.min(promised, actual.served()))),
-          ResultBody.of(day.fixedCount()));
+          ways.hours(),
+          ResultBody.of(ways.actual()),
+          ResultBody.of(ways.reactive()),
+          ResultBody.of(ways.fixed()));
     }
   }
 
@@ -133,15 +143,28 @@ public record ApplicationBody(
   }
 
   static ApplicationBody of(ServingState state, Instant now) {
+    return of(state, now, Optional.empty());
+  }
+
+  /**
+   * @param simulated the comparison of a simulated service, which needs no estimate
+   */
+  static ApplicationBody of(ServingState state, Instant now, Optional<Comparison.Ways> simulated) {
     Optional<ApplicationView> view = state.view();
 
-    boolean observing = state.newest().method().mode() == Mode.OBSERVE;
+    boolean observing = state.observes();
     return new ApplicationBody(
         now.toString(),
         ApplicationSummary.of(state, now, DAY),
         state.answer().map(last -> last.stamp().now().toString()).orElse(null),
         view.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
+        state.newest().shortReason(),
         state.newest().reason(),
+        state
+            .load()
+            .flatMap(DecisionSummary::load)
+            .filter(load -> load.present().contains(Series.RESPONSE_TIME))
+            .isPresent(),
         observing,
         state
             .projection(now)
@@ -159,7 +182,10 @@ public record ApplicationBody(
         view.map(told -> told.counting().blindSpots()).orElse(List.of()),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),
         ApplicationSummary.known(view.map(ApplicationView::unservedByDay).orElse(new double[0])),
-        view.map(told -> ComparedBody.of(told, now, state.slo())).orElse(null),
+        simulated
+            .map(ComparedBody::of)
+            .or(() -> view.map(told -> ComparedBody.of(told, now, state.slo())))
+            .orElse(null),
         QualityBody.of(state.quality()),
         view.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
   }

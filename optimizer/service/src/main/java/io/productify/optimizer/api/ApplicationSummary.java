@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestsPerSecondPerReplica capacity of one replica; null if the engine reads no load
  * @param serviceLevel the promise and its error budget; null if prices decide
  * @param saved share of the replica-hours of a fixed count that was saved in the last 24 hours;
- *     null in the first hour
+ *     null in the first hour, and unless the mode is serve
  * @param past load and replicas so far; null if no request was answered
  * @param ahead forecast and plan; null while there is no current answer
  */
@@ -54,6 +54,10 @@ public record ApplicationSummary(
               "not_asked"
             })
         @Nullable String trouble,
+    @Schema(
+            description = "Only with serve does a plan set the count.",
+            enumeration = {"serve", "observe", "assist"})
+        String mode,
     ReplicasBody replicas,
     @Nullable Double requestsPerSecondPerReplica,
     @Nullable ServiceLevelBody serviceLevel,
@@ -64,7 +68,8 @@ public record ApplicationSummary(
   /**
    * The count now and next.
    *
-   * @param next highest count of the plan; the lowest if it only removes replicas
+   * @param next highest count of the plan; the lowest if it only removes replicas. Unless the mode
+   *     is serve, the recommended count
    * @param nextAt when that count serves; null without a plan
    * @param max highest allowed count; 0 means no limit
    */
@@ -127,10 +132,13 @@ public record ApplicationSummary(
         IdentityBody.of(state.target()),
         state.status(now).label(),
         state.condition(now).map(Condition::label).orElse(null),
+        state.observes() ? "observe" : state.assists() ? "assist" : "serve",
         ReplicasBody.of(state, now),
         view.map(told -> Nullables.orNull(told.perReplica())).orElse(null),
         state.slo().map(ServiceLevelBody::of).orElse(null),
-        view.map(told -> known(told.totals(now).saved())).orElse(null),
+        view.filter(any -> state.scales())
+            .map(told -> known(told.totals(now).saved()))
+            .orElse(null),
         view.map(told -> PastBody.of(told, now, past)).orElse(null),
         state.projection(now).map(AheadBody::of).orElse(null));
   }

@@ -1,8 +1,10 @@
 package io.productify.optimizer.api;
 
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.view.serving.Condition;
+import io.productify.optimizer.view.serving.LastWeek;
 import io.productify.optimizer.view.serving.ServingState;
 import io.productify.optimizer.view.serving.ServingStates;
 import io.productify.optimizer.view.serving.Status;
@@ -48,8 +50,10 @@ public final class ApplicationsResource {
 
   private final ServingStates book;
   private final Clock clock;
+  private final Evidence evidence;
 
-  ApplicationsResource(ServingStates book, Clock clock) {
+  ApplicationsResource(ServingStates book, Clock clock, Evidence evidence) {
+    this.evidence = evidence;
     this.book = book;
     this.clock = clock;
   }
@@ -184,7 +188,38 @@ public final class ApplicationsResource {
           @PathParam("app")
           String app) {
     return book.find(group.equals("-") ? "" : group, app)
-        .map(state -> ApplicationBody.of(state, clock.instant()))
+        .map(state -> ApplicationBody.of(state, clock.instant(), evidence.simulated()))
         .orElseThrow(NotFoundException::new);
+  }
+
+  @GET
+  @Path("/{group}/{app}/week")
+  @Produces(MediaType.APPLICATION_JSON)
+  @Operation(
+      operationId = "week",
+      summary = "Reads the last week of one application from Prometheus.")
+  @APIResponse(
+      responseCode = "404",
+      description = "The application is not known, or its load is a recorded one.")
+  @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
+  @APIResponse(
+      responseCode = "200",
+      description = "Load, replicas and failed requests of each hour.",
+      content = @Content(schema = @Schema(implementation = WeekBody.class)))
+  public WeekBody week(
+      @Parameter(description = "Task group. An empty one is written as `-`.", example = "web")
+          @PathParam("group")
+          String group,
+      @Parameter(description = "Key or name of the application.", example = "shop")
+          @PathParam("app")
+          String app) {
+    ServingState state =
+        book.find(group.equals("-") ? "" : group, app).orElseThrow(NotFoundException::new);
+    return WeekBody.of(
+        LastWeek.read(
+            evidence.store().orElseThrow(NotFoundException::new),
+            state.target(),
+            Orchestrator.ofSource(state.newest().check().source()),
+            clock.instant()));
   }
 }

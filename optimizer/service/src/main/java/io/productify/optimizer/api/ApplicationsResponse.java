@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.view.serving.Condition;
 import io.productify.optimizer.view.serving.ServingState;
 import io.productify.optimizer.view.serving.Status;
@@ -38,6 +39,9 @@ public record ApplicationsResponse(
    * @param byStatus number of applications with each status
    * @param brokenPromises number of applications whose error budget is overspent
    * @param notAsked number of applications whose policy is no longer evaluated
+   * @param notScaled number of applications in observe or assist mode
+   * @param replicasNext with their running count
+   * @param coveredSeconds the shortest time that a served share covers; null without one
    * @param hours time that {@code saved} covers, at most 24
    * @param served the served shares of the applications, weighted by their requests, percent. One
    *     without a promise counts with its last 24 hours; null without load
@@ -50,6 +54,8 @@ public record ApplicationsResponse(
       Map<String, Integer> byStatus,
       long brokenPromises,
       long notAsked,
+      long notScaled,
+      @Nullable Double coveredSeconds,
       long replicasNow,
       long replicasNext,
       double hours,
@@ -66,7 +72,7 @@ public record ApplicationsResponse(
       for (ServingState state : all) {
         Timeline.Totals own =
             state.view().map(view -> view.totals(now)).orElse(Timeline.Totals.NONE);
-        day = day.plus(own);
+        day = state.scales() ? day.plus(own) : day;
         Served one = Served.of(state, own);
         if (one.requests() > 0) {
           served.add(one);
@@ -79,8 +85,20 @@ public record ApplicationsResponse(
           all.stream()
               .filter(state -> state.condition(now).equals(Optional.of(Condition.NOT_ASKED)))
               .count(),
+          all.stream().filter(state -> !state.scales()).count(),
+          ApplicationSummary.known(
+              all.stream()
+                  .flatMap(state -> state.slo().stream())
+                  .mapToDouble(SloStatus::coveredSeconds)
+                  .filter(Double::isFinite)
+                  .min()
+                  .orElse(Double.NaN)),
           all.stream().mapToLong(state -> state.newest().counts().current()).sum(),
-          all.stream().mapToLong(state -> state.nextCount(now)).sum(),
+          all.stream()
+              .mapToLong(
+                  state ->
+                      state.scales() ? state.nextCount(now) : state.newest().counts().current())
+              .sum(),
           day.hours(),
           ApplicationSummary.known(
               served.stream().mapToDouble(one -> one.requests() * one.percent()).sum()

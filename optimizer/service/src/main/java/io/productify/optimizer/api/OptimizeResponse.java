@@ -46,7 +46,9 @@ public record OptimizeResponse(
     @Schema(description = "Growth of the forecast error since the fit. 0.5 is twice the error.")
         @Nullable Double driftScore,
     @Schema(description = "The kind of load.") String regime,
-    @Schema(description = "Reason of the count in one sentence.") String reason,
+    @Schema(description = "The decision and its one deciding cause, in at most 140 characters.")
+        String shortReason,
+    @Schema(description = "All that the count follows from.") String reason,
     @Schema(description = "Key of the decision in the log. Null for a dry run.")
         @Nullable String decisionId,
     @Schema(description = "The newest load. Missing if the engine reads none.")
@@ -156,12 +158,13 @@ public record OptimizeResponse(
         decision.route().engine(),
         decision.noChange() ? true : null,
         decision.mode() == Decision.Mode.OBSERVE && decision.plan().plan().isPresent()
-            ? (Integer) PlanProjection.of(decision).recommended()
+            ? (Integer) decision.recommended()
             : null,
         NeedBody.of(decision),
         decision.fallback(),
         Nullables.orNull(health.driftScore()),
         health.regime(),
+        decision.shortReason(),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
         decision

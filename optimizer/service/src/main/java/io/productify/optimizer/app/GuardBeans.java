@@ -5,7 +5,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.adapters.http.Connection;
 import io.productify.optimizer.adapters.nomad.NomadAccess;
 import io.productify.optimizer.adapters.nomad.NomadNodes;
+import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
+import io.productify.optimizer.adapters.prometheus.QueryApi;
 import io.productify.optimizer.load.NodeSource;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.SignalSource;
@@ -40,6 +42,9 @@ class GuardBeans {
   private static final Duration NOMAD_RETRY = Duration.ofSeconds(5);
   private static final Duration FORGET_DEMAND = Duration.ofMinutes(10);
 
+  /** The pages of the console send Prometheus no more than the report does. */
+  private static final int CONSOLE_QUERIES_PER_SECOND = 10;
+
   private final OptimizerConfig config;
 
   GuardBeans(OptimizerConfig config) {
@@ -54,6 +59,19 @@ class GuardBeans {
         PrometheusWiring.prometheus(config),
         PrometheusWiring.signals(config),
         contact::answered);
+  }
+
+  @Produces
+  @Singleton
+  PrometheusFleet fleet(Vertx vertx) {
+    return new PrometheusFleet(
+        QueryApi.Connector.http(vertx, () -> {}),
+        PrometheusWiring.prometheus(config),
+        CONSOLE_QUERIES_PER_SECOND);
+  }
+
+  void close(@Disposes PrometheusFleet fleet) {
+    fleet.close();
   }
 
   void close(@Disposes PrometheusSignals signals) {

@@ -2,17 +2,20 @@ package io.productify.optimizer.app;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.recorded.RecordedMetricsSource;
 import io.productify.optimizer.adapters.time.FileClock;
 import io.productify.optimizer.adapters.time.SystemScheduler;
+import io.productify.optimizer.api.Evidence;
 import io.productify.optimizer.api.Planner;
 import io.productify.optimizer.api.RequestGuard;
 import io.productify.optimizer.demo.DemoShop;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.load.MetricsSource;
+import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.MetricsCollector;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
@@ -40,6 +43,7 @@ import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -167,6 +171,14 @@ class PlanningBeans {
       Instance<DemoShop> demo,
       @CommandLineArguments String[] arguments) {
     return DemoShop.isPlayed(arguments) ? demo.get() : dispatcher::answer;
+  }
+
+  @Produces
+  @Singleton
+  Evidence evidence(
+      PrometheusFleet fleet, Instance<DemoShop> demo, @CommandLineArguments String[] arguments) {
+    Optional<FleetSource> store = config.onlyTestData() ? Optional.empty() : Optional.of(fleet);
+    return DemoShop.isPlayed(arguments) ? demo.get() : () -> store;
   }
 
   @Produces

@@ -136,15 +136,28 @@ final class Day {
   }
 
   /**
-   * Returns the day for rules that see how busy replicas are. A replica takes one step to start.
+   * Returns the first steps of the day for rules that see how busy replicas are. A replica takes
+   * one step to start.
    */
-  Comparison compared() {
+  Comparison compared(int steps) {
     return new Comparison(
-        IntStream.range(HISTORY_STEPS, played.end()).mapToDouble(service::demand).toArray(),
+        IntStream.range(HISTORY_STEPS, HISTORY_STEPS + steps)
+            .mapToDouble(service::demand)
+            .toArray(),
         STEP_SECONDS,
         LIMITS,
         1,
         this::badShare);
+  }
+
+  /** Returns the replicas of the first steps beside other ways to scale. */
+  Comparison.Ways beside(double[] replicas) {
+    Comparison steps = compared(replicas.length);
+    return new Comparison.Ways(
+        replicas.length * STEP_SECONDS / 3600.0,
+        steps.of("Productify", replicas),
+        steps.bestRule(SERVICE_LEVEL),
+        steps.fixedCount(SERVICE_LEVEL));
   }
 
   /** Returns the day under an optimizer that reads four hours, and plans 40 minutes ahead. */

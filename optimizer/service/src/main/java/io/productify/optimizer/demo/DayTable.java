@@ -20,7 +20,7 @@ final class DayTable {
   DayTable(Terminal terminal, Day day) {
     this.terminal = terminal;
     this.day = day;
-    this.rule = day.compared().bestRule(Day.SERVICE_LEVEL);
+    this.rule = day.compared(Day.STEPS).bestRule(Day.SERVICE_LEVEL);
   }
 
   void head() {
@@ -88,17 +88,27 @@ final class DayTable {
         + " ".repeat(BAR - Math.max(running, needed));
   }
 
-  /** Prints the closing lines. */
-  void summary(double[] replicas) {
-    Comparison.Result ours = day.compared().of("Productify", replicas);
+  /**
+   * Prints the closing lines.
+   *
+   * @param reported the good share in the console, percent
+   */
+  void summary(double[] replicas, double reported) {
+    Comparison.Ways ways = day.beside(replicas);
+    Comparison.Result ours = ways.actual();
     terminal.line("");
     if (day.hasOutage()) {
-      terminal.line("\"Good\" leaves out the errors of the database's 40 minutes,");
-      terminal.line("which no count prevents. The console counts them.");
+      terminal.line("No count prevents the errors of the database's 40 minutes.");
+      terminal.line(
+          String.format(
+              Locale.ROOT,
+              "With them %.2f %% were good, so the console calls the",
+              Math.floor(100 * reported) / 100));
+      terminal.line("promise broken. Without them:");
     }
     terminal.line(terminal.styled(Style.BOLD, result(ours.name(), ours)));
     terminal.line(result("reactive rule", rule) + against(rule, ours));
-    Comparison.Result fixed = day.compared().fixedCount(Day.SERVICE_LEVEL);
+    Comparison.Result fixed = ways.fixed();
     terminal.line(result("fixed count", fixed) + against(fixed, ours));
   }
 

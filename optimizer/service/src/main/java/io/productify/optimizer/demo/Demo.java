@@ -22,6 +22,7 @@ import picocli.CommandLine.ParameterException;
  */
 @Command(
     name = Demo.NAME,
+    header = "Plays one day of a simulated shop, in half a minute.",
     description =
         "Plays one day of a simulated shop in half a minute. The real optimizer plans, and beside it stands the best reactive rule for the same day.")
 public final class Demo extends Tool {

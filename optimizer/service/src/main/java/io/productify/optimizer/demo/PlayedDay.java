@@ -2,6 +2,7 @@ package io.productify.optimizer.demo;
 
 import io.productify.optimizer.demo.Terminal.Style;
 import io.productify.optimizer.tools.replay.Replay;
+import io.productify.optimizer.view.serving.ServingStates;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
@@ -29,8 +30,11 @@ public class PlayedDay implements QuarkusApplication {
   private final OptimizerConfig config;
   private final HttpServer server;
   private final Instance<DemoShop> shop;
+  private final ServingStates console;
 
-  PlayedDay(OptimizerConfig config, HttpServer server, Instance<DemoShop> shop) {
+  PlayedDay(
+      OptimizerConfig config, HttpServer server, Instance<DemoShop> shop, ServingStates console) {
+    this.console = console;
     this.config = config;
     this.server = server;
     this.shop = shop;
@@ -68,9 +72,10 @@ public class PlayedDay implements QuarkusApplication {
         played -> {
           setClock(Day.START.toInstant(zone).plus(Day.STEP.multipliedBy(played - 1L)));
           table.row(played - 1, replicas.get());
+          shop.show(Arrays.copyOf(replicas.get(), played));
           LockSupport.parkNanos(began + played * PACE.toNanos() - System.nanoTime());
         });
-    table.summary(replicas.get());
+    table.summary(replicas.get(), console.states().get(0).slo().orElseThrow().served());
   }
 
   private void setClock(Instant now) {

@@ -66,7 +66,7 @@ class ApplicationsResourceTest {
   }
 
   private ApplicationsResource resource() {
-    return new ApplicationsResource(book, Clock.fixed(now, ZoneOffset.UTC));
+    return new ApplicationsResource(book, Clock.fixed(now, ZoneOffset.UTC), Optional::empty);
   }
 
   private JsonNode shop() {

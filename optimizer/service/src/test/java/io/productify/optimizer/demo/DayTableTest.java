@@ -33,7 +33,7 @@ class DayTableTest {
 
     table.head();
     table.row(17, replicas);
-    table.summary(replicas);
+    table.summary(replicas, 95.07);
 
     String text = out.toString(StandardCharsets.UTF_8).replaceAll("\u001b\\[\\d+m", "");
     assertThat(text).contains(shown);

@@ -315,7 +315,7 @@ class DecisionMetricsTest {
 
   @Test
   void showsThePromiseWhatWasServedAndWhatIsLeftOfTheErrorBudget() {
-    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, Optional.empty());
+    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, 0, Optional.empty());
     metrics.decided(MadeDecisions.promising(request("shop"), slo));
     assertThat(slo("service_level")).isEqualTo(0.995);
     assertThat(slo("served")).isEqualTo(0.9975);
@@ -326,7 +326,7 @@ class DecisionMetricsTest {
 
   @Test
   void anAnswerWithoutTheLoadLeavesThePromiseAsItWas() {
-    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, Optional.empty());
+    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, 0, Optional.empty());
     metrics.decided(MadeDecisions.promising(request("shop"), slo));
     metrics.decided(answer(request("shop"), 3));
     assertThat(slo("error_budget_remaining")).isEqualTo(0.5);
@@ -338,7 +338,7 @@ class DecisionMetricsTest {
     metrics.decided(priced());
     assertThat(slo("error_budget_remaining")).isNaN();
     assertThat(requests("load")).as("there from the start").isZero();
-    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, Optional.empty());
+    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, 0, Optional.empty());
     metrics.decided(MadeDecisions.promising(request("shop"), slo));
     metrics.decided(priced());
     assertThat(slo("service_level")).isNaN();

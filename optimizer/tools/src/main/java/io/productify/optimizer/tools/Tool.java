@@ -3,7 +3,10 @@ package io.productify.optimizer.tools;
 import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
+import io.productify.optimizer.wiring.config.UsedKeys;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +14,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** A command that starts no service. It prints its result, or on one line why it failed. */
@@ -50,6 +54,21 @@ public abstract class Tool implements Callable<Integer> {
     checked(() -> Configuration.warnings(Configuration.keys()))
         .forEach(text -> tell("warning: " + text));
     return checked(Configuration::read);
+  }
+
+  /**
+   * Names the optimizer's variables of an environment that a command, which has run, has not used.
+   */
+  public static void nameUnusedVariables(ParseResult parsed, Set<String> environment) {
+    List<CommandLine> commands = parsed.asCommandLineList();
+    CommandLine last = commands.get(commands.size() - 1);
+    List<String> unused = UsedKeys.unused(environment);
+    if (last.getCommand() instanceof Tool tool
+        && !unused.isEmpty()
+        && !last.isUsageHelpRequested()
+        && !last.isVersionHelpRequested()) {
+      tool.tell("warning: this command has not used " + String.join(", ", unused));
+    }
   }
 
   /** Reads options; an exception means that one is wrong, and ends the command with exit code 2. */

@@ -48,6 +48,7 @@ public record DecisionBody(
     @Nullable AnswerBody answer,
     @Nullable OutcomeBody outcome,
     @Schema(enumeration = {"up", "down", "none"}) String direction,
+    String shortReason,
     String reason,
     @Nullable String error,
     @Nullable String blockedBy,
@@ -223,6 +224,7 @@ public record DecisionBody(
             .map(OutcomeBody::of)
             .orElse(null),
         decision.direction().label(),
+        decision.shortReason(),
         decision.reason(),
         decision.error().map(ErrorCode::label).orElse(null),
         decision.triggers().blockedBy().orElse(null),

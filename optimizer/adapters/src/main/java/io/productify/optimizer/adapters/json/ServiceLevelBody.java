@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param promised share of the requests that must be served, percent
  * @param windowDays days over which the share is measured
+ * @param coveredSeconds the part of these days that {@code served} is known for; not in the
+ *     decision log
  * @param served share of the requests of these days that were not bad, percent; unless it is
  *     measured, the share that replicas had the capacity for. Absent if that capacity is a guess,
  *     or if the series of a queue cannot tell the share
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record ServiceLevelBody(
     double promised,
     int windowDays,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long coveredSeconds,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double served,
     @Nullable Double errorBudgetLeft,
     boolean learning,
@@ -44,6 +47,7 @@ public record ServiceLevelBody(
     return new ServiceLevelBody(
         slo.serviceLevel(),
         slo.windowDays(),
+        Double.isNaN(slo.coveredSeconds()) ? null : (Long) Math.round(slo.coveredSeconds()),
         slo.isKnown() ? slo.served() : null,
         Double.isNaN(slo.budgetLeft()) ? null : slo.budgetLeft(),
         slo.learning(),

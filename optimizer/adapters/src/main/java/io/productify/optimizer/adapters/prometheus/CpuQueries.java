@@ -195,23 +195,35 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
         Arrays.stream(use).mapToInt(cores -> Double.isNaN(cores) ? 0 : 1).toArray());
   }
 
-  /** Reads the answer to {@link #means}. Each serving replica counts as a warm one at most. */
+  /** Reads the answer to {@link #means}. */
   MetricsWindow history(PrometheusAnswer answer, TimeGrid grid) {
     answer.requireWhole();
+    return new MetricsWindow(
+        grid,
+        Map.of(
+            Series.REQUEST_RATE,
+            load(answer, grid),
+            Series.READY_REPLICAS,
+            replicas(answer, grid)));
+  }
+
+  /** Reads its load. Each serving replica counts as a warm one at most. */
+  double[] load(PrometheusAnswer answer, TimeGrid grid) {
     Map<String, double[]> warm = containers(answer, WARM, grid);
     double[] use = SampleSeries.sum(answer.series(USE), grid);
+    double[] replicas = replicas(answer, grid);
+    return column(
+        grid,
+        i -> {
+          double ofWarm = replicas[i] * sum(warm, known(warm, i), i);
+          return ofWarm < use[i] ? ofWarm : use[i];
+        });
+  }
+
+  private static double[] replicas(PrometheusAnswer answer, TimeGrid grid) {
     double[] ready = SampleSeries.sum(answer.series(READY), grid);
     double[] measured = SampleSeries.sum(answer.series(MEASURED), grid);
-    double[] replicas = column(grid, i -> ready[i] > 0 ? ready[i] : measured[i]);
-    double[] load =
-        column(
-            grid,
-            i -> {
-              double ofWarm = replicas[i] * sum(warm, known(warm, i), i);
-              return ofWarm < use[i] ? ofWarm : use[i];
-            });
-    return new MetricsWindow(
-        grid, Map.of(Series.REQUEST_RATE, load, Series.READY_REPLICAS, replicas));
+    return column(grid, i -> ready[i] > 0 ? ready[i] : measured[i]);
   }
 
   private Map<String, double[]> containers(PrometheusAnswer answer, String query, TimeGrid grid) {

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reads a fleet from Prometheus. Each call sends one query after the other, at a limited rate, and
@@ -74,6 +75,15 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   }
 
   @Override
+  public Map<String, String> owners(Instant at) {
+    return whole(client.instant(List.of("kube_pod_owner"), WorkloadQueries.owners(scope), at))
+        .series()
+        .stream()
+        .map(WorkloadQueries::ownerOf)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, copy) -> one));
+  }
+
+  @Override
   public Workload.Spec spec(Workload workload, Instant at) {
     return WorkloadQueries.specOf(
         whole(
@@ -92,16 +102,22 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     Identity identity =
         new Identity(
             found.load().name(), namespace, "", Optional.of(found.load()), found.matchers());
-    ScalingTarget target = ScalingTarget.of("", identity, "").withRefusalsApart();
+    Optional<WorkloadQueries> queries = workload.map(known -> new WorkloadQueries(known, scope));
+    ScalingTarget target =
+        found.load().isCpu()
+            ? queries.orElseThrow().cpu()
+            : ScalingTarget.of("", identity, "").withRefusalsApart();
 
     List<UsageHistory> parts = new ArrayList<>();
     for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
       Load load =
-          awaited(
-              ConventionFinder.within(client, settings.assumedLoad(target), part)
-                  .flatMap(known -> rhythms.within(client, known, part)));
-      parts.add(readOrSplit(load, workload.map(known -> new WorkloadQueries(known, scope)), part));
+          target.isCpu()
+              ? settings.assumedLoad(target)
+              : awaited(
+                  ConventionFinder.within(client, settings.assumedLoad(target), part)
+                      .flatMap(known -> rhythms.within(client, known, part)));
+      parts.add(readOrSplit(load, queries, part));
     }
     return UsageHistory.joined(grid, parts);
   }
@@ -123,11 +139,18 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   }
 
   private UsageHistory read(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
+    if (load.queries(client.dialect()) instanceof CpuQueries cpu) {
+      return readCpu(cpu, workload.orElseThrow(), grid);
+    }
     double[] rates =
         awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect)));
     LoadQueries ofLoad = load.queries(client.dialect());
     int span = Math.max(grid.stepSeconds(), load.spans().seconds());
     Map<Usage, String> asked = queries(ofLoad, workload, span);
+    workload.ifPresent(known -> asked.put(Usage.CORES, cores(known, span)));
+    if (ofLoad instanceof QueueQueries queue) {
+      asked.put(Usage.BACKLOG, queue.meanBacklog(span));
+    }
     Map<String, String> named = new LinkedHashMap<>();
     asked.forEach((usage, query) -> named.put(usage.label(), query));
     failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
@@ -141,6 +164,37 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         .forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
     return withFailed(
         new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+  }
+
+  private String cores(WorkloadQueries workload, int span) {
+    return "%s * %s"
+        .formatted(
+            settings.assumedLoad(workload.cpu()).queries(client.dialect()).requestRate(span),
+            coresPerUnit(workload));
+  }
+
+  /** Nomad tells its use in GHz. */
+  private static double coresPerUnit(WorkloadQueries workload) {
+    return workload.workload().kind() == Workload.Kind.NOMAD
+        ? 1000.0 / WorkloadQueries.MHZ_PER_CORE
+        : 1;
+  }
+
+  /** The load is that of warm replicas, as in a plan. */
+  private UsageHistory readCpu(CpuQueries cpu, WorkloadQueries workload, TimeGrid grid) {
+    int span = Math.max(grid.stepSeconds(), cpu.rates().spans().seconds());
+    Map<String, String> named = new LinkedHashMap<>(cpu.means(span));
+    named.put(Usage.RUNNING.label(), workload.ready(span));
+    workload.desired(span).ifPresent(query -> named.put(Usage.ASKED.label(), query));
+    PrometheusAnswer answer = whole(client.range(cpu.counterNames(), named, grid));
+    double[] load = cpu.load(answer, grid);
+    return new UsageHistory(
+            grid,
+            Map.of(
+                Usage.REQUEST_RATE, load,
+                Usage.RUNNING, SampleSeries.sum(answer.series(Usage.RUNNING.label()), grid),
+                Usage.ASKED, SampleSeries.sum(answer.series(Usage.ASKED.label()), grid)))
+        .with(Usage.CORES, step -> load[step] * coresPerUnit(workload));
   }
 
   private static Optional<String> failedAtCallers(LoadQueries load, int span) {

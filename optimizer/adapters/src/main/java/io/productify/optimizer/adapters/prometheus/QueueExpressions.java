@@ -157,6 +157,11 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
         .formatted(backlog(now), backlog(before), done(now, before), span);
   }
 
+  /** Returns the mean number of items that were not done within a span. */
+  String meanBacklog(int span) {
+    return backlog(gauge -> "avg_over_time(%s[%ds])".formatted(PromQl.selector(gauge), span));
+  }
+
   private String backlog(Function<Selector, String> sample) {
     return Stream.concat(Stream.of(queue.backlog()), queue.inProgress().unacknowledged().stream())
         .map(gauge -> "sum(clamp_min(%s, 0))".formatted(once(sample.apply(own(gauge)))))

@@ -63,6 +63,10 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
     return first(each -> Optional.of(each.arrivals(span)));
   }
 
+  String meanBacklog(int span) {
+    return first(each -> Optional.of(each.meanBacklog(span)));
+  }
+
   /** Returns the query of the time between two scrapes. */
   String scrapeInterval() {
     return first(each -> Optional.of(RhythmQueries.scrapeInterval(each.backlog(), grouping())));

@@ -1,6 +1,8 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.fleet.Workload.Kind;
 import io.productify.optimizer.load.source.LabelMatcher;
@@ -37,7 +39,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   private static final String HPA = "kube_horizontalpodautoscaler_";
 
   /** Nomad allocates megahertz, and tells no cores. */
-  private static final int MHZ_PER_CORE = 2500;
+  static final int MHZ_PER_CORE = 2500;
 
   private static String nameLabel(Kind kind) {
     return switch (kind) {
@@ -99,10 +101,53 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         .collect(Collectors.joining(" or "));
   }
 
-  /** Reads a series of that list. */
+  /** Returns the query that lists the pods with their owners. */
+  static String owners(List<LabelMatcher> scope) {
+    Selector owned =
+        new Selector("kube_pod_owner", scope)
+            .where(List.of(PromQl.matching("owner_kind", "ReplicaSet|StatefulSet")));
+    return "count %s (%s)"
+        .formatted(
+            PromQl.by(
+                Naming.withExported(
+                    List.of(NomadSeries.NAMESPACE, "pod", "owner_kind", "owner_name"))),
+            PromQl.selector(owned));
+  }
+
+  /** Reads a series of the pods: its {@code NAMESPACE/NAME}, and the id of its workload. */
+  static Map.Entry<String, String> ownerOf(SampleSeries series) {
+    String namespace = ownLabel(series, NomadSeries.NAMESPACE);
+    String owner = series.label("owner_name");
+    Workload workload =
+        series.label("owner_kind").equals("StatefulSet")
+            ? new Workload(Kind.STATEFULSET, "", namespace, owner, "")
+            : new Workload(Kind.DEPLOYMENT, "", namespace, owner.replaceFirst("-[^-]+$", ""), "");
+    return Map.entry(namespace + "/" + ownLabel(series, "pod"), workload.id());
+  }
+
+  private static String ownLabel(SampleSeries series, String label) {
+    return series.labels().getOrDefault(Naming.EXPORTED + label, series.label(label));
+  }
+
+  /** Returns the target whose load is the CPU of this workload. */
+  ScalingTarget cpu() {
+    String job = workload.kind() == Kind.NOMAD ? workload.name() : nameLabel(workload.kind());
+    List<LabelMatcher> cluster =
+        workload.cluster().isEmpty() ? List.of() : List.of(equal(CLUSTER, workload.cluster()));
+    return ScalingTarget.of(
+        workload.kind() == Kind.SWARM ? workload.name() : workload.group(),
+        new Identity(
+            workload.name(),
+            workload.namespace(),
+            job,
+            Optional.of(workload.cpu().load()),
+            cluster),
+        "");
+  }
+
+  /** Reads a series of the list of workloads. */
   static Workload workloadOf(Kind kind, SampleSeries series) {
-    UnaryOperator<String> own =
-        label -> series.labels().getOrDefault(Naming.EXPORTED + label, series.label(label));
+    UnaryOperator<String> own = label -> ownLabel(series, label);
     return new Workload(
         kind,
         series.label(CLUSTER),

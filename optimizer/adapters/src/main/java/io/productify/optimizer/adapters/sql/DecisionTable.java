@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -106,6 +107,7 @@ final class DecisionTable {
           answer("step_seconds", DecisionSummary.Answer::stepSeconds),
           answer("fallback", DecisionSummary.Answer::fallback),
           new Column("reason", DecisionSummary::reason),
+          answer("short_reason", DecisionSummary.Answer::shortReason),
           new Column("error", d -> d.error().map(ErrorCode::label).orElse(null)),
           new Column(
               "limits",
@@ -331,7 +333,8 @@ final class DecisionTable {
             row.getBoolean("fallback"),
             Cells.words(row.getString("limits")),
             List.of(),
-            outcome(row)));
+            outcome(row),
+            Objects.requireNonNullElse(row.getString("short_reason"), "")));
   }
 
   private static Optional<DecisionSummary.Load> load(ResultSet row) throws SQLException {

@@ -19,7 +19,7 @@ import java.util.Set;
 final class Schema {
 
   /** Number of the newest file. */
-  static final int VERSION = 9;
+  static final int VERSION = 10;
 
   /** Key of the lock that lets only one instance create tables at a time. */
   private static final long LOCK = 7_265_113_004L;

@@ -28,6 +28,13 @@ final class ErrorBudget {
 
   private long newest = Long.MIN_VALUE;
   private long newPeakSlot = Long.MIN_VALUE;
+
+  /**
+   * The times of the first and of the newest step; unknown in a state that was saved without them.
+   */
+  private long firstEpochSecond = Long.MIN_VALUE;
+
+  private long lastEpochSecond = Long.MIN_VALUE;
   private double allRequests;
   private double allMissed;
 
@@ -44,6 +51,8 @@ final class ErrorBudget {
     counted = other.counted.clone();
     newest = other.newest;
     newPeakSlot = other.newPeakSlot;
+    firstEpochSecond = other.firstEpochSecond;
+    lastEpochSecond = other.lastEpochSecond;
     allRequests = other.allRequests;
     allMissed = other.allMissed;
   }
@@ -59,7 +68,9 @@ final class ErrorBudget {
     long slot = Math.floorDiv(epochSecond, SLOT_SECONDS);
     if (newest == Long.MIN_VALUE) {
       newest = slot;
+      firstEpochSecond = epochSecond;
     }
+    lastEpochSecond = Math.max(lastEpochSecond, epochSecond);
     for (long next = Math.max(newest + 1, slot - load.length + 1); next <= slot; next++) {
       load[index(next)] = 0;
       unserved[index(next)] = 0;
@@ -128,6 +139,8 @@ final class ErrorBudget {
   void exchange(Checkpoint state) {
     newest = state.whole("newest", newest);
     newPeakSlot = state.whole("new_peak_slot", newPeakSlot);
+    firstEpochSecond = state.whole("first", firstEpochSecond);
+    lastEpochSecond = state.whole("last", lastEpochSecond);
     state.all("load", load);
     state.all("unserved", unserved);
     state.all("avoidable", avoidable);
@@ -234,7 +247,24 @@ final class ErrorBudget {
         allRequests,
         allMissed,
         requests,
+        coveredSeconds(windowDays),
         Optional.empty());
+  }
+
+  /** Returns the time from the first load within a window to the newest step. */
+  private double coveredSeconds(int windowDays) {
+    double covered = 0;
+    for (int back = 0;
+        back < windowDays * SLOTS_PER_DAY && lastEpochSecond != Long.MIN_VALUE;
+        back++) {
+      if (load[index(newest - back)] > 0) {
+        covered =
+            (double) lastEpochSecond - Math.max(firstEpochSecond, (newest - back) * SLOT_SECONDS);
+      }
+    }
+    // The oldest slot leaves a full window at once.
+    double whole = (double) windowDays * SLOTS_PER_DAY * SLOT_SECONDS;
+    return covered >= whole - SLOT_SECONDS ? whole : Math.max(0, covered);
   }
 
   /**

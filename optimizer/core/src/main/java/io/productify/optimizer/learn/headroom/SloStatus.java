@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param loadRequests requests that came since this instance started; never falls
  * @param unservedRequests those of them that were not served; never falls
  * @param windowRequests requests of the days over which the share is measured
+ * @param coveredSeconds the part of these days that the share is known for; {@code NaN} in the
+ *     decision log
  * @param measured empty if the served share is estimated
  */
 public record SloStatus(
@@ -28,6 +30,7 @@ public record SloStatus(
     double loadRequests,
     double unservedRequests,
     double windowRequests,
+    double coveredSeconds,
     Optional<Counted> measured) {
 
   /**
@@ -42,7 +45,17 @@ public record SloStatus(
   /** Creates an estimated promise without counts of requests, as the decision log keeps it. */
   public SloStatus(
       double serviceLevel, int windowDays, double served, double budgetLeft, boolean learning) {
-    this(serviceLevel, windowDays, served, budgetLeft, learning, 0, 0, 0, Optional.empty());
+    this(
+        serviceLevel,
+        windowDays,
+        served,
+        budgetLeft,
+        learning,
+        0,
+        0,
+        0,
+        Double.NaN,
+        Optional.empty());
   }
 
   /** Returns this promise with no more than a share of its error budget left. */
@@ -56,6 +69,7 @@ public record SloStatus(
         loadRequests,
         unservedRequests,
         windowRequests,
+        coveredSeconds,
         measured);
   }
 
@@ -83,6 +97,7 @@ public record SloStatus(
         loadRequests,
         unservedRequests,
         windowRequests,
+        coveredSeconds,
         Optional.of(figures));
   }
 

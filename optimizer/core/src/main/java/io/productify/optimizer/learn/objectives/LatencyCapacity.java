@@ -150,6 +150,18 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
   }
 
   /**
+   * Returns this capacity, or the higher rate at which no request waits even for a single worker.
+   *
+   * @param usualSeconds the response time; {@code NaN} if none is measured
+   */
+  public LatencyCapacity withoutWaiting(double usualSeconds) {
+    double rate = Slowness.MIN_IN_PROGRESS / usualSeconds;
+    return !isLimit && Double.isFinite(rate) && rate > requestsPerSecond
+        ? new LatencyCapacity(rate, false, ceiling)
+        : this;
+  }
+
+  /**
    * Moves this capacity towards the estimate of an hour later. A limit outlives the slow answers
    * that showed it.
    */

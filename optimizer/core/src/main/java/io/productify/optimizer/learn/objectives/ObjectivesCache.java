@@ -24,6 +24,10 @@ import java.util.function.Function;
 public final class ObjectivesCache implements Objectives.Source {
 
   private static final int POINTS = 3 * 86_400 / LatencyCapacity.STEP_SECONDS;
+
+  /** A first capacity comes from a whole week, as that of the report does. */
+  private static final int WEEK_POINTS = 7 * 86_400 / LatencyCapacity.STEP_SECONDS;
+
   private static final int HOUR_SECONDS = 3600;
   private static final int MINUTE_SECONDS = 60;
 
@@ -117,7 +121,10 @@ public final class ObjectivesCache implements Objectives.Source {
             now,
             old ->
                 source
-                    .outcomes(target, latency, lastDays(now))
+                    .outcomes(
+                        target,
+                        latency,
+                        TimeGrid.endingAt(now, LatencyCapacity.STEP_SECONDS, WEEK_POINTS))
                     .thenApply(history -> PastCapacity.of(history, serviceLevel, latency)))
         .thenApply(found -> found.flatMap(Function.identity()));
   }

@@ -24,8 +24,9 @@ public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
         .map(MetricsWindow::filled)
         .flatMap(
             counts ->
-                LatencyCapacity.of(history, serviceLevel, latency)
-                    .capacity()
+                (latency.isPresent()
+                        ? LatencyCapacity.of(history, serviceLevel, latency).capacity()
+                        : LatencyCapacity.belowKnee(history, serviceLevel))
                     .map(capacity -> new PastCapacity(capacity, counts[counts.length - 1])));
   }
 

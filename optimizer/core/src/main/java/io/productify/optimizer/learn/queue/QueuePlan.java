@@ -77,7 +77,9 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
     if (wanted > enough) {
       return new Need(
           wanted,
-          wanted > queue.busy(running) ? "a rebalance would not pay" : "that many are busy");
+          wanted > queue.busy(running)
+              ? "a rebalance would not pay"
+              : "that many may hold an unfinished item");
     }
     return new Need(
         wanted,

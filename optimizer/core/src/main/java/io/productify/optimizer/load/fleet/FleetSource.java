@@ -5,6 +5,7 @@ import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.source.FoundLoad;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,12 +19,18 @@ public interface FleetSource {
 
   List<Workload> workloads(Instant at);
 
+  /** Returns the id of the workload that owns each pod, by {@code NAMESPACE/NAME}. */
+  default Map<String, String> owners(Instant at) {
+    return Map.of();
+  }
+
   Workload.Spec spec(Workload workload, Instant at);
 
   /**
    * Returns the means of the steps that end at the points of a grid: the load without refused
    * requests, its response time, the failed and the unanswered share, and the replicas: running,
-   * desired, and with counters of their own.
+   * desired, and with counters of their own. It also has the cores of the workload, and the backlog
+   * of a queue.
    *
    * @param workload empty to count the replicas by the load's own series
    */

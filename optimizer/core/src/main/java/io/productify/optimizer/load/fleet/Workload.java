@@ -1,6 +1,11 @@
 package io.productify.optimizer.load.fleet;
 
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
+import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +46,18 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
       double startupSeconds) {
     public static final Spec UNKNOWN =
         new Spec(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+  }
+
+  /** Returns its CPU as a load. */
+  public FoundLoad cpu() {
+    Orchestrator orchestrator =
+        switch (kind) {
+          case DEPLOYMENT, STATEFULSET -> Orchestrator.KUBERNETES;
+          case NOMAD -> Orchestrator.NOMAD;
+          case SWARM -> Orchestrator.SWARM;
+        };
+    return new FoundLoad(
+        NamedLoad.cpu(orchestrator), namespace, List.of(), 0, OptionalInt.empty(), false);
   }
 
   /** Returns its name in options and reports, such as {@code deployment/prod/shop}. */

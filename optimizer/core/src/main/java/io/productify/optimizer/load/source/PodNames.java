@@ -14,9 +14,12 @@ public record PodNames(String kind, String workload) {
 
   private static final String RANDOM = "-" + LETTER + "{5}";
 
-  /** The hash of a template. That of a CronJob's pod is its minute, which begins with 2 or 3. */
+  /**
+   * The hash of a template. That of a CronJob's pod is its minute, of eight digits that begin with
+   * 2 or 3.
+   */
   private static final String HASHED =
-      "-(?:[4-9bcdf]{1,7}|[4-9b-z]%s{7,9})%s".formatted(LETTER, RANDOM);
+      "-(?:[4-9bcdf]{1,7}|[4-9b-z]%1$s{7}|%1$s{9,10})%2$s".formatted(LETTER, RANDOM);
 
   private static final String ORDINAL = "-[0-9]+";
 

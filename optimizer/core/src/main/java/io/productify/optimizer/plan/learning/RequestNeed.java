@@ -19,13 +19,16 @@ import java.util.Optional;
  * @param keepsMargin whether the knee is known, so that no probe may take the margin of lost
  *     requests
  */
-record RequestNeed(
+public record RequestNeed(
     PlanningParameters parameters,
     Optional<Capacity> capacity,
     int probe,
     double peak,
     boolean keepsMargin)
     implements Need {
+
+  /** The beginning of the grounds of a headroom that a probe has lowered. */
+  public static final String PROBING = "lowered to probe";
 
   /** A headroom up to this multiple of the recent peak is no sign of a rise. */
   private static final double USUAL_HEADROOM = 1.25;
@@ -64,8 +67,7 @@ record RequestNeed(
             keepsMargin ? (int) Math.ceil(headroom.leastRoom() / each) : 0);
     return headroom.atMost(
         count * each,
-        "lowered to probe whether %d replicas are enough"
-            .formatted(Math.max(probe, count + spare)));
+        "%s whether %d replicas are enough".formatted(PROBING, Math.max(probe, count + spare)));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.Locale;
 
 /** Formats the numbers of a reason, and the account of its promise. */
@@ -36,10 +37,10 @@ public final class Figures {
         slo.measured()
             .map(
                 measured ->
-                    "%s in %d days, %s %% %s%s"
+                    "%s in %s, %s %% %s%s"
                         .formatted(
                             good,
-                            slo.windowDays(),
+                            length(slo.coveredSeconds()),
                             percent(measured.lost(), RoundingMode.HALF_UP),
                             lost,
                             measured.latency().isEmpty()
@@ -47,11 +48,23 @@ public final class Figures {
                                 : ", %s %% within latency_ms"
                                     .formatted(
                                         percent(measured.withinLatency(), RoundingMode.FLOOR))))
-            .orElse("%s in %d days (estimated)".formatted(estimated, slo.windowDays()));
+            .orElse("%s in %s (estimated)".formatted(estimated, length(slo.coveredSeconds())));
     // Rounded down, so that a missed promise never looks kept.
     return "; %s %% %s, %s".formatted(percent(slo.served(), RoundingMode.FLOOR), figures, left)
         + remark
         + learning;
+  }
+
+  /** Formats a time, rounded down: {@code 5 min}, {@code 30 h} or {@code 7 days}. */
+  private static String length(double seconds) {
+    Duration time = Duration.ofSeconds((long) seconds);
+    if (time.toDays() >= 2) {
+      return time.toDays() + " days";
+    }
+    if (time.toHours() >= 2) {
+      return time.toHours() + " h";
+    }
+    return time.toMinutes() >= 1 ? time.toMinutes() + " min" : "under a minute";
   }
 
   private static String percent(double value, RoundingMode rounding) {

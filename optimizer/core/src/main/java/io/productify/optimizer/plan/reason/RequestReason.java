@@ -51,7 +51,7 @@ public final class RequestReason {
             .map(queue -> queueWork(queue, plan.firstStep(), problem.replica().capacity()))
             .orElse("")
         + replicas(plan.count(), capacity(problem))
-        + capacity.map(learned -> learned(learned, load)).orElse("")
+        + capacity.map(learned -> learned(learned, load, plan.timed())).orElse("")
         + (problem.replica().guessed() ? GUESS : "")
         + (plan.withinLatency() ? " within latency_ms" : "")
         + problem
@@ -155,7 +155,7 @@ public final class RequestReason {
   }
 
   /** Says what a learned capacity rests on. A release is named only if replicas were replaced. */
-  private static String learned(Capacity capacity, MeasuredLoad load) {
+  private static String learned(Capacity capacity, MeasuredLoad load, boolean timed) {
     String drop =
         capacity
             .drop()
@@ -171,10 +171,14 @@ public final class RequestReason {
             .orElse("");
     Capacity.Evidence evidence = capacity.evidence();
     String figures =
-        "%s in progress at %s ms unloaded, since %s%s)"
+        "%s, since %s%s)"
             .formatted(
-                plain(evidence.concurrencyLimit()),
-                plain(1000 * evidence.unloadedSeconds()),
+                timed
+                    ? "%s in progress at %s ms unloaded"
+                        .formatted(
+                            plain(evidence.concurrencyLimit()),
+                            plain(1000 * evidence.unloadedSeconds()))
+                    : "%s served".formatted(plain(evidence.provenRate())),
                 DAY_AND_CLOCK.format(
                     Instant.ofEpochSecond(evidence.sinceEpochSecond())
                         .atZone(load.past().calendar().zone())),

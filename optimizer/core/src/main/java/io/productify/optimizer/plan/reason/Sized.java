@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.engine.PlanProblem;
  * @param firstStep the step of the plan that is answered first
  * @param count that of the engine, before the safety rules
  * @param withinLatency whether the history of response times has set the capacity
+ * @param timed whether response times are measured
  */
 public record Sized(
     MeasuredLoad load,
@@ -19,4 +20,5 @@ public record Sized(
     PlanProblem problem,
     int firstStep,
     int count,
-    boolean withinLatency) {}
+    boolean withinLatency,
+    boolean timed) {}

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * A plan after the safety rules.
@@ -157,14 +156,18 @@ public record SafePlan(
      * limits, the ramp and a doubt say.
      */
     public int need(PlanProblem problem) {
-      return IntStream.concat(
-              Arrays.stream(problem.workload().coverage())
-                  .limit(first + 1L)
-                  .skip(problem.stepsPassed())
-                  .mapToInt(step -> problem.countFor(Proportional.coveredInMostCases(step))),
-              floors.stream()
-                  .filter(floor -> floor.kind() != Correction.Kind.DOUBT)
-                  .mapToInt(Floor::replicas))
+      return floors.stream()
+          .filter(floor -> floor.kind() != Correction.Kind.DOUBT)
+          .mapToInt(Floor::replicas)
+          .reduce(needOfTheLoad(problem), Math::max);
+    }
+
+    /** Returns those that the load alone needs. */
+    public int needOfTheLoad(PlanProblem problem) {
+      return Arrays.stream(problem.workload().coverage())
+          .limit(first + 1L)
+          .skip(problem.stepsPassed())
+          .mapToInt(step -> problem.countFor(Proportional.coveredInMostCases(step)))
           .max()
           .orElse(0);
     }

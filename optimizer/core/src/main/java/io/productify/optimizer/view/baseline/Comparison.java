@@ -60,6 +60,9 @@ public record Comparison(
    */
   public record Result(String name, double[] replicas, double replicaHours, double served) {}
 
+  /** The replicas that ran for some hours, beside the best reactive rule and a fixed count. */
+  public record Ways(double hours, Result actual, Result reactive, Result fixed) {}
+
   /** Returns the result of some counts, one for each step. */
   public Result of(String name, double[] replicas) {
     double replicaSteps = 0;

@@ -79,16 +79,7 @@ public record PlanProjection(
         replicas,
         limits,
         served(forecast, replicas, problem.replica().requestsPerSecond()),
-        limits.clamp(recommended(decision, problem)));
-  }
-
-  /**
-   * A plan begins at the running count, so the ramp keeps its first step near that. The need until
-   * new replicas serve does not depend on it.
-   */
-  private static int recommended(Decision decision, PlanProblem problem) {
-    boolean inDoubt = decision.served().doubt().isPresent();
-    return Math.max(decision.served().need(problem), inDoubt ? decision.plan().desired()[0] : 0);
+        decision.recommended());
   }
 
   /**

@@ -4,6 +4,7 @@ import io.productify.optimizer.forecast.accuracy.ForecastQuality;
 import io.productify.optimizer.forecast.accuracy.Regime;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ErrorCode;
 import io.productify.optimizer.pipeline.ShadowPlan;
@@ -98,15 +99,32 @@ public record ServingState(
         : view.map(ApplicationView::projection);
   }
 
-  /** Returns the count that the plan leads to; the current one without a plan. */
+  public boolean observes() {
+    return newest().method().mode() == Decision.Mode.OBSERVE;
+  }
+
+  public boolean assists() {
+    return !observes() && view.flatMap(told -> told.reported().assist()).isPresent();
+  }
+
+  /** Tells whether its plans set the count. */
+  public boolean scales() {
+    return !observes() && !assists();
+  }
+
+  /**
+   * Returns the count that the plan leads to, or else recommends; the current one without a plan.
+   */
   public int nextCount(Instant now) {
     int running = newest().counts().current();
-    return projection(now).map(plan -> plan.replicas()[plan.decisiveStep(running)]).orElse(running);
+    return projection(now)
+        .map(plan -> scales() ? plan.replicas()[plan.decisiveStep(running)] : plan.recommended())
+        .orElse(running);
   }
 
   public Status status(Instant now) {
     int running = newest().counts().current();
-    int next = nextCount(now);
+    int next = scales() ? nextCount(now) : running;
     Status moving = next > running ? Status.GROWING : Status.SHRINKING;
     Status resting = running == 0 ? Status.OFF : Status.STEADY;
     return condition(now).map(Condition::status).orElse(next == running ? resting : moving);

@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
 /** Command {@code backtest}: compares engines and reactive autoscalers on a recorded load. */
 @Command(
     name = "backtest",
+    header = "Plays a recorded load to the optimizer and to other autoscalers.",
     description = {
       "Plays recorded loads to the optimizer's engines and to reactive autoscalers, and compares"
           + " their replicas, shortfall and cost with the cheapest counts in hindsight.",

@@ -29,6 +29,7 @@ import picocli.CommandLine.Option;
 /** Command {@code calibrate}: estimates the capacity and the startup delay of a replica. */
 @Command(
     name = "calibrate",
+    header = "Estimates what a replica on Nomad serves, and how long it starts.",
     description = {
       "Estimates the capacity and the startup delay of a replica from the history in Prometheus,"
           + " shows the data behind them, and prints a strategy block to paste into a policy. If the"

@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class DecisionText {
           counts(each),
           Excerpt.line(each.engine().name()),
           Excerpt.line(each.decisionId()),
-          Excerpt.line(each.reason()));
+          Excerpt.line(shortReason(each)));
     }
     return found.next() == null
         ? table.toString()
@@ -69,6 +70,7 @@ final class DecisionText {
         "group '%s', app %s, task %s".formatted(decision.group(), decision.app(), decision.task()));
     lines.line("check", "%s (%s)".formatted(decision.check().name(), decision.check().source()));
     lines.counts(decision.counts());
+    lines.line("in short", shortReason(decision));
     lines.line("reason", decision.reason());
     lines.line("error", decision.error());
     lines.engine(decision.engine());
@@ -188,5 +190,10 @@ final class DecisionText {
 
   private static String plain(@Nullable Double value) {
     return value == null ? "?" : String.format(Locale.ROOT, "%.4g", value);
+  }
+
+  /** An older optimizer sends none. */
+  private static String shortReason(DecisionBody decision) {
+    return Objects.requireNonNullElse(decision.shortReason(), decision.reason());
   }
 }

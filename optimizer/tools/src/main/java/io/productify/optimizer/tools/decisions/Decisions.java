@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 /** Command {@code decisions}: lists the decisions of the optimizer with their reasons. */
 @Command(
     name = "decisions",
+    header = "Lists what the optimizer has decided, and why.",
     description = {
       "Lists decisions with their reasons, the newest first.",
       "A time is 2026-01-01T14:03:00Z, 2026-01-01T14:03, or 14:03 for today or else yesterday.",

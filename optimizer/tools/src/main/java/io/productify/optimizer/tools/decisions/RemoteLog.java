@@ -7,6 +7,7 @@ import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.optimizer.wiring.Secrets;
 import io.productify.optimizer.wiring.config.Configuration;
+import io.productify.optimizer.wiring.config.UsedKeys;
 import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -46,6 +47,7 @@ final class RemoteLog {
    * @throws LogUnavailableException if the optimizer does not answer with decisions
    */
   static DecisionsResponse find(String url, DecisionQuery query) {
+    UsedKeys.note("optimizer.token");
     String token = Secrets.token(Configuration.keys()).orElse("");
     try {
       HttpRequest request =

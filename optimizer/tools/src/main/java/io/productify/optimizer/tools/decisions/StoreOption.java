@@ -5,6 +5,7 @@ import io.productify.optimizer.view.decisions.DecisionLog;
 import io.productify.optimizer.wiring.DecisionKeysReader;
 import io.productify.optimizer.wiring.Secrets;
 import io.productify.optimizer.wiring.config.Configuration;
+import io.productify.optimizer.wiring.config.UsedKeys;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
@@ -29,6 +30,7 @@ final class StoreOption {
    * @throws IllegalArgumentException if the address is invalid
    */
   DecisionLog log() {
+    UsedKeys.note("optimizer.decisions");
     Config config = Configuration.keys();
     String url =
         store != null

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
 /** Command {@code doctor}: finds the loads in Prometheus, and checks one of them. */
 @Command(
     name = "doctor",
+    header = "Checks that Prometheus has what a service needs, and prints its policy.",
     description = {
       "Lists the loads that Prometheus has under any source, and prints the policy, labels or resource for one. Given one"
           + " application, it says what is missing and which setting mends it.",

@@ -18,6 +18,7 @@ import picocli.CommandLine.ParameterException;
 /** Command {@code demo-exporter}: serves the metrics of imaginary applications. */
 @Command(
     name = "demo-exporter",
+    header = "Serves the metrics of imaginary services.",
     description =
         "Serves the metrics of imaginary applications, to try the optimizer without a real one.")
 public final class DemoExporter extends Tool {

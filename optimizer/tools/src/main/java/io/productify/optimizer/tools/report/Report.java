@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
 /** Command {@code report}: what each service ran, and what the optimizer would have planned. */
 @Command(
     name = "report",
+    header = "Shows which of your services run too many replicas, and which too few.",
     description = {
       "Finds all services in Prometheus, and compares the replicas that ran with those that the optimizer would have planned with its default settings. It only reads.",
       "It prints a table, and writes "

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 /** A fleet's report as one HTML file. It has no script, so that it can be sent by mail. */
 record ReportPage(FleetReport report) {
 
+  private static final double NOTABLE_SHARE = 0.1;
+  private static final double LARGE_SHARE = 0.4;
+
   @Override
   public String toString() {
     ReportWords words = new ReportWords(report);
@@ -54,18 +57,19 @@ record ReportPage(FleetReport report) {
 
   private String table(ReportWords words) {
     List<ReportWords.Column> columns = words.columns();
-    return "<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th>service</th><th>finding</th>%s</tr></thead><tbody>%s</tbody></table></div>"
+    return "<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th>service</th><th>finding</th><th>replicas</th>%s</tr></thead><tbody>%s</tbody></table></div>"
         .formatted(
             each(
                 columns,
                 column -> "<th>%s<br>%s</th>".formatted(text(column.title()), text(column.unit()))),
             eachService(
                 (service, id) ->
-                    "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s</tr>"
+                    "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
                         .formatted(
                             id,
                             text(service.name()),
-                            badge(service.verdict()),
+                            badge(service),
+                            tag("td", ReportWords.counts(service)),
                             each(columns, column -> tag("td", column.cell().apply(service))))));
   }
 
@@ -73,7 +77,7 @@ record ReportPage(FleetReport report) {
     StringBuilder html =
         new StringBuilder(
             "<section id=\"%s\"><header>%s%s<a href=\"#top\">overview</a></header>"
-                .formatted(id, tag("h2", service.name()), badge(service.verdict())));
+                .formatted(id, tag("h2", service.name()), badge(service)));
     Past past = service.past();
     Planned planned = service.planned();
     html.append(service.cause().isEmpty() ? "" : tag("p", service.load() + ": " + service.cause()));
@@ -101,8 +105,14 @@ record ReportPage(FleetReport report) {
     return html + "</section>\n";
   }
 
-  private static String badge(Verdict verdict) {
-    return tag("span class=\"badge %s\"".formatted(verdict.name()), verdict.label());
+  /** The colour of a saving follows its share of the replica-hours. */
+  private static String badge(ServiceReport service) {
+    double share = FleetReport.likelySaved(service) / service.ran(Past::replicaHoursPerWeek);
+    boolean saves = service.verdict() == Verdict.SAVES || service.verdict() == Verdict.NO_SAVING;
+    String size = share >= LARGE_SHARE ? " large" : share >= NOTABLE_SHARE ? " notable" : "";
+    return tag(
+        "span class=\"badge %s%s\"".formatted(service.verdict().name(), saves ? size : ""),
+        ReportWords.finding(service));
   }
 
   private String eachService(BiFunction<ServiceReport, String, String> html) {

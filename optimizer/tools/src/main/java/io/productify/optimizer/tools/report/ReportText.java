@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.report;
 
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.tools.report.survey.FleetReport;
+import io.productify.optimizer.tools.report.survey.LoadUnit;
 import io.productify.optimizer.tools.report.survey.ServiceReport;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.view.Excerpt;
@@ -28,7 +29,10 @@ record ReportText(FleetReport report) {
                     .map(
                         each ->
                             "%s: %s: %s"
-                                .formatted(each.load(), each.verdict().label(), each.cause()))),
+                                .formatted(
+                                    each.unit() == LoadUnit.CORES ? each.name() : each.load(),
+                                    each.verdict().label(),
+                                    each.cause()))),
             lines(words.headlines().stream().map(line -> line.figure() + " " + line.text())),
             lines(words.notices().stream()))
         .filter(part -> !part.isEmpty())
@@ -54,21 +58,21 @@ record ReportText(FleetReport report) {
   }
 
   private String overview(ReportWords words) {
-    TextTable table = new TextTable(2);
+    TextTable table = new TextTable(3);
     BiConsumer<List<String>, Function<ReportWords.Column, String>> row =
         (first, cell) ->
             table.row(
                 Stream.concat(first.stream(), words.columns().stream().map(cell))
                     .map(Excerpt::line)
                     .toArray());
-    row.accept(List.of("", ""), ReportWords.Column::title);
-    row.accept(List.of("service", "finding"), ReportWords.Column::unit);
+    row.accept(List.of("", "", ""), ReportWords.Column::title);
+    row.accept(List.of("service", "finding", "replicas"), ReportWords.Column::unit);
     report
         .services()
         .forEach(
             each ->
                 row.accept(
-                    List.of(each.name(), each.verdict().label()),
+                    List.of(each.name(), ReportWords.finding(each), ReportWords.counts(each)),
                     column -> column.cell().apply(each)));
     return table + ReportWords.legend() + "\n";
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.report;
 
+import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.tools.report.survey.FleetReport;
 import io.productify.optimizer.tools.report.survey.ReportOptions;
@@ -99,6 +100,13 @@ record ReportWords(FleetReport report) {
                         money(saving.moneyPerMonth()),
                         down(100 * saving.replicaHoursPerWeek() / totals.replicaHoursPerWeek()),
                         whole(totals.replicaHoursPerWeek()))));
+    if (totals.likelySavedHoursPerWeek() > saving.replicaHoursPerWeek()
+        && report.services().stream().anyMatch(ReportWords::hasEstimate)) {
+      lines.add(
+          new Headline(
+              "Likely %s".formatted(down(totals.likelySavedHoursPerWeek())),
+              "replica-hours a week. That is an estimate from their CPU, which only the running optimizer can prove."));
+    }
     if (totals.extra().services() > 0) {
       lines.add(
           new Headline(
@@ -137,12 +145,13 @@ record ReportWords(FleetReport report) {
 
   List<Column> columns() {
     List<Column> columns = new ArrayList<>();
+    columns.add(new Column("CPU", "used", each -> share(each.use().cpuPercent())));
     columns.add(new Column("ran", "h/week", each -> whole(each.ran(Past::replicaHoursPerWeek))));
     columns.add(
-        new Column(
-            "planned", "h/week", each -> whole(each.replayed(Planned::replicaHoursPerWeek))));
-    columns.add(
         new Column("saves", "at least", each -> down(each.replayed(Planned::savedHoursPerWeek))));
+    columns.add(
+        new Column(
+            "likely", "estimate", each -> down(each.replayed(Planned::likelySavedHoursPerWeek))));
     currency()
         .ifPresent(
             name ->
@@ -153,22 +162,59 @@ record ReportWords(FleetReport report) {
                         each -> down(each.replayed(Planned::savedMoneyPerMonth)))));
     columns.add(new Column("good", "as it ran", each -> good(each.ran(Past::goodPercent))));
     columns.add(new Column("lacked", "replicas", each -> percent(each.ran(Past::lostPercent))));
-    columns.add(
-        new Column("good", "as planned", each -> good(each.replayed(Planned::goodPercent))));
-    columns.add(
-        new Column(
-            "capacity",
-            "requests/s",
-            each ->
-                Optional.ofNullable(each.past())
-                    .filter(past -> past.provenRate() > 0)
-                    .map(past -> (past.capacityReached() ? "" : "> ") + rate(past.provenRate()))
-                    .orElse("-")));
     return columns;
   }
 
+  private static String share(double percent) {
+    return Double.isFinite(percent) ? whole(percent) + " %" : "-";
+  }
+
+  /** Tells whether the likely saving is notably above the proven one. */
+  private static boolean hasEstimate(ServiceReport service) {
+    return service.replayed(Planned::likelySavedHoursPerWeek)
+            - Math.max(0, service.replayed(Planned::savedHoursPerWeek))
+        > ServiceReport.SAME * service.ran(Past::replicaHoursPerWeek);
+  }
+
+  /** Returns the counts of a row: {@code 10 pods, 2 to 4 would do}. */
+  static String counts(ServiceReport service) {
+    ServiceReport.Replicas ran = service.use().replicas();
+    if (Double.isNaN(ran.most())) {
+      return "-";
+    }
+    boolean pods =
+        service.workload().startsWith("deployment/")
+            || service.workload().startsWith("statefulset/");
+    String now = range(ran) + (pods ? " pod" : " replica") + (ran.most() == 1 ? "" : "s");
+    Planned planned = service.planned();
+    if (planned == null) {
+      return now;
+    }
+    if (hasEstimate(service)) {
+      return "%s, %s would do (estimate)".formatted(now, range(planned.likelyReplicas()));
+    }
+    return switch (service.verdict()) {
+      case SAVES -> "%s, %s would do".formatted(now, range(planned.replicas()));
+      case TOO_FEW -> "%s, %s are needed".formatted(now, range(planned.replicas()));
+      default -> now;
+    };
+  }
+
+  private static String range(ServiceReport.Replicas counts) {
+    return counts.fewest() == counts.most()
+        ? whole(counts.most())
+        : whole(counts.fewest()) + " to " + whole(counts.most());
+  }
+
+  /** Returns the finding of a row. A saving that is only estimated is no proven one. */
+  static String finding(ServiceReport service) {
+    return service.verdict() == Verdict.NO_SAVING && hasEstimate(service)
+        ? "likely too many"
+        : service.verdict().label();
+  }
+
   static String legend() {
-    return "Hours are replica-hours. A capacity with > was never approached, so the real saving may be far larger.";
+    return "Hours are replica-hours a week. The history proves the first saving; the likely one is an estimate from CPU.";
   }
 
   static String match(ServiceReport service) {
@@ -218,25 +264,29 @@ record ReportWords(FleetReport report) {
                         .formatted(percent(past.unansweredPercent()))
                     : ""));
     Optional.ofNullable(service.planned())
-        .ifPresent(
-            planned ->
-                facts.put(
-                    "As planned",
-                    (Double.isNaN(planned.goodPercent())
-                            ? ""
-                            : "at least %s good, with the same other errors and "
-                                .formatted(good(planned.goodPercent())))
-                        + "a service level of %s %%".formatted(planned.serviceLevel())));
+        .ifPresent(planned -> facts.put("Service level", planned.serviceLevel() + " %"));
     facts.put(
         "Capacity",
         Double.isNaN(past.provenRate())
             ? "unknown"
-            : "a replica has served %s requests/s well; %s"
+            : "a replica is known to serve %s %s well; %s"
                 .formatted(
                     rate(past.provenRate()),
+                    service.unit().label(),
                     past.capacityReached()
                         ? "higher rates overloaded a replica"
                         : "its limit was never approached"));
+    Optional.ofNullable(service.planned())
+        .ifPresent(
+            planned ->
+                facts.put(
+                    "Likely saving",
+                    planned.likelyWithheld().isEmpty()
+                        ? "%s replica-hours a week, estimated for replicas at %s of their CPU request"
+                            .formatted(
+                                down(planned.likelySavedHoursPerWeek()),
+                                share(100 * Ceiling.DEFAULT_SHARE))
+                        : "no estimate, because " + planned.likelyWithheld()));
     if (past.slowdown() > 1) {
       facts.put(
           "Slowdown",

@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
 /** Command {@code select-order}: finds the SARIMAX order that forecasts a recorded load best. */
 @Command(
     name = "select-order",
+    header = "Compares settings of one forecast model on a recorded load.",
     description = {
       "Compares SARIMAX orders on a recorded load by their forecast error on its held-out end and"
           + " by AIC, AICc and BIC, and prints the setting of the best.",

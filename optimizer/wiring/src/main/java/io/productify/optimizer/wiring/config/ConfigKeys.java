@@ -41,7 +41,7 @@ public final class ConfigKeys {
 
   private static void add(String prefix, Class<?> group) {
     for (Method method : group.getDeclaredMethods()) {
-      String key = prefix + method.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+      String key = keyOf(prefix, method);
       Class<?> type = method.getReturnType();
       WithKeys listed = method.getAnnotation(WithKeys.class);
       if (OptimizerConfig.class.equals(type.getEnclosingClass())) {
@@ -54,6 +54,10 @@ public final class ConfigKeys {
         TYPES.put(key, type);
       }
     }
+  }
+
+  static String keyOf(String prefix, Method method) {
+    return prefix + method.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
   }
 
   private static Iterable<String> names(WithKeys listed) {

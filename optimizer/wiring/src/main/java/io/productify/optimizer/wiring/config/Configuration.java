@@ -47,10 +47,13 @@ public final class Configuration implements SmallRyeConfigBuilderCustomizer {
    */
   public static OptimizerConfig read() {
     try {
-      return builder()
-          .withMapping(OptimizerConfig.class)
-          .build()
-          .getConfigMapping(OptimizerConfig.class);
+      return UsedKeys.noting(
+          OptimizerConfig.class,
+          builder()
+              .withMapping(OptimizerConfig.class)
+              .build()
+              .getConfigMapping(OptimizerConfig.class),
+          ConfigKeys.PREFIX);
     } catch (ConfigValidationException e) {
       // The message begins with the name of an exception class.
       throw new IllegalArgumentException(

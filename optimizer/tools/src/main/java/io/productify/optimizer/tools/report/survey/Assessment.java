@@ -3,17 +3,14 @@ package io.productify.optimizer.tools.report.survey;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
-import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.load.UsageHistory;
-import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
-import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Chart;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
-import io.productify.optimizer.tools.report.survey.ServiceReport.Setting;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Replicas;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Use;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import io.productify.optimizer.view.advice.Platform;
 import io.productify.optimizer.view.advice.PolicyTerms;
@@ -23,7 +20,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.util.Precision;
 
@@ -36,20 +32,6 @@ final class Assessment {
 
   /** With less history the optimizer's headroom is a guess. */
   private static final int LEARNING_STEPS = 2 * ServiceHistory.DAY;
-
-  /** A service is promised the highest of these that it has reached, and at least the first. */
-  private static final List<Double> SERVICE_LEVELS = List.of(99.9, 99.95, 99.99);
-
-  private static final int ASSUMED_STARTUP_SECONDS = 60;
-
-  /** The longest that a policy may have. */
-  private static final int MAX_STARTUP_SECONDS = 1800;
-
-  /** One replica must be able to fail. */
-  private static final int ASSUMED_MIN = 2;
-
-  /** Replica-hours that differ by less than this share count as equal. */
-  private static final double SAME = 0.02;
 
   /**
    * A replay spends its error budget, and ends a little above or below it. This multiple is no
@@ -77,6 +59,8 @@ final class Assessment {
   private final ServiceHistory whole;
   private final int firstPlayed;
   private final ServiceHistory judged;
+  private final LoadUnit unit;
+  private final ReplayTerms terms;
   private final double serviceLevel;
   private final Optional<LatencyCapacity> capacity;
   private final PastOutcomes outcomes;
@@ -97,22 +81,11 @@ final class Assessment {
                         % (played < ServiceHistory.WEEK
                             ? ServiceHistory.DAY
                             : ServiceHistory.WEEK));
-    double good = new PastOutcomes(judged, proven(judged, SERVICE_LEVELS.get(0))).goodPercent();
-    this.serviceLevel =
-        options
-            .serviceLevel()
-            .orElse(
-                SERVICE_LEVELS.stream()
-                    .filter(level -> level <= good)
-                    .reduce(SERVICE_LEVELS.get(0), Math::max));
-    this.capacity = proven(judged, serviceLevel);
+    this.unit = LoadUnit.of(match.load());
+    this.terms = new ReplayTerms(whole, judged, spec, options);
+    this.serviceLevel = terms.serviceLevel(unit);
+    this.capacity = unit.proven(judged, serviceLevel);
     this.outcomes = new PastOutcomes(judged, capacity);
-  }
-
-  private static Optional<LatencyCapacity> proven(ServiceHistory history, double serviceLevel) {
-    UsageHistory usage = history.usage();
-    return LatencyCapacity.belowKnee(usage, serviceLevel)
-        .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS));
   }
 
   ServiceReport report() {
@@ -126,13 +99,14 @@ final class Assessment {
             capacity.map(LatencyCapacity::requestsPerSecond).orElse(Double.NaN),
             capacity.filter(LatencyCapacity::isLimit).isPresent(),
             judged.slowdown(),
-            startup(),
-            minimum(),
+            terms.startup(),
+            terms.minimum(),
             spec.cores(),
             spec.gibibytes());
     return obstacle()
         .map(cause -> ServiceReport.of(match, Verdict.NOT_REPLAYED, cause).with(past, null))
-        .orElseGet(() -> replayed(past));
+        .orElseGet(() -> replayed(past))
+        .with(Use.of(judged.usage(), spec));
   }
 
   private Optional<String> obstacle() {
@@ -148,51 +122,11 @@ final class Assessment {
           "its load or its replicas are missing for most of the time: check its scrapes, or choose another period with --from and --to");
     }
     if (judged.sum(judged::load) == 0) {
-      return Optional.of("it had no request: check whether it is still needed");
+      return Optional.of("it had no load: check whether it is still needed");
     }
     return Optional.of(
             "no hour of good responses proves a capacity: it needs requests, and a source with errors or response times")
         .filter(any -> capacity.isEmpty());
-  }
-
-  private Setting startup() {
-    return options.startupSeconds().stream()
-        .mapToObj(seconds -> new Setting(seconds, "by --startup-delay"))
-        .findAny()
-        .or(() -> measured(spec.startupSeconds(), "the median of today's pods"))
-        .or(() -> measured(whole.startupSeconds(), "the median of its scale-ups"))
-        .orElse(new Setting(ASSUMED_STARTUP_SECONDS, "assumed; --startup-delay sets it"));
-  }
-
-  /** A longer time is that of a pod which became ready again, or of a full cluster. */
-  private static Optional<Setting> measured(double seconds, String origin) {
-    return Optional.of(new Setting((int) Math.round(seconds), origin))
-        .filter(any -> seconds <= MAX_STARTUP_SECONDS);
-  }
-
-  private Setting minimum() {
-    if (options.min().isPresent()) {
-      return new Setting(options.min().getAsInt(), "by --min");
-    }
-    if (spec.minReplicas() <= ServiceHistory.MAX_REPLICAS) {
-      return new Setting(Math.max(1, (int) spec.minReplicas()), "that of its HPA");
-    }
-    int lowest = (int) Math.max(1, Math.round(judged.percentile(1, judged::ran)));
-    return judged.isAutoscaled() || lowest <= ASSUMED_MIN
-        ? new Setting(lowest, "the lowest count that ran")
-        : new Setting(ASSUMED_MIN, "assumed, as its count is set by hand; --min sets it");
-  }
-
-  /**
-   * Today's maximum may be the cause of a shortage, so there is room for twice the highest count.
-   */
-  private Limits limits(int min) {
-    double max =
-        DoubleStream.of(min, spec.maxReplicas(), 2 * judged.percentile(100, judged::ran))
-            .filter(Double::isFinite)
-            .max()
-            .orElseThrow();
-    return new Limits(min, (int) Math.min(ServiceHistory.MAX_REPLICAS, Math.ceil(max)));
   }
 
   private ServiceReport replayed(Past past) {
@@ -202,50 +136,78 @@ final class Assessment {
         new ServiceReplay(
             past.capacityReached() ? BELOW_LIMIT * rate : rate,
             serviceLevel,
-            limits(past.minReplicas().value()),
+            terms.limits(past.minReplicas().value()),
             past.startupSeconds().value(),
             options.zone());
-    int[] played = replay.play(offeredLoad(), firstPlayed);
-    int[] counts = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
-    double hours = judged.hoursPerWeek(step -> replay.paid(counts, step));
-    double saved = past.replicaHoursPerWeek() - hours;
+    double[] load = offeredLoad();
+    // A trace dates a step at its beginning.
+    int[] played =
+        replay.play(
+            new Trace(whole.usage().grid().part(-1, whole.length() - 1), load), firstPlayed);
+    int[] proven = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
+    Savings savings =
+        new Savings(
+            judged, replay, proven, CpuEstimate.of(judged, spec.cores(), past.capacityReached()));
+    boolean keptUp = !(past.lostPercent() > 100 - serviceLevel);
+    Savings.Saving atLeast = savings.atLeast(keptUp);
+    Optional<Savings.Saving> likely = savings.likely(atLeast);
+    double saved = atLeast.hoursPerWeek();
+    int skipped = whole.length() - judged.length();
     double lostPercent =
         100
             * judged.sum(
-                step -> Math.max(0, outcomes.offered(step) - counts[step] * replay.provenRate()))
-            / judged.sum(outcomes::offered);
+                step -> Math.max(0, load[skipped + step] - proven[step] * replay.provenRate()))
+            / judged.sum(step -> load[skipped + step]);
     Platform platform = options.on(match.workloads()).platform();
     Planned planned =
         new Planned(
             serviceLevel,
-            hours,
+            past.replicaHoursPerWeek() - saved,
             saved,
             options
                 .price()
                 .map(price -> price.of(spec) * saved * WEEKS_PER_MONTH)
                 .orElse(Double.NaN),
+            replicas(atLeast),
+            likely.map(Savings.Saving::hoursPerWeek).orElse(Double.NaN),
+            likely.map(this::replicas).orElse(Replicas.UNKNOWN),
+            savings.estimate().withheld(),
             Math.max(
                 0,
                 past.goodPercent()
                     + past.lostPercent()
                     - Math.max(100 - Math.min(MAX_STATED_PERCENT, serviceLevel), lostPercent)),
-            platform.instruction() + " " + match.load().load().text(),
+            platform.instruction()
+                + " "
+                + (unit == LoadUnit.CORES ? match.name() : match.load().load().text()),
             configuration(platform, replay),
-            chart(counts, rate));
-    return ServiceReport.of(match, verdict(past, saved, lostPercent), "").with(past, planned);
+            chart(atLeast.counts(), rate));
+    return ServiceReport.of(match, verdict(past, atLeast, lostPercent), "").with(past, planned);
   }
 
-  /** A trace dates a step at its beginning. */
-  private Trace offeredLoad() {
-    TimeGrid ends = whole.usage().grid();
-    return new Trace(
-        ends.part(-1, ends.length() - 1),
-        IntStream.range(0, ends.length())
-            .mapToDouble(new PastOutcomes(whole, capacity)::offered)
-            .toArray());
+  private Replicas replicas(Savings.Saving saving) {
+    return Replicas.of(judged.steps().mapToDouble(step -> saving.counts()[step]));
   }
 
-  private Verdict verdict(Past past, double savedHours, double lostPercent) {
+  /** The arrivals of a queue are spread over the time that its items have waited. */
+  private double[] offeredLoad() {
+    PastOutcomes all = new PastOutcomes(whole, capacity);
+    int spread =
+        unit == LoadUnit.ITEMS ? (int) (terms.keptWaitSeconds() / ServiceHistory.STEP_SECONDS) : 0;
+    return IntStream.range(0, whole.length())
+        .mapToDouble(
+            step ->
+                Double.isNaN(all.offered(step))
+                    ? Double.NaN
+                    : IntStream.rangeClosed(step - Math.min(spread, ServiceHistory.DAY), step)
+                        .mapToDouble(all::offered)
+                        .filter(Double::isFinite)
+                        .average()
+                        .orElseThrow())
+        .toArray();
+  }
+
+  private Verdict verdict(Past past, Savings.Saving saving, double lostPercent) {
     double budget = 100 - serviceLevel;
     if (lostPercent > CLEAR_MISS * budget && !(lostPercent <= past.lostPercent())) {
       return Verdict.SERVES_LESS;
@@ -253,12 +215,14 @@ final class Assessment {
     if (past.lostPercent() > budget) {
       return Verdict.TOO_FEW;
     }
-    if (Math.abs(savedHours) <= SAME * past.replicaHoursPerWeek()) {
+    double same = ServiceReport.SAME * past.replicaHoursPerWeek();
+    if (saving.hoursPerWeek() > same) {
+      return Verdict.SAVES;
+    }
+    if (saving.hoursPerWeek() + saving.reserve() >= -same) {
       return Verdict.NO_SAVING;
     }
-    return savedHours > 0
-        ? Verdict.SAVES
-        : past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
+    return past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
   }
 
   private String configuration(Platform platform, ServiceReplay replay) {
@@ -267,7 +231,7 @@ final class Assessment {
         match.workload().filter(workload -> workload.kind() == Workload.Kind.NOMAD);
     Identity identity =
         new Identity(
-            Identity.nameFor(found.load(), ""),
+            nameInPolicy(platform),
             match.namespace(),
             job.map(Workload::name).orElse(""),
             Optional.of(found.load()),
@@ -280,7 +244,14 @@ final class Assessment {
             serviceLevel,
             Math.max(1, (long) replay.provenRate()),
             match.workload(),
-            ""));
+            unit == LoadUnit.ITEMS ? terms.maxWait() : ""));
+  }
+
+  /** The name of a load need not be that of any workload, so a resource asks for it then. */
+  private String nameInPolicy(Platform platform) {
+    return platform == Platform.KUBERNETES && match.workload().isEmpty()
+        ? ""
+        : Identity.nameFor(match.load().load(), match.workload().map(Workload::name).orElse(""));
   }
 
   private Chart chart(int[] counts, double provenRate) {

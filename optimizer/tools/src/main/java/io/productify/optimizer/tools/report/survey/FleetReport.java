@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the address of Prometheus; empty for an invented fleet
  * @param found the services that were found; more than the listed ones after an interruption
- * @param services the largest saving first
+ * @param services those that lose requests first, and then the largest saving
  */
 public record FleetReport(
     String source,
@@ -35,8 +35,15 @@ public record FleetReport(
    *
    * @param saving of those that would run fewer replicas, and serve no less
    * @param extra of those that would run more
+   * @param likelySavedHoursPerWeek by the estimate of each service that has one, and else by its
+   *     proven saving
    */
-  public record Totals(int services, double replicaHoursPerWeek, Sum saving, Sum extra) {}
+  public record Totals(
+      int services,
+      double replicaHoursPerWeek,
+      Sum saving,
+      Sum extra,
+      double likelySavedHoursPerWeek) {}
 
   /**
    * The change in the replicas of some services.
@@ -83,15 +90,25 @@ public record FleetReport(
             replayed.size(),
             replayed.stream().mapToDouble(each -> each.ran(Past::replicaHoursPerWeek)).sum(),
             Sum.of(replayed, each -> saved(each) > 0 && each.verdict() != Verdict.SERVES_LESS),
-            Sum.of(replayed, each -> saved(each) < 0)),
+            Sum.of(replayed, each -> saved(each) < 0),
+            replayed.stream()
+                .filter(each -> each.verdict() != Verdict.SERVES_LESS)
+                .mapToDouble(each -> Math.max(0, likelySaved(each)))
+                .sum()),
         done.stream()
             .sorted(
-                Comparator.comparingDouble(
-                        (ServiceReport each) ->
-                            each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
+                Comparator.comparing((ServiceReport each) -> each.verdict() != Verdict.TOO_FEW)
+                    .thenComparingDouble(
+                        each -> each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
                     .thenComparing(ServiceReport::verdict)
                     .thenComparing(ServiceReport::load))
             .toList());
+  }
+
+  /** Returns the likely saving, or the proven one where no estimate is given. */
+  public static double likelySaved(ServiceReport service) {
+    double likely = service.replayed(Planned::likelySavedHoursPerWeek);
+    return Double.isNaN(likely) ? saved(service) : likely;
   }
 
   private static double saved(ServiceReport service) {

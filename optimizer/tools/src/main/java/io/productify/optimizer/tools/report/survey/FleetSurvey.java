@@ -6,6 +6,7 @@ import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Use;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,8 +14,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 
 /** START of a report. Finds the services of a fleet, and makes a task of each. */
@@ -29,15 +32,14 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
    */
   public List<Supplier<ServiceReport>> services() {
     List<FoundLoad> loads = source.loads(end());
-    if (loads.isEmpty()) {
+    List<Workload> workloads = source.workloads(end());
+    if (loads.isEmpty() && workloads.isEmpty()) {
       throw new IllegalArgumentException(
-          "Prometheus has no counter of requests at %s, the end of the report. Let it scrape your proxy or service, and send a request; optimizer doctor names the sources that it looks for"
+          "Prometheus has no counter of requests and no workload at %s, the end of the report. Let it scrape your proxy or service, and send a request; optimizer doctor names the sources that it looks for"
               .formatted(end()));
     }
-    List<Workload> workloads = source.workloads(end());
     FleetSurvey survey = new FleetSurvey(source, options.on(workloads));
-    List<Match> matches =
-        new WorkloadMatcher(workloads, options.selection().matches()).match(loads);
+    List<Match> matches = matches(loads, workloads);
     List<Supplier<ServiceReport>> tasks =
         matches.stream()
             .collect(
@@ -52,9 +54,21 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     if (tasks.isEmpty()) {
       throw new IllegalArgumentException(
           "--namespace and --name leave none of the %d loads, the highest of which is that of %s"
-              .formatted(loads.size(), matches.get(0).name()));
+              .formatted(matches.size(), matches.get(0).name()));
     }
     return tasks;
+  }
+
+  /** Each workload also has its CPU as a load, which stands in if no other can be replayed. */
+  private List<Match> matches(List<FoundLoad> loads, List<Workload> workloads) {
+    Map<String, String> owners =
+        loads.stream().allMatch(load -> load.pods().isEmpty()) ? Map.of() : source.owners(end());
+    CpuMatcher byCpu = new CpuMatcher(source, workloads, end());
+    return Stream.concat(
+            new WorkloadMatcher(workloads, options.selection().matches(), owners)
+                .match(loads).stream().map(byCpu::completed),
+            workloads.stream().map(each -> Match.of(each.cpu(), each, "by its pods")))
+        .toList();
   }
 
   private Instant end() {
@@ -63,7 +77,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
 
   /**
    * The loads that one source has for a workload are different requests. Those of options come
-   * first, then the highest.
+   * first, then requests, queues and CPU, and the highest of each.
    */
   private static List<Match> summedBySource(List<Match> same) {
     return same.stream()
@@ -82,6 +96,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
         .stream()
         .sorted(
             Comparator.comparing((Match each) -> !each.typed())
+                .thenComparing(each -> LoadUnit.of(each.load()))
                 .thenComparingDouble(each -> -each.load().requestsPerSecond()))
         .toList();
   }
@@ -96,6 +111,11 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
   private ServiceReport ofOne(List<Match> same, boolean orchestrated) {
     List<ServiceReport> tried = new ArrayList<>();
     for (Match match : same) {
+      // CPU must not hide that the requests could not be read.
+      if (match.load().load().isCpu()
+          && tried.stream().anyMatch(one -> one.verdict() == Verdict.FAILED)) {
+        break;
+      }
       ServiceReport report = orCause(match);
       if (report.planned() != null) {
         return orchestrated && !match.typed() && match.workload().isEmpty()
@@ -110,12 +130,6 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
   }
 
   private ServiceReport orCause(Match match) {
-    if (match.load().isQueue()) {
-      return ServiceReport.of(
-          match,
-          Verdict.NOT_REPLAYED,
-          "it is a queue, whose workers depend on the wait that you allow: run optimizer backtest --trace prometheus --max-wait 2m with this --load");
-    }
     try {
       return match.workloads().size() > 1
           ? ServiceReport.of(match, Verdict.NOT_MATCHED, match.ambiguity())
@@ -152,13 +166,17 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .workload()
             .map(workload -> source.spec(workload, end()))
             .orElse(Workload.Spec.UNKNOWN);
+    UsageHistory known = read;
     return ServiceHistory.of(read)
         .map(history -> new Assessment(match, history, spec, options).report())
         .orElseGet(
             () ->
                 ServiceReport.of(
-                    match,
-                    Verdict.NOT_REPLAYED,
-                    "its load and its replicas are never known at the same time: try again later"));
+                        match,
+                        Verdict.NOT_REPLAYED,
+                        match.load().load().isCpu()
+                            ? "Prometheus has neither its requests nor its CPU: let it scrape its proxy, or cAdvisor"
+                            : "its load and its replicas are never known at the same time: try again later")
+                    .with(Use.of(known, spec)));
   }
 }

@@ -21,6 +21,10 @@ record Match(
   /** The target of an option that confirms the count by a load's own series. */
   static final String OWN_SERIES = "own";
 
+  static Match of(FoundLoad load, Workload workload, String how) {
+    return new Match(load, List.of(workload), how, false, OptionalInt.empty());
+  }
+
   /**
    * Returns the match of the sum of two loads of one source, such as the routes of one workload.
    */
@@ -44,9 +48,9 @@ record Match(
 
   /** Returns a value that is equal for loads whose replicas are the same. */
   Object replicas() {
-    return load.isQueue()
-        ? load.id()
-        : workload().<Object>map(known -> known).orElseGet(() -> List.of(load.matchers(), name()));
+    return workload()
+        .<Object>map(known -> known)
+        .orElseGet(() -> load.isQueue() ? load.id() : List.of(load.matchers(), name()));
   }
 
   String namespace() {

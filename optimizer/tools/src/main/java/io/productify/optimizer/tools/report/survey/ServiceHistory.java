@@ -68,7 +68,37 @@ record ServiceHistory(UsageHistory usage) {
   }
 
   ServiceHistory last(int steps) {
-    return new ServiceHistory(usage.part(Math.max(0, length() - steps), length()));
+    return part(length() - steps, length());
+  }
+
+  /** Returns the steps from one up to, but without, another, as far as it has them. */
+  ServiceHistory part(int from, int until) {
+    return new ServiceHistory(usage.part(Math.max(0, from), Math.min(length(), until)));
+  }
+
+  double replicaRate(int step) {
+    return usage.at(Usage.REPLICA_RATE, step);
+  }
+
+  double cores(int step) {
+    return usage.at(Usage.CORES, step);
+  }
+
+  /** Returns the items of a queue that were done: its arrivals, less the growth of its backlog. */
+  double done(int step) {
+    double growth = usage.at(Usage.BACKLOG, step) - usage.at(Usage.BACKLOG, step - 1);
+    return load(step) - growth / STEP_SECONDS;
+  }
+
+  /** Returns the mean time of a request, or by Little's law that of an item with its wait. */
+  double responseSeconds(int step) {
+    return usage.has(Usage.BACKLOG)
+        ? usage.at(Usage.BACKLOG, step) / Math.max(0, done(step))
+        : usage.at(Usage.RESPONSE_SECONDS, step);
+  }
+
+  double usualSeconds() {
+    return percentile(50, this::responseSeconds);
   }
 
   boolean isKnown(int step) {

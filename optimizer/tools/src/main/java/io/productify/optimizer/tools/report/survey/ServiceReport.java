@@ -1,8 +1,14 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.NamedLoad;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param workload empty if the replicas were not counted by an orchestrator's series
  * @param matched how its replicas were found
  * @param cause why it is left out of the sums, and what mends that; else empty
+ * @param unit that of its load, and of its capacity
  */
 public record ServiceReport(
     String name,
@@ -21,8 +28,13 @@ public record ServiceReport(
     String matched,
     Verdict verdict,
     String cause,
+    LoadUnit unit,
+    Use use,
     @Nullable Past past,
     @Nullable Planned planned) {
+
+  /** Replica-hours that differ by less than this share count as equal. */
+  public static final double SAME = 0.02;
 
   /** The finding in a few words. */
   public enum Verdict {
@@ -45,6 +57,45 @@ public record ServiceReport(
 
     public String label() {
       return label;
+    }
+  }
+
+  /** The lowest and the highest count, without those of rare minutes. */
+  public record Replicas(double fewest, double most) {
+
+    private static final double RARE_PERCENT = 1;
+
+    static final Replicas UNKNOWN = new Replicas(Double.NaN, Double.NaN);
+
+    static Replicas of(DoubleStream counts) {
+      double[] known = counts.filter(Double::isFinite).toArray();
+      return new Replicas(
+          Math.rint(new Percentile(RARE_PERCENT).evaluate(known)),
+          Math.rint(new Percentile(100 - RARE_PERCENT).evaluate(known)));
+    }
+  }
+
+  /**
+   * The replicas that ran.
+   *
+   * @param cpuPercent their mean use, in percent of their request
+   */
+  public record Use(Replicas replicas, double cpuPercent) {
+
+    static final Use UNKNOWN = new Use(Replicas.UNKNOWN, Double.NaN);
+
+    static Use of(UsageHistory usage, Workload.Spec spec) {
+      ServiceHistory history = new ServiceHistory(usage);
+      int[] steps =
+          IntStream.range(0, history.length())
+              .filter(step -> history.cores(step) >= 0 && history.ready(step) > 0)
+              .toArray();
+      return new Use(
+          Replicas.of(IntStream.range(0, history.length()).mapToDouble(history::ran)),
+          100
+              * Arrays.stream(steps).mapToDouble(history::cores).sum()
+              / Arrays.stream(steps).mapToDouble(history::ready).sum()
+              / spec.cores());
     }
   }
 
@@ -82,6 +133,8 @@ public record ServiceReport(
    *
    * @param savedHoursPerWeek replica-hours; below 0 if it would have run more
    * @param goodPercent at most the service level, less the errors that no count prevents
+   * @param likelySavedHoursPerWeek an estimate from the CPU, which no history proves
+   * @param likelyWithheld why there is no such estimate; else empty
    * @param configuration the policy, labels or resource to paste
    */
   public record Planned(
@@ -89,6 +142,10 @@ public record ServiceReport(
       double replicaHoursPerWeek,
       double savedHoursPerWeek,
       double savedMoneyPerMonth,
+      Replicas replicas,
+      double likelySavedHoursPerWeek,
+      Replicas likelyReplicas,
+      String likelyWithheld,
       double goodPercent,
       String instruction,
       String configuration,
@@ -111,30 +168,52 @@ public record ServiceReport(
   static ServiceReport of(Match match, Verdict verdict, String cause) {
     return new ServiceReport(
         match.name(),
-        match.load().id(),
+        match.load().load().isCpu() ? NamedLoad.CPU : match.load().id(),
         List.of(),
         match.workload().map(Workload::id).orElse(""),
         verdict == Verdict.NOT_MATCHED ? "" : match.how(),
         verdict,
         cause,
+        LoadUnit.of(match.load()),
+        Use.UNKNOWN,
         null,
         null);
   }
 
+  ServiceReport with(Use ran) {
+    return new ServiceReport(
+        name, load, otherLoads, workload, matched, verdict, cause, unit, ran, past, planned);
+  }
+
   ServiceReport with(Past measured, @Nullable Planned replayed) {
     return new ServiceReport(
-        name, load, otherLoads, workload, matched, verdict, cause, measured, replayed);
+        name, load, otherLoads, workload, matched, verdict, cause, unit, use, measured, replayed);
   }
 
   ServiceReport unconfirmed(String why) {
     return new ServiceReport(
-        name, load, otherLoads, workload, matched, Verdict.UNCONFIRMED, why, past, planned);
+        name,
+        load,
+        otherLoads,
+        workload,
+        matched,
+        Verdict.UNCONFIRMED,
+        why,
+        unit,
+        use,
+        past,
+        planned);
   }
 
   ServiceReport among(List<Match> all) {
     List<String> others =
-        all.stream().map(match -> match.load().id()).filter(id -> !id.equals(load)).toList();
-    return new ServiceReport(name, load, others, workload, matched, verdict, cause, past, planned);
+        all.stream()
+            .filter(match -> !match.load().load().isCpu())
+            .map(match -> match.load().id())
+            .filter(id -> !id.equals(load))
+            .toList();
+    return new ServiceReport(
+        name, load, others, workload, matched, verdict, cause, unit, use, past, planned);
   }
 
   /** Returns a figure of the past. */

@@ -8,12 +8,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the workload of a load by its name. The first rule that any workload meets decides. */
+/**
+ * Finds the workload of a load: by the owner of the pods that count it, or else by the first rule
+ * on names that any workload meets.
+ */
 final class WorkloadMatcher {
 
   /** A part that proxies append to a name: a port, or the hash of a route. */
@@ -27,14 +31,17 @@ final class WorkloadMatcher {
 
   private final List<Workload> workloads;
   private final Map<String, String> typed;
+  private final Map<String, String> owners;
   private final List<Rule> rules;
 
   private record Rule(String how, Map<String, List<Workload>> byName) {}
 
   /**
    * @param typed the id of a workload, or a count, by the id of a load
+   * @param owners the id of a workload by its pod
    */
-  WorkloadMatcher(List<Workload> workloads, Map<String, String> typed) {
+  WorkloadMatcher(List<Workload> workloads, Map<String, String> typed, Map<String, String> owners) {
+    this.owners = owners;
     this.workloads = workloads;
     this.typed = typed;
     this.rules =
@@ -75,6 +82,7 @@ final class WorkloadMatcher {
             load ->
                 Optional.ofNullable(typed.get(load.id()))
                     .map(target -> byOption(load, target))
+                    .or(() -> byOwners(load))
                     .orElseGet(() -> byName(load, normalized(Match.withoutProvider(load)), "")))
         .toList();
   }
@@ -108,6 +116,16 @@ final class WorkloadMatcher {
         OptionalInt.empty());
   }
 
+  private Optional<Match> byOwners(FoundLoad load) {
+    Set<String> ids =
+        load.pods().stream().map(pod -> owners.getOrDefault(pod, "")).collect(Collectors.toSet());
+    return Optional.of(workloads.stream().filter(each -> ids.contains(each.id())).toList())
+        .filter(found -> !found.isEmpty())
+        .map(
+            found ->
+                new Match(load, found, "by the owner of its pods", false, OptionalInt.empty()));
+  }
+
   /**
    * @param dropped the end of the load's name that is left out
    */
@@ -134,7 +152,7 @@ final class WorkloadMatcher {
   }
 
   /** A namespace, and the provider in a name of Traefik, rule out the workloads of others. */
-  private static boolean mayServe(Workload workload, FoundLoad load) {
+  static boolean mayServe(Workload workload, FoundLoad load) {
     boolean ofProvider =
         switch (load.load().name().substring(Match.withoutProvider(load).length())) {
           case "@nomad" -> workload.kind() == Workload.Kind.NOMAD;

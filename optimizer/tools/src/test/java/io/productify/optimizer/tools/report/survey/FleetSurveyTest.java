@@ -212,7 +212,7 @@ class FleetSurveyTest {
         .containsSubsequence(
             "SAVES",
             "never known",
-            "had no request",
+            "had no load",
             "missing for most of the time",
             "NOT_MATCHED",
             "FAILED status 500");

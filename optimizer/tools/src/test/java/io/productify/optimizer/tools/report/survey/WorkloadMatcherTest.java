@@ -25,7 +25,7 @@ class WorkloadMatcherTest {
           new Workload(Workload.Kind.STATEFULSET, "west", "prod", "chat", ""));
 
   private static Match match(String load, String namespace, Map<String, String> typed) {
-    return new WorkloadMatcher(WORKLOADS, typed)
+    return new WorkloadMatcher(WORKLOADS, typed, Map.of())
         .match(
             List.of(
                 new FoundLoad(

@@ -1,0 +1,75 @@
+// The last week from Prometheus: load, replicas and failed requests, also from before the first plan.
+// @ts-check
+
+import * as api from './api.js';
+import { duration, html, level, number, rateUnit, seconds } from './format.js';
+
+/** @typedef {(number | null)[]} Hours */
+/** @typedef {{ from: string, step_seconds: number, known_hours: number, good: number | null, load: Hours, replicas: Hours, failed_share: Hours }} Week */
+/** @typedef {{ week?: Week, problem?: { status: number, message: string } }} Read */
+
+/** A week costs Prometheus far more than a plan, and changes slowly. */
+const AGAIN_MILLIS = 300_000;
+const HEIGHT = 64;
+
+let path = '';
+let readAt = 0;
+/** @type {Read} */
+let newest = {};
+
+/**
+ * Returns what is known of an application, and reads it anew if that is old.
+ * @param {{ group: string, app: string }} application
+ * @param {() => void} changed
+ */
+export function follow(application, changed) {
+  const wanted = `/applications${api.pathOf(application)}/week`;
+  if (wanted !== path || Date.now() - readAt > AGAIN_MILLIS) {
+    newest = wanted === path ? newest : {};
+    [path, readAt] = [wanted, Date.now()];
+    api.get(wanted).then((week) => ({ week }), (problem) => ({ problem })).then((read) => {
+      if (wanted === path) {
+        newest = read;
+        changed();
+      }
+    });
+  }
+  return newest;
+}
+
+/**
+ * @param {Week} week
+ * @param {string} title
+ * @param {Hours} values
+ * @param {(hour: number) => string} kind the class of an hour's bar
+ */
+function bars({ from, step_seconds: step }, title, values, kind) {
+  const top = Math.max(0, ...values.map((value) => value ?? 0));
+  const width = 100 / values.length;
+  const marks = values.map((value, hour) => {
+    const begin = new Date(1000 * (seconds(from) + hour * step));
+    const day = begin.getHours() === 0 && hour < values.length - 6
+      ? html`<text x="${hour * width}%" y="${HEIGHT + 14}">${begin.toLocaleDateString('en', { weekday: 'short' })}</text>`
+      : '';
+    const height = value && HEIGHT * value / top;
+    return html`${day}${height ? html`<rect class="${kind(hour)}" x="${hour * width}%" width="${0.85 * width}%" y="${HEIGHT - height}" height="${height}"/>` : ''}`;
+  });
+  return top === 0 ? '' : html`<figure><figcaption class="quiet">${title}, up to ${number(top)}</figcaption>
+    <svg class="plot" width="100%" height="${HEIGHT + 18}" role="img" aria-label="${title}">${marks}</svg></figure>`;
+}
+
+/**
+ * @param {Read} read
+ * @param {number | undefined} promised percent
+ */
+export function card({ week, problem }, promised) {
+  if (!week?.known_hours) {
+    return problem && problem.status !== 404 ? html`<h2>The last week</h2><p class="warn">It cannot be read: ${problem.message}.</p>` : '';
+  }
+  const broke = (/** @type {number} */ hour) => 100 * (1 - (week.failed_share[hour] ?? 0)) < (promised ?? 0);
+  const share = week.good === null ? '' : html`<p class="value ${week.good < (promised ?? 0) ? 'bad' : ''}">${level(week.good)} good</p>`;
+  return html`<h2>The last week <small>${duration(week.known_hours * week.step_seconds)} in Prometheus</small></h2>${share}
+    ${bars(week, `Load in ${rateUnit}`, week.load, (hour) => (broke(hour) ? 'short' : 'day'))}
+    ${bars(week, 'Replicas', week.replicas, () => 'day')}
+    ${week.load.some((_, hour) => broke(hour)) ? html`<p class="quiet">In a red hour, more requests failed than the promise allows.</p>` : ''}`;
+}
