@@ -1,8 +1,5 @@
 package io.productify.control;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,7 +27,6 @@ public record Surplus(List<Account> accounts) {
 
   private static final String MINIMUM = "minimum";
   private static final double TOLERANCE = 0.1;
-  private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.FLOOR);
 
   /** The setting or the plan that decides the count. */
   public enum Holder {
@@ -116,7 +112,11 @@ public record Surplus(List<Account> accounts) {
       if (setting.equals(MINIMUM)) {
         return OptionalDouble.of(freeing);
       }
-      double rounded = BigDecimal.valueOf(freeing).round(TWO_DIGITS).doubleValue();
+      // Down to two digits, so that it stays below its limit.
+      double exponent = Math.floor(Math.log10(freeing)) - 1;
+      double digits = Math.floor(freeing / Math.pow(10, exponent) + 1e-9);
+      double rounded =
+          exponent < 0 ? digits / Math.pow(10, -exponent) : digits * Math.pow(10, exponent);
       return rounded > value ? OptionalDouble.of(rounded) : OptionalDouble.empty();
     }
 

@@ -80,9 +80,9 @@ class ConsoleTest {
   @ParameterizedTest
   @CsvSource({
     "web/bookshop, Short, the maximum is 5, Raise the maximum",
-    "web/search, Steady, 3 replicas now, 'promised 99.9 %'",
+    "web/search, Steady, Stays at 3 replicas, 'promised 99.9 %'",
     "web/idle, Off, No replica, Set service_level",
-    "-/held, Steady, 4 replicas now, current signals"
+    "-/held, Steady, Stays at 4 replicas, current signals"
   })
   void eachStateHasItsSentenceAndAnswers(
       String place, String status, String sentence, String answer) {

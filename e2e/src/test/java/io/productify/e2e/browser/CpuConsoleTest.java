@@ -56,12 +56,13 @@ class CpuConsoleTest {
       browser.await("its link", () -> !browser.all("a[href*='shop']").isEmpty());
       browser.value("document.querySelector(\"a[href*='shop']\").click()");
       browser.awaitText("#capacity", "The CPU");
+      browser.awaitText("#week", "Load in cores");
       browser.picture("cpu");
 
       assertThat(browser.text("#capacity").replace('\u00a0', ' '))
           .contains("1.2 cores", "60 %", "80 %");
       assertThat(browser.text("main"))
-          .contains("of the work below the ceiling")
+          .contains("of the work below the ceiling", "Too early to say")
           .doesNotContain("requests/s");
       assertThat(browser.complaints()).isEmpty();
     }

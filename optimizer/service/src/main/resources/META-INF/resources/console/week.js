@@ -6,7 +6,7 @@ import { duration, html, level, number, rateUnit, seconds } from './format.js';
 
 /** @typedef {(number | null)[]} Hours */
 /** @typedef {{ from: string, step_seconds: number, known_hours: number, good: number | null, load: Hours, replicas: Hours, failed_share: Hours }} Week */
-/** @typedef {{ week?: Week, problem?: { status: number, message: string } }} Read */
+/** @typedef {{ week?: Week, problem?: { message: string } }} Read */
 
 /** A week costs Prometheus far more than a plan, and changes slowly. */
 const AGAIN_MILLIS = 300_000;
@@ -64,7 +64,7 @@ function bars({ from, step_seconds: step }, title, values, kind) {
  */
 export function card({ week, problem }, promised) {
   if (!week?.known_hours) {
-    return problem && problem.status !== 404 ? html`<h2>The last week</h2><p class="warn">It cannot be read: ${problem.message}.</p>` : '';
+    return problem ? html`<h2>The last week</h2><p class="warn">It cannot be read: ${problem.message}.</p>` : '';
   }
   const broke = (/** @type {number} */ hour) => 100 * (1 - (week.failed_share[hour] ?? 0)) < (promised ?? 0);
   const share = week.good === null ? '' : html`<p class="value ${week.good < (promised ?? 0) ? 'bad' : ''}">${level(week.good)} good</p>`;

@@ -215,11 +215,6 @@ public record Decision(
         .orElse(plan.desired()[0]);
   }
 
-  /** Returns the decision and its one deciding cause. */
-  public String shortReason() {
-    return ShortReason.of(this);
-  }
-
   /** Returns the replicas that the load needs, whatever the limits say; empty in doubt. */
   public Optional<Integer> need() {
     return loadProblem().filter(any -> served.doubt().isEmpty()).map(served::need);

@@ -132,7 +132,7 @@ public record DecisionSummary(
           decision.bindingLimits().orElse(List.of()),
           decision.plan().corrections().stream().map(Correction::reason).toList(),
           Optional.empty(),
-          decision.shortReason());
+          ShortReason.of(decision));
     }
 
     private static List<Integer> listed(int[] counts) {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * A decision and its one deciding cause, in at most 140 characters and four numbers: {@code 10 to 4
  * pods: 117 requests/s, and a pod has served 31}.
  */
-final class ShortReason {
+public final class ShortReason {
 
   private static final int MAX_LENGTH = 140;
   private static final int MAX_NUMBERS = 4;
@@ -50,7 +50,7 @@ final class ShortReason {
             : "replica";
   }
 
-  static String of(Decision decision) {
+  public static String of(Decision decision) {
     ShortReason reason = new ShortReason(decision);
     return fitted(reason.change() + ": " + reason.cause());
   }

@@ -200,7 +200,7 @@ public final class ApplicationsResource {
       summary = "Reads the last week of one application from Prometheus.")
   @APIResponse(
       responseCode = "404",
-      description = "The application is not known, or its load is a recorded one.")
+      description = "The application was never served, or not for a long time.")
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
   @APIResponse(
       responseCode = "200",
@@ -215,11 +215,11 @@ public final class ApplicationsResource {
           String app) {
     ServingState state =
         book.find(group.equals("-") ? "" : group, app).orElseThrow(NotFoundException::new);
+    Orchestrator orchestrator = Orchestrator.ofSource(state.newest().check().source());
     return WeekBody.of(
-        LastWeek.read(
-            evidence.store().orElseThrow(NotFoundException::new),
-            state.target(),
-            Orchestrator.ofSource(state.newest().check().source()),
-            clock.instant()));
+        evidence
+            .store()
+            .map(store -> LastWeek.read(store, state.target(), orchestrator, clock.instant()))
+            .orElseGet(() -> LastWeek.unknown(clock.instant())));
   }
 }

@@ -9,6 +9,7 @@ import io.productify.optimizer.adapters.json.ServiceLevelBody;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.ExpectedLoad;
+import io.productify.optimizer.pipeline.ShortReason;
 import io.productify.optimizer.pipeline.nodes.NodeDemand;
 import io.productify.optimizer.plan.engine.PlanPrice;
 import io.productify.optimizer.view.serving.PlanProjection;
@@ -164,7 +165,7 @@ public record OptimizeResponse(
         decision.fallback(),
         Nullables.orNull(health.driftScore()),
         health.regime(),
-        decision.shortReason(),
+        ShortReason.of(decision),
         decision.reason(),
         dryRun ? null : decision.stamp().decisionId(),
         decision

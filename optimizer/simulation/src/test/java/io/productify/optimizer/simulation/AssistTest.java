@@ -65,7 +65,7 @@ class AssistTest {
 
     Timeline first = shop.play("30m");
 
-    assertThat(first.lastDecision().reason()).contains("at most 60 % (target_cpu_utilization)");
+    assertThat(first.lastDecision().reason()).contains("at most 60 % (target_cpu_utilization");
     assertThat(first.lastCount()).isLessThan(10);
   }
 

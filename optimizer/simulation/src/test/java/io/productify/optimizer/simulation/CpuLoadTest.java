@@ -57,7 +57,7 @@ class CpuLoadTest {
     assertThat(higher.lost()).isZero();
     assertThat(after.lastDecision().reason())
         .contains("cores now", "replicas of 2.00 cores", "at most 80 % (max_cpu_utilization")
-        .contains("of the work below the ceiling in 7 days (estimated)")
+        .contains("of the work below the ceiling in 89 min (estimated)")
         .doesNotContain("requests", "good");
     assertThat(after.reasons()).noneMatch(reason -> reason.contains("probe"));
     assertThat(after.slo().measured()).isEmpty();

@@ -188,6 +188,7 @@ class QueueTest {
     Timeline draining = run.play("4m", SURGE.of(0));
 
     assertThat(draining.counts()).as("%s", draining).allMatch(count -> count >= busy);
-    assertThat(draining.reasons()).anyMatch(reason -> reason.contains("that many are busy"));
+    assertThat(draining.reasons())
+        .anyMatch(reason -> reason.contains("that many may hold an unfinished item"));
   }
 }

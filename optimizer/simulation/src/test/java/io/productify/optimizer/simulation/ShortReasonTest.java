@@ -2,8 +2,7 @@ package io.productify.optimizer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.pipeline.Decision;
-import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.pipeline.ShortReason;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
@@ -20,7 +19,7 @@ class ShortReasonTest {
     return Stream.generate(run::step)
         .limit(steps)
         .flatMap(step -> step.decision().stream())
-        .map(Decision::shortReason)
+        .map(ShortReason::of)
         .toList();
   }
 
@@ -57,7 +56,7 @@ class ShortReasonTest {
     Run shop =
         new Scenario()
             .limits(2, 20)
-            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14)
+            .earlierUtilization(0.7)
             .with(
                 Fault.FAILING_DEPENDENCY.of(0.2).at("10m").lasting("2m"),
                 Fault.SURGE.of(5).at("25m").lasting("5m"))
@@ -77,7 +76,7 @@ class ShortReasonTest {
   void aShareNamesTheTimeThatItCovers() {
     Run shop = new Scenario().history("1d").load(second -> 10).start();
 
-    assertThat(shop.play("310s").lastDecision().reason()).contains("% good in 5 min,");
+    assertThat(shop.play("340s").lastDecision().reason()).contains("% good in 5 min,");
     assertThat(shop.play("3h").lastDecision().reason()).contains("% good in 3 h,");
   }
 }

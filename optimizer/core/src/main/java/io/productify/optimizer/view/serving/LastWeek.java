@@ -10,8 +10,10 @@ import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.Orchestrator;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -45,9 +47,18 @@ public record LastWeek(UsageHistory hours) {
             Double.NaN,
             OptionalInt.empty(),
             false);
-    // The hours end now, so that the newest one is among them.
-    long first = now.getEpochSecond() / 60 * 60 - (HOURS - 1L) * HOUR_SECONDS;
-    return new LastWeek(source.history(load, workload, new TimeGrid(first, HOUR_SECONDS, HOURS)));
+    return new LastWeek(source.history(load, workload, hoursUntil(now)));
+  }
+
+  /** Returns a week of which nothing is known. */
+  public static LastWeek unknown(Instant now) {
+    return new LastWeek(new UsageHistory(hoursUntil(now), Map.of()));
+  }
+
+  /** The hours end now, so that the newest one is among them. */
+  private static TimeGrid hoursUntil(Instant now) {
+    long end = now.truncatedTo(ChronoUnit.MINUTES).getEpochSecond();
+    return new TimeGrid(end - (HOURS - 1L) * HOUR_SECONDS, HOUR_SECONDS, HOURS);
   }
 
   private static Workload named(ScalingTarget target, Orchestrator orchestrator) {

@@ -3,6 +3,7 @@ package io.productify.optimizer.learn.headroom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ErrorBudgetTest {
@@ -27,7 +28,8 @@ class ErrorBudgetTest {
 
   @Test
   void withoutLoadEverythingWasServed() {
-    assertThat(budget.slo(99.9, 7, true)).isEqualTo(new SloStatus(99.9, 7, 100, 1, true));
+    assertThat(budget.slo(99.9, 7, true))
+        .isEqualTo(new SloStatus(99.9, 7, 100, 1, true, 0, 0, 0, 0, Optional.empty()));
   }
 
   @Test

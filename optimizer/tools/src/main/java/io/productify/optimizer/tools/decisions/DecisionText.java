@@ -162,11 +162,11 @@ final class DecisionText {
           "promise",
           String.format(
               Locale.ROOT,
-              "%.3f %% served in %d days (%s; promised %s %%), %.0f %% of the error budget left%s",
+              "%.3f %% served (%s; promised %s %% over %d days), %.0f %% of the error budget left%s",
               promise.served(),
-              promise.windowDays(),
               promise.measured() ? "measured" : "estimated",
               promise.promised(),
+              promise.windowDays(),
               100 * left,
               promise.learning() ? ", still learning" : ""));
     }

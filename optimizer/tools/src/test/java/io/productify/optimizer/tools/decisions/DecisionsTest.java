@@ -151,7 +151,7 @@ class DecisionsTest {
             "blocked by   cooldown",
             "load, rps    250.3 measured, 260.5 expected, 310.1 upper band",
             "demand       15.50, one replica serves 5.000",
-            "promise      99.940 % served in 7 days (estimated; promised 99.9 %), 40 % of the error budget"
+            "promise      99.940 % served (estimated; promised 99.9 % over 7 days), 40 % of the error budget"
                 + " left, still learning",
             "stages, ms   metrics 12.1, forecast 0.5, solve 4.3",
             "shadow       proportional: 6 6 (planned, 0.3 ms)");
@@ -239,9 +239,9 @@ class DecisionsTest {
         decisions("--json", "--limit", "1")
             .out()
             .replaceFirst(
-                "\"reason\" : \"",
+                "\"short_reason\" : \"",
                 Matcher.quoteReplacement(
-                    "\"reason\" : \""
+                    "\"short_reason\" : \""
                         + new ObjectMapper().writeValueAsString(forged).replace("\"", "")));
     for (int status : new int[] {200, 500}) {
       HttpServer server = answering(status, status == 200 ? log : forged);

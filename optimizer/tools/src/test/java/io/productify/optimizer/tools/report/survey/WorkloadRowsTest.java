@@ -108,9 +108,14 @@ class WorkloadRowsTest {
             .collect(Collectors.toMap(ServiceReport::name, row -> row));
   }
 
+  private static ServiceReport row(Map<String, ServiceReport> rows, String name) {
+    return Objects.requireNonNull(rows.get(name), name);
+  }
+
   private static ServiceReport api(DoubleUnaryOperator seconds) {
-    return rows(new Written(List.of("api"), Map.of(load("nginx:api", false), "api"), seconds))
-        .get("prod/api");
+    return row(
+        rows(new Written(List.of("api"), Map.of(load("nginx:api", false), "api"), seconds)),
+        "prod/api");
   }
 
   @Test
@@ -126,14 +131,14 @@ class WorkloadRowsTest {
                 rate -> 0.1));
 
     assertThat(rows).containsOnlyKeys("prod/api", "prod/shop", "prod/worker", "prod/unscraped");
-    assertThat(rows.get("prod/api").otherLoads()).hasSize(1);
-    assertThat(rows.get("prod/shop").load()).isEqualTo("cpu");
-    assertThat(rows.get("prod/shop").verdict()).isEqualTo(Verdict.SAVES);
-    assertThat(rows.get("prod/shop").use().cpuPercent()).isBetween(5.5, 6.5);
-    assertThat(Objects.requireNonNull(rows.get("prod/worker").planned()).configuration())
+    assertThat(row(rows, "prod/api").otherLoads()).hasSize(1);
+    assertThat(row(rows, "prod/shop").load()).isEqualTo("cpu");
+    assertThat(row(rows, "prod/shop").verdict()).isEqualTo(Verdict.SAVES);
+    assertThat(row(rows, "prod/shop").use().cpuPercent()).isBetween(5.5, 6.5);
+    assertThat(Objects.requireNonNull(row(rows, "prod/worker").planned()).configuration())
         .contains("rabbitmq:orders", "name: \"worker\"", "maxWait: \"1m\"");
-    assertThat(rows.get("prod/unscraped").cause()).contains("neither its requests nor its CPU");
-    assertThat(rows.get("prod/unscraped").use().replicas().most()).isEqualTo(10);
+    assertThat(row(rows, "prod/unscraped").cause()).contains("neither its requests nor its CPU");
+    assertThat(row(rows, "prod/unscraped").use().replicas().most()).isEqualTo(10);
   }
 
   @Test
