@@ -1,4 +1,4 @@
-# Alert rules. docs/runbook.md explains each alert. To check the rules and run their tests:
+# Alert rules. docs/how-to/runbook.md explains each alert. To check the rules and run their tests:
 #   promtool check rules deploy/prometheus/alerts.yml
 #   promtool test rules deploy/prometheus/alerts_test.yml
 #
@@ -17,7 +17,7 @@ groups:
           severity: page
         annotations:
           summary: 'the optimizer {{ or $labels.instance $labels.job }} cannot be scraped; if it is down, replica counts are kept, not planned'
-          runbook: docs/runbook.md#productifyoptimizerdown
+          runbook: docs/how-to/runbook.md#productifyoptimizerdown
 
       # Ends after six hours, because a job may have been stopped for good. It looks back, because an
       # optimizer that restarts forgets the application, and is quiet while no optimizer is up.
@@ -30,7 +30,7 @@ groups:
           severity: page
         annotations:
           summary: 'nobody asks for plans for {{ $labels.app }} any more: it is not scaled'
-          runbook: docs/runbook.md#productifynotevaluated
+          runbook: docs/how-to/runbook.md#productifynotevaluated
 
       - alert: ProductifyMetricsUnavailable
         expr: sum(rate(pfy_optimizer_requests_total{outcome="metrics_unavailable"}[5m])) > 0
@@ -39,7 +39,7 @@ groups:
           severity: page
         annotations:
           summary: 'planning requests fail, because Prometheus does not answer or a required series is empty'
-          runbook: docs/runbook.md#productifymetricsunavailable
+          runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
       - alert: ProductifyLoadInDoubt
         expr: sum(rate(pfy_safety_corrections_total{kind="doubt"}[5m])) > 0
@@ -48,7 +48,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'replica counts do not fall, because Prometheus answers only in part, a gauge is negative, or the decision log is down'
-          runbook: docs/runbook.md#productifyloadindoubt
+          runbook: docs/how-to/runbook.md#productifyloadindoubt
 
       - alert: ProductifyFallbacks
         expr: |
@@ -59,7 +59,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the answers are fallbacks, not plans'
-          runbook: docs/runbook.md#productifyfallbacks
+          runbook: docs/how-to/runbook.md#productifyfallbacks
 
       - alert: ProductifyOverloaded
         expr: sum(rate(pfy_optimizer_requests_total{outcome="overloaded"}[5m])) > 0
@@ -68,7 +68,7 @@ groups:
           severity: page
         annotations:
           summary: 'planning requests are refused, because too many are in progress'
-          runbook: docs/runbook.md#productifyoverloaded
+          runbook: docs/how-to/runbook.md#productifyoverloaded
 
       - alert: ProductifyQueueDepth
         expr: pfy_optimizer_queue_depth > 50
@@ -77,7 +77,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} planning requests wait for a thread on {{ $labels.instance }}'
-          runbook: docs/runbook.md#productifyqueuedepth
+          runbook: docs/how-to/runbook.md#productifyqueuedepth
 
       - alert: ProductifyForecastDrift
         expr: pfy_optimizer_drift_score >= 0.5
@@ -86,7 +86,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'forecasts for {{ $labels.app }} have had twice their usual error for 30 minutes, even with new models'
-          runbook: docs/runbook.md#productifyforecastdrift
+          runbook: docs/how-to/runbook.md#productifyforecastdrift
 
       - alert: ProductifyBandCoverage
         expr: pfy_optimizer_band_coverage_ratio{horizon="1"} < 0.8
@@ -95,7 +95,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'the load of {{ $labels.app }} stays under the upper band in only {{ $value | humanizePercentage }} of the steps'
-          runbook: docs/runbook.md#productifybandcoverage
+          runbook: docs/how-to/runbook.md#productifybandcoverage
 
       - alert: ProductifyPlanAtMax
         expr: |
@@ -106,7 +106,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'max limits {{ $value | humanizePercentage }} of the plans for {{ $labels.app }}'
-          runbook: docs/runbook.md#productifyplanatmax
+          runbook: docs/how-to/runbook.md#productifyplanatmax
 
       - alert: ProductifyDecisionsDropped
         expr: increase(pfy_decisions_dropped_total[10m]) > 0
@@ -114,7 +114,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'decisions are lost, because their store is down or too slow'
-          runbook: docs/runbook.md#productifydecisionsdropped
+          runbook: docs/how-to/runbook.md#productifydecisionsdropped
 
   # Burn rate: the share of the load that was not served, divided by the share that the promise allows.
   # The second, short window ends an alert soon after its cause.
@@ -137,7 +137,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last hour: its error budget burns 14.4 times too fast'
-          runbook: docs/runbook.md#productifyerrorbudgetfastburn
+          runbook: docs/how-to/runbook.md#productifyerrorbudgetfastburn
 
       - alert: ProductifyErrorBudgetSlowBurn
         expr: |
@@ -156,7 +156,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last 6 hours: its error budget burns 6 times too fast'
-          runbook: docs/runbook.md#productifyerrorbudgetslowburn
+          runbook: docs/how-to/runbook.md#productifyerrorbudgetslowburn
 
       - alert: ProductifyReplicaCapacityLost
         expr: min by (group, app) (pfy_optimizer_capacity_kept_ratio) < 0.8
@@ -165,7 +165,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'a replica of {{ $labels.app }} serves only {{ $value | humanizePercentage }} of what it did, so more replicas run: look at its last release'
-          runbook: docs/runbook.md#productifyreplicacapacitylost
+          runbook: docs/how-to/runbook.md#productifyreplicacapacitylost
 
   - name: productify-plugin
     rules:
@@ -178,7 +178,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the evaluations on {{ $labels.instance }} have no plan'
-          runbook: docs/runbook.md#productifypluginfallbacks
+          runbook: docs/how-to/runbook.md#productifypluginfallbacks
 
   - name: productify-hosts
     rules:
@@ -189,7 +189,7 @@ groups:
           severity: page
         annotations:
           summary: 'for 15 minutes, applications have wanted replicas that do not fit on node pool {{ $labels.pool }}'
-          runbook: docs/runbook.md#productifyhostcapacitywanted
+          runbook: docs/how-to/runbook.md#productifyhostcapacitywanted
 
   - name: productify-swarm
     rules:
@@ -200,7 +200,7 @@ groups:
           severity: page
         annotations:
           summary: 'swarmctl on {{ $labels.instance }} is down or cannot read Docker: no service is scaled'
-          runbook: docs/runbook.md#productifyswarmctldown
+          runbook: docs/how-to/runbook.md#productifyswarmctldown
 
       - alert: ProductifySwarmServiceHeld
         expr: max by (service) (swarmctl_held == 1 and swarmctl_wanted_replicas > 0)
@@ -209,7 +209,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.service }} has had no decision for 30 minutes'
-          runbook: docs/runbook.md#productifyswarmserviceheld
+          runbook: docs/how-to/runbook.md#productifyswarmserviceheld
 
       - alert: ProductifySwarmMoveStuck
         expr: max(swarmctl_moves) > 0
@@ -218,7 +218,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'a drain or rebalance has kept counts raised for 30 minutes'
-          runbook: docs/runbook.md#productifyswarmmovestuck
+          runbook: docs/how-to/runbook.md#productifyswarmmovestuck
 
   - name: productify-kubernetes
     rules:
@@ -230,7 +230,7 @@ groups:
           severity: page
         annotations:
           summary: 'no controller responds: no workload is scaled'
-          runbook: docs/runbook.md#productifycontrollerdown
+          runbook: docs/how-to/runbook.md#productifycontrollerdown
 
       - alert: ProductifyResourcesNotReady
         expr: max(pfy_controller_resources{ready="false"}) > 0
@@ -239,4 +239,4 @@ groups:
           severity: ticket
         annotations:
           summary: 'for 30 minutes some resources have not been ready, now {{ $value }}: their counts stay'
-          runbook: docs/runbook.md#productifyresourcesnotready
+          runbook: docs/how-to/runbook.md#productifyresourcesnotready

@@ -22,7 +22,7 @@ tests:
           - exp_labels: {severity: page, job: optimizer, instance: 'gone:8080'}
             exp_annotations:
               summary: 'the optimizer gone:8080 cannot be scraped; if it is down, replica counts are kept, not planned'
-              runbook: docs/runbook.md#productifyoptimizerdown
+              runbook: docs/how-to/runbook.md#productifyoptimizerdown
 
   - name: an application whose request is overdue alerts, also after a restart, and for six hours
     interval: 1m
@@ -45,14 +45,14 @@ tests:
           - exp_labels: {severity: page, group: web, app: dropped}
             exp_annotations:
               summary: 'nobody asks for plans for dropped any more: it is not scaled'
-              runbook: docs/runbook.md#productifynotevaluated
+              runbook: docs/how-to/runbook.md#productifynotevaluated
       - eval_time: 1h
         alertname: ProductifyNotEvaluated
         exp_alerts:
           - exp_labels: {severity: page, group: web, app: dropped}
             exp_annotations:
               summary: 'nobody asks for plans for dropped any more: it is not scaled'
-              runbook: docs/runbook.md#productifynotevaluated
+              runbook: docs/how-to/runbook.md#productifynotevaluated
       - eval_time: 6h3m
         alertname: ProductifyNotEvaluated
         exp_alerts: []
@@ -74,7 +74,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'planning requests fail, because Prometheus does not answer or a required series is empty'
-              runbook: docs/runbook.md#productifymetricsunavailable
+              runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
   - name: partial data alerts after 15 minutes
     interval: 1m
@@ -93,7 +93,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'replica counts do not fall, because Prometheus answers only in part, a gauge is negative, or the decision log is down'
-              runbook: docs/runbook.md#productifyloadindoubt
+              runbook: docs/how-to/runbook.md#productifyloadindoubt
 
   - name: 10 % fallbacks do not alert
     interval: 1m
@@ -124,7 +124,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: '12.5% of the answers are fallbacks, not plans'
-              runbook: docs/runbook.md#productifyfallbacks
+              runbook: docs/how-to/runbook.md#productifyfallbacks
 
   - name: refused requests alert after five minutes, a short burst does not
     interval: 1m
@@ -141,7 +141,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'planning requests are refused, because too many are in progress'
-              runbook: docs/runbook.md#productifyoverloaded
+              runbook: docs/how-to/runbook.md#productifyoverloaded
 
   - name: 51 waiting requests alert, 50 do not
     interval: 1m
@@ -157,7 +157,7 @@ tests:
           - exp_labels: {severity: ticket, instance: 'full:8080'}
             exp_annotations:
               summary: '51 planning requests wait for a thread on full:8080'
-              runbook: docs/runbook.md#productifyqueuedepth
+              runbook: docs/how-to/runbook.md#productifyqueuedepth
 
   - name: lasting drift alerts, drift that new models end does not; unknown drift does not
     interval: 1m
@@ -178,7 +178,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: 'forecasts for shop have had twice their usual error for 30 minutes, even with new models'
-              runbook: docs/runbook.md#productifyforecastdrift
+              runbook: docs/how-to/runbook.md#productifyforecastdrift
 
   - name: a coverage below 80 % alerts
     interval: 1m
@@ -196,7 +196,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web, horizon: '1'}
             exp_annotations:
               summary: 'the load of shop stays under the upper band in only 79% of the steps'
-              runbook: docs/runbook.md#productifybandcoverage
+              runbook: docs/how-to/runbook.md#productifybandcoverage
 
   - name: a lost decision alerts at once
     interval: 1m
@@ -215,7 +215,7 @@ tests:
           - exp_labels: {severity: ticket, instance: 'a:8080'}
             exp_annotations:
               summary: 'decisions are lost, because their store is down or too slow'
-              runbook: docs/runbook.md#productifydecisionsdropped
+              runbook: docs/how-to/runbook.md#productifydecisionsdropped
 
   - name: plans limited by max alert above 50 %, other limits do not
     interval: 1m
@@ -248,7 +248,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: 'max limits 75% of the plans for shop'
-              runbook: docs/runbook.md#productifyplanatmax
+              runbook: docs/how-to/runbook.md#productifyplanatmax
 
   - name: the alert ends when an application is no longer planned
     interval: 1m
@@ -264,7 +264,7 @@ tests:
           - exp_labels: {severity: ticket, app: gone, group: web}
             exp_annotations:
               summary: 'max limits 100% of the plans for gone'
-              runbook: docs/runbook.md#productifyplanatmax
+              runbook: docs/how-to/runbook.md#productifyplanatmax
       - eval_time: 50m
         alertname: ProductifyPlanAtMax
         exp_alerts: []
@@ -298,7 +298,7 @@ tests:
           - exp_labels: {severity: page, app: shop, group: web}
             exp_annotations:
               summary: '1.5% of the load of shop was not served in the last hour: its error budget burns 14.4 times too fast'
-              runbook: docs/runbook.md#productifyerrorbudgetfastburn
+              runbook: docs/how-to/runbook.md#productifyerrorbudgetfastburn
 
   - name: the fast alert ends five minutes after its cause
     interval: 1m
@@ -316,7 +316,7 @@ tests:
           - exp_labels: {severity: page, app: shop, group: web}
             exp_annotations:
               summary: '10% of the load of shop was not served in the last hour: its error budget burns 14.4 times too fast'
-              runbook: docs/runbook.md#productifyerrorbudgetfastburn
+              runbook: docs/how-to/runbook.md#productifyerrorbudgetfastburn
       - eval_time: 27m
         alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
@@ -344,7 +344,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: '0.7% of the load of shop was not served in the last 6 hours: its error budget burns 6 times too fast'
-              runbook: docs/runbook.md#productifyerrorbudgetslowburn
+              runbook: docs/how-to/runbook.md#productifyerrorbudgetslowburn
       - eval_time: 40m
         alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
@@ -363,7 +363,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: 'a replica of shop serves only 70% of what it did, so more replicas run: look at its last release'
-              runbook: docs/runbook.md#productifyreplicacapacitylost
+              runbook: docs/how-to/runbook.md#productifyreplicacapacitylost
 
   - name: evaluations without a plan alert above 10 %
     interval: 1m
@@ -383,7 +383,7 @@ tests:
           - exp_labels: {severity: page, instance: 'agent:9106'}
             exp_annotations:
               summary: '25% of the evaluations on agent:9106 have no plan'
-              runbook: docs/runbook.md#productifypluginfallbacks
+              runbook: docs/how-to/runbook.md#productifypluginfallbacks
 
   - name: missing hosts alert after 15 minutes, whichever instance reports them
     interval: 1m
@@ -404,7 +404,7 @@ tests:
           - exp_labels: {severity: page, pool: default}
             exp_annotations:
               summary: 'for 15 minutes, applications have wanted replicas that do not fit on node pool default'
-              runbook: docs/runbook.md#productifyhostcapacitywanted
+              runbook: docs/how-to/runbook.md#productifyhostcapacitywanted
 
   - name: swarmctl alerts if it is blind, holds a running service, or cannot end a move
     interval: 1m
@@ -430,14 +430,14 @@ tests:
           - exp_labels: {severity: page, instance: 'manager:8889'}
             exp_annotations:
               summary: 'swarmctl on manager:8889 is down or cannot read Docker: no service is scaled'
-              runbook: docs/runbook.md#productifyswarmctldown
+              runbook: docs/how-to/runbook.md#productifyswarmctldown
       - eval_time: 31m
         alertname: ProductifySwarmServiceHeld
         exp_alerts:
           - exp_labels: {severity: ticket, service: web}
             exp_annotations:
               summary: 'web has had no decision for 30 minutes'
-              runbook: docs/runbook.md#productifyswarmserviceheld
+              runbook: docs/how-to/runbook.md#productifyswarmserviceheld
       - eval_time: 29m
         alertname: ProductifySwarmMoveStuck
         exp_alerts: []
@@ -447,7 +447,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'a drain or rebalance has kept counts raised for 30 minutes'
-              runbook: docs/runbook.md#productifyswarmmovestuck
+              runbook: docs/how-to/runbook.md#productifyswarmmovestuck
 
   - name: the controller pages when its last replica is down, and resources that stay unready are a ticket
     interval: 1m
@@ -468,7 +468,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'for 30 minutes some resources have not been ready, now 2: their counts stay'
-              runbook: docs/runbook.md#productifyresourcesnotready
+              runbook: docs/how-to/runbook.md#productifyresourcesnotready
       - eval_time: 40m
         alertname: ProductifyControllerDown
         exp_alerts: []
@@ -478,7 +478,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'no controller responds: no workload is scaled'
-              runbook: docs/runbook.md#productifycontrollerdown
+              runbook: docs/how-to/runbook.md#productifycontrollerdown
 
   - name: pods that are replaced do not alert, and pods that are gone do
     interval: 1m
@@ -504,11 +504,11 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'no controller responds: no workload is scaled'
-              runbook: docs/runbook.md#productifycontrollerdown
+              runbook: docs/how-to/runbook.md#productifycontrollerdown
       - eval_time: 20m
         alertname: ProductifyOptimizerDown
         exp_alerts:
           - exp_labels: {severity: page, job: productify-optimizer}
             exp_annotations:
               summary: 'the optimizer productify-optimizer cannot be scraped; if it is down, replica counts are kept, not planned'
-              runbook: docs/runbook.md#productifyoptimizerdown
+              runbook: docs/how-to/runbook.md#productifyoptimizerdown

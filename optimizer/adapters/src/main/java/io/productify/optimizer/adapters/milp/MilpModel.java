@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * The planning problem as a mixed-integer linear program. Each group of variables and each
- * constraint has its own method. {@code docs/model.md} has the same list with symbols.
+ * constraint has its own method. {@code advanced-planning.md} has the same list with symbols.
  *
  * <p>The model differs from the textbook form in four ways, without a change of its optimum:
  *

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The rows of the table in docs/model.md. A replica has served 14 requests/s, and answers in 250 ms
+ * The rows of the table in capacity.md. A replica has served 14 requests/s, and answers in 250 ms
  * when it is unloaded.
  */
 class CapacityModelTest {
