@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -50,6 +51,7 @@ public final class ControlPlane {
   private final boolean runsPods;
   private final String address;
   private final AtomicInteger files = new AtomicInteger();
+  private Optional<String> publishedChart = Optional.empty();
 
   /** The exit code and the output of a command. */
   record Result(int code, String text) {
@@ -179,9 +181,15 @@ public final class ControlPlane {
     return new Result(code, String.join("\n", process.log().lines()));
   }
 
+  /** Takes a published chart, with the options that fetch it, in place of the sources. */
+  void useChart(String reference) {
+    publishedChart = Optional.of(reference);
+  }
+
   /** Runs a command of Helm on the release, with the chart. */
   Result helm(String command, String options) {
-    Path chart = scene.parts().home().resolve("deploy/kubernetes/chart");
+    String chart =
+        publishedChart.orElse(scene.parts().home().resolve("deploy/kubernetes/chart").toString());
     Result result =
         run(
             "helm",

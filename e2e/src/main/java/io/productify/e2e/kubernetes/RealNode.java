@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A cluster of one node with a real kubelet, inside {@code e2e/pods/machine}. Traefik is its
@@ -21,6 +22,7 @@ import java.util.Map;
 final class RealNode {
 
   static final String ADDRESS = "10.214.0.1";
+  private static final String PUBLISHED = "127.0.0.1:5000/productify";
 
   final ControlPlane plane;
   private final Scene scene;
@@ -32,6 +34,7 @@ final class RealNode {
     }
     this.scene = scene;
     plane = new ControlPlane(scene, true);
+    publish();
     startKubelet();
     start(part("coredns") + " -conf " + file("Corefile"));
     start(part("traefik") + " --configFile=" + file("traefik.yml"));
@@ -43,12 +46,29 @@ final class RealNode {
     kubectl("apply -f " + file("cluster.yml") + " -f " + file("operator.yml"));
   }
 
+  /** Runs the steps of a release, so that Helm and the kubelet pull from its registry. */
+  private void publish() {
+    start("docker-registry serve " + file("registry.yml")).awaitLine(0, "listening on");
+    Path charts = scene.emptyDirectory("charts");
+    run(home("deploy/pack-chart") + " " + charts + " " + PUBLISHED);
+    try (Stream<Path> packed = Files.list(charts)) {
+      run(
+          "env PATH=%s:/usr/sbin:/usr/bin %s %s %s"
+              .formatted(
+                  part("conda-kubernetes/bin"),
+                  home("deploy/push"),
+                  packed.findAny().orElseThrow(),
+                  home("e2e/target/images")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    plane.useChart("oci://" + PUBLISHED + "/charts/productify --plain-http");
+  }
+
   private void startKubelet() {
     file("bridge.conflist");
     start("containerd --config " + file("containerd.toml")).awaitLine(0, "successfully booted");
-    for (String image : List.of("service", "controller", "optimizer")) {
-      ctr("images import " + scene.parts().home().resolve("e2e/target/images/" + image + ".tar"));
-    }
+    ctr("images import " + home("e2e/target/images/test/service.tar"));
     String shared = " --oom-score-adj=0 --kubeconfig=" + plane.kubeconfig;
     start(part("kubelet") + shared + " --node-ip=" + ADDRESS + " --config=" + file("kubelet.yml"))
         .awaitReady("it had registered", () -> plane.api.has("/api/v1/nodes/worker"));
@@ -81,8 +101,12 @@ final class RealNode {
   }
 
   private void ctr(String arguments) {
-    ChildProcess ctr = start("ctr --namespace k8s.io " + arguments);
-    new ControlPlane.Result(ctr.awaitExit().orElseThrow(), ctr.log().tail(5)).orThrow();
+    run("ctr --namespace k8s.io " + arguments);
+  }
+
+  private void run(String line) {
+    ChildProcess process = start(line);
+    new ControlPlane.Result(process.awaitExit().orElseThrow(), process.log().tail(5)).orThrow();
   }
 
   private ChildProcess start(String line) {
@@ -94,13 +118,17 @@ final class RealNode {
   }
 
   private Path part(String name) {
-    return scene.parts().home().resolve("e2e/.parts/" + name);
+    return home("e2e/.parts/" + name);
+  }
+
+  private Path home(String path) {
+    return scene.parts().home().resolve(path);
   }
 
   /** Copies a file into the scene, whose directory takes the place of $SCENE. */
   private Path file(String name) {
     try {
-      String text = Files.readString(scene.parts().home().resolve("e2e/pods/" + name));
+      String text = Files.readString(home("e2e/pods/" + name));
       return scene.write("node/" + name, text.replace("$SCENE", scene.directory().toString()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

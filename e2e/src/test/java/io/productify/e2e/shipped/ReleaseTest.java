@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +58,7 @@ class ReleaseTest {
   }
 
   private static List<String> release() {
-    return List.of(HOME.resolve("deploy/release").toString(), scene.path("release").toString());
+    return script("release", scene.path("release"));
   }
 
   private static List<String> run(int exitCode, List<String> command) {
@@ -96,6 +97,44 @@ class ReleaseTest {
                                 + System.getProperty("os.arch").replace("aarch64", "arm64")
                                 + ".deb"))
                     .exists());
+  }
+
+  private static List<String> script(String name, Object... arguments) {
+    return Stream.concat(Stream.of(HOME.resolve("deploy/" + name)), Stream.of(arguments))
+        .map(Object::toString)
+        .toList();
+  }
+
+  private static List<String> shell(String folder, String line) {
+    return run(0, List.of("bash", "-ec", "cd \"$0\"; " + line, scene.path(folder).toString()));
+  }
+
+  @Test
+  void theDownloadsHaveChecksumsLibrariesAndAChartThatNamesItsImages() {
+    String prefix = "registry.example.org/team";
+
+    List<String> notes =
+        run(0, script("collect", scene.path("downloads"), prefix, scene.path("release")));
+
+    assertThat(notes).anyMatch(line -> line.contains("oci://" + prefix + "/charts/productify"));
+    assertThat(notes)
+        .anyMatch(line -> line.startsWith("### "))
+        .noneMatch(line -> line.startsWith("## "));
+    // Four programs have an archive, a package and two lists each, and there is one chart.
+    assertThat(shell("downloads", "sha256sum --check SHA256SUMS")).hasSize(17);
+    assertThat(shell("downloads", "grep -l CycloneDX *.bom.json")).hasSize(4);
+    assertThat(shell("downloads", "tar -xzOf *.tgz productify/values.yaml"))
+        .contains("  prefix: " + prefix);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "registry.example.org", "registry.example.org/Team", "a/b#c"})
+  void aPrefixThatNoRegistryTakesIsRefused(String prefix) {
+    assertThat(run(1, script("collect", scene.path("refused"), prefix, scene.path("release"))))
+        .singleElement()
+        .asString()
+        .contains("a registry and a path in lower case");
+    assertThat(scene.path("refused")).doesNotExist();
   }
 
   @Test

@@ -34,6 +34,13 @@ class WorkflowTest {
   }
 
   @Test
+  void aTagPublishesOnlyAfterTheTests() throws IOException {
+    String workflow = Files.readString(parts.home().resolve(".github/workflows/release.yml"));
+    assertThat(workflow).contains("tags:", "needs: [ci, images]", "run: deploy/push ");
+    lint(0, workflow);
+  }
+
+  @Test
   void theWorkflowPassesAndAMisspelledKeyDoesNot() throws IOException {
     String workflow = Files.readString(parts.home().resolve(".github/workflows/ci.yml"));
     assertThat(workflow).contains("run: .ci/run\n");
