@@ -41,8 +41,7 @@ class DemoTest {
     assertThat(lines.get(0))
         .matches("console: http://127\\.0\\.0\\.1:\\d+/#/web/shop\\?token=\\w+");
     assertThat(String.join("\n", lines))
-        .containsSubsequence(
-            "before the load", "has opened", "leaves out the errors of the database")
+        .containsSubsequence("before the load", "has opened", "No count prevents the errors")
         .doesNotContain("\u001b");
     List<String> closing = lines.subList(lines.size() - 3, lines.size());
     assertThat(Files.readString(parts.home().resolve("docs/tutorials/demo.md"))).contains(closing);
@@ -53,7 +52,11 @@ class DemoTest {
     JsonNode page =
         new ObjectMapper().readTree(Http.get(address[1] + "/applications/web/shop", address[3]));
     assertThat(page.at("/capacity/drop/release").asBoolean()).isTrue();
-    assertThat(page.at("/summary/service_level/served").asDouble()).isLessThan(99);
+    String withTheOutage =
+        lines.stream().filter(line -> line.startsWith("With them")).findFirst().orElseThrow();
+    assertThat(page.at("/summary/service_level/served").asDouble())
+        .isLessThan(99)
+        .isCloseTo(Double.parseDouble(withTheOutage.split(" ", -1)[2]), within(0.05));
     assertThat(100 - page.at("/summary/service_level/lost").asDouble())
         .isCloseTo(Double.parseDouble(closing.get(0).split(" +", -1)[1]), within(0.05));
 

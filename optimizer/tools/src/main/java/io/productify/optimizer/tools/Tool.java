@@ -64,11 +64,17 @@ public abstract class Tool implements Callable<Integer> {
     CommandLine last = commands.get(commands.size() - 1);
     List<String> unused = UsedKeys.unused(environment);
     if (last.getCommand() instanceof Tool tool
+        && !tool.takesTheServicesEnvironment()
         && !unused.isEmpty()
         && !last.isUsageHelpRequested()
         && !last.isVersionHelpRequested()) {
       tool.tell("warning: this command has not used " + String.join(", ", unused));
     }
+  }
+
+  /** Returns whether the command is meant to run with all variables of the service. */
+  protected boolean takesTheServicesEnvironment() {
+    return false;
   }
 
   /** Reads options; an exception means that one is wrong, and ends the command with exit code 2. */

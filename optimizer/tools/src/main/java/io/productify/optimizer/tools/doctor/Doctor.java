@@ -69,6 +69,11 @@ public final class Doctor extends Tool {
   }
 
   @Override
+  protected boolean takesTheServicesEnvironment() {
+    return true;
+  }
+
+  @Override
   public Integer call() {
     OptimizerConfig config = checked(Configuration::read);
     checked(() -> SettingsWarnings.of(config)).forEach(text -> print("warning: " + text + "\n"));

@@ -321,9 +321,9 @@ public interface OptimizerConfig {
   Map<String, Optional<Double>> weight();
 
   /**
-   * Promised <a href="reference/service-level.md">service level</a>: share of the load in
-   * percent that replicas must have the capacity to serve, for example {@code 99.9}; unset means 0,
-   * which promises nothing.
+   * Promised <a href="reference/service-level.md">service level</a>: share of the load in percent
+   * that replicas must have the capacity to serve, for example {@code 99.9}; unset means 0, which
+   * promises nothing.
    */
   Optional<String> serviceLevel();
 
