@@ -41,9 +41,12 @@ public record Plan(
       OptionalDouble driftScore,
       String shortReason) {
 
-    /** Returns the short reason, and then the details. */
+    /** Returns the short reason, and then the details if they say more. */
     public String bothReasons() {
-      return shortReason.isEmpty() ? reason : shortReason + " | " + reason;
+      if (shortReason.isEmpty()) {
+        return reason;
+      }
+      return shortReason.endsWith(reason) ? shortReason : shortReason + " | " + reason;
     }
 
     /** Creates an origin with the engine and the reason alone. */

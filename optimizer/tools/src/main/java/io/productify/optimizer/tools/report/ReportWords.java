@@ -121,9 +121,7 @@ record ReportWords(FleetReport report) {
             lines.add(new Headline(services(count), text));
           }
         };
-    counted.accept(
-        report.count(Verdict.TOO_FEW),
-        "lost more requests for lack of replicas than the service level allows.");
+    counted.accept(report.count(Verdict.TOO_FEW), "lost too many requests for lack of replicas.");
     counted.accept(
         report.count(Verdict.SERVES_LESS),
         "would serve less than today. No saving is counted there.");

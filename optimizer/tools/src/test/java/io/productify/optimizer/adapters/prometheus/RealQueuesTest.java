@@ -451,7 +451,7 @@ class RealQueuesTest {
         .contains("backlog 2000 items", "2000 items are in stuck partitions", "maxWait: \"2m\"");
     assertThat(run(new Report(clock), "--queries-per-second=1000", "--out=" + directory))
         .contains(LOADS)
-        .contains("it is a queue");
+        .contains("add --match 'sidekiq:orders=WORKLOAD'");
     assertThat(LOADS.stream().map(load -> NamedLoad.parse(load, "").source()))
         .hasSameElementsAs(
             LoadSourceFile.SHIPPED.stream()

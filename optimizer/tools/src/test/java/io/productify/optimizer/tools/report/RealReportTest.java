@@ -328,7 +328,7 @@ class RealReportTest {
     assertThat(services("staging"))
         .extracting(each -> each.get("name").asText())
         .containsExactly("staging/cart");
-    assertThat(report("none", "--namespace=test").err()).contains("leave none of the 11 loads");
+    assertThat(report("none", "--namespace=test").err()).contains("leave none of the 17 loads");
   }
 
   @Test

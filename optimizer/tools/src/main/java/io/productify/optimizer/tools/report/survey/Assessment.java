@@ -212,7 +212,7 @@ final class Assessment {
     if (lostPercent > CLEAR_MISS * budget && !(lostPercent <= past.lostPercent())) {
       return Verdict.SERVES_LESS;
     }
-    if (past.lostPercent() > budget) {
+    if (past.lostPercent() > 100 - terms.levelForLosses(unit)) {
       return Verdict.TOO_FEW;
     }
     double same = ServiceReport.SAME * past.replicaHoursPerWeek();

@@ -51,6 +51,13 @@ record ReplayTerms(
         : Math.max(keptWith(bad), Math.min(USUAL_SERVICE_LEVEL, keptWith(others)));
   }
 
+  /** Returns the level that a lack of replicas is judged by. Other errors do not lower it. */
+  double levelForLosses(LoadUnit unit) {
+    return options.serviceLevel().isEmpty() && unit == LoadUnit.REQUESTS
+        ? Math.max(USUAL_SERVICE_LEVEL, serviceLevel(unit))
+        : serviceLevel(unit);
+  }
+
   private static double keptWith(double badPercent) {
     return SERVICE_LEVELS.stream()
         .filter(level -> SPARE * badPercent <= 100 - level)
