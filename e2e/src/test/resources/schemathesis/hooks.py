@@ -44,6 +44,10 @@ def before_call(context, case, kwargs):
         for key, value in overrides.items():
             if isinstance(value, str) and re.fullmatch(r"(?is).*\d.*|\s*(true|false|yes|no|y|n|on|off)\s*", value):
                 overrides[key] = "text"
+        # The document's range of a service level leaves out the gap between 0 and 1.
+        level = overrides.get("service_level")
+        if type(level) is float and 0 < level < 1:
+            overrides["service_level"] = 99.9
         # A valid max_wait still needs a queue as the load.
         wait = overrides.get("max_wait")
         if not isinstance(wait, bool) and wait in range(1, 7201):

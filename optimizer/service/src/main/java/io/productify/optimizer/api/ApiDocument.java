@@ -47,7 +47,8 @@ public final class ApiDocument implements OASFilter {
           OptimizeResponse.class,
           ModelsResponse.class,
           LoadsResource.LoadsResponse.class,
-          LoadsResource.WorkloadLoadResponse.class,
+          LoadMatchResource.WorkloadRequest.class,
+          LoadMatchResource.WorkloadLoadResponse.class,
           ServingsResponse.class,
           ServingBody.class,
           ApplicationsResponse.class,
@@ -67,6 +68,9 @@ public final class ApiDocument implements OASFilter {
           OptimizeRequest.AllocationBody.class,
           SignalsBody.class,
           ObservationBody.class,
+          AssistBody.class,
+          AssistBody.SurplusBody.class,
+          LoadMatchResource.WorkloadRequest.class,
           HostsResource.NodeBody.class,
           NodeReport.class,
           EventsResource.EventReport.class,
@@ -107,7 +111,10 @@ public final class ApiDocument implements OASFilter {
       if (SENT.contains(body) ? demanded : !leftOut) {
         schema.addRequired(property.getName());
       }
-      boolean orNull = declared.isAnnotationPresent(Nullable.class) && !demanded && !leftOut;
+      boolean orNull =
+          declared.isAnnotationPresent(Nullable.class)
+              && !demanded
+              && (SENT.contains(body) || !leftOut);
       Schema value = named(schema.getProperties(), property.getName());
       allowNullsIn(value, declared);
       schema.addProperty(property.getName(), orNull ? orNull(value) : value);

@@ -1,0 +1,92 @@
+package io.productify.optimizer.api;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.load.fleet.WorkloadLoad;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.smallrye.mutiny.Uni;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
+import org.jspecify.annotations.Nullable;
+
+/** {@code POST /loads/match}: the load of a workload. */
+@Path("/loads/match")
+@SecurityRequirement(name = "bearer")
+public final class LoadMatchResource {
+
+  /** A controller asks for all its workloads at once, so one search answers for this time. */
+  private static final Duration SHARED_FOR = Duration.ofMinutes(1);
+
+  private final LoadSearch search;
+
+  LoadMatchResource(LoadSearch search) {
+    this.search = search;
+  }
+
+  /** The question of {@code POST /loads/match}: a workload on Kubernetes. */
+  @Schema(name = "WorkloadLoadRequest")
+  public record WorkloadRequest(
+      @Schema(description = "default if it is missing.") @Nullable String namespace,
+      @Schema(description = "Deployment if it is missing.") @Nullable String kind,
+      @NotNull @Nullable String name,
+      @Schema(description = "The load so far. It stays for as long as it has series.")
+          @Nullable String chosen) {}
+
+  /** The answer to {@code POST /loads/match}. */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  public record WorkloadLoadResponse(
+      @Schema(description = "cpu if no load of requests belongs to the workload.") String load,
+      @Schema(description = "Empty unless another load has the same name.") String loadMatchers) {}
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Produces(MediaType.APPLICATION_JSON)
+  @Operation(operationId = "matchLoad", summary = "Names the load of a workload on Kubernetes.")
+  @RequestBody(content = @Content(schema = @Schema(implementation = WorkloadRequest.class)))
+  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
+  @APIResponse(responseCode = "422", description = "The name is missing.")
+  @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
+  @APIResponse(
+      responseCode = "200",
+      description = "The load to plan it by.",
+      content = @Content(schema = @Schema(implementation = WorkloadLoadResponse.class)))
+  public Uni<WorkloadLoadResponse> match(byte[] body) {
+    WorkloadRequest asked = RequestReader.parse(body, WorkloadRequest.class);
+    WorkloadLoad workload =
+        new WorkloadLoad(
+            Objects.requireNonNullElse(asked.namespace(), "default"),
+            Objects.requireNonNullElse(asked.kind(), "Deployment").toLowerCase(Locale.ROOT),
+            Optional.ofNullable(asked.name())
+                .orElseThrow(
+                    () ->
+                        ApiException.validationFailed(
+                            List.of(new Violation("name", "is required")))));
+    return Uni.createFrom()
+        .completionStage(() -> search.find(SHARED_FOR))
+        .map(
+            all ->
+                workload
+                    .among(all, Objects.requireNonNullElse(asked.chosen(), ""))
+                    .map(
+                        found ->
+                            new WorkloadLoadResponse(
+                                found.load().text(), LabelMatcher.text(found.matchers())))
+                    .orElseGet(() -> new WorkloadLoadResponse(NamedLoad.CPU, "")));
+  }
+}
