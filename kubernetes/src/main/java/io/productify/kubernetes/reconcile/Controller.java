@@ -3,6 +3,7 @@ package io.productify.kubernetes.reconcile;
 import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.control.Stabilizer;
+import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Cluster;
 import io.productify.kubernetes.cluster.Target;
@@ -28,7 +29,7 @@ public final class Controller {
   /** With the time for the reconcilers, it ends within the 30 s that a pod gets to stop. */
   private static final Duration FAREWELL_LIMIT = FixedTimeout.ofSeconds(20);
 
-  /** An HPA writes its status in each evaluation, which may meet one attempt. */
+  /** For a failure other than a conflict. */
   private static final int ATTEMPTS = 3;
 
   private final Setup setup;
@@ -96,12 +97,18 @@ public final class Controller {
     }
   }
 
+  /**
+   * An HPA writes its status often, and the watch may lag behind. So a conflict is tried again
+   * until the time to stop is over, which interrupts the thread.
+   */
   private void giveBack(Target target) {
-    for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+    int failures = 0;
+    while (failures < ATTEMPTS && !Thread.currentThread().isInterrupted()) {
       try {
         keeper.giveBack(target, false);
         return;
       } catch (Failure e) {
+        failures += e instanceof ApiFailure refusal && refusal.isConflict() ? 0 : 1;
         setup
             .log()
             .warn(

@@ -49,6 +49,8 @@ final class FakeCluster implements Cluster {
   Wishes ofNamespace = Wishes.NONE;
   Wishes ofWorkload = Wishes.NONE;
   boolean mayPatch = true;
+  boolean switchedOff;
+  int conflicts;
   private int version;
 
   final List<Integer> scales = new ArrayList<>();
@@ -135,6 +137,10 @@ final class FakeCluster implements Cluster {
 
   @Override
   public void setMinimum(PodAutoscaler read, int count) {
+    if (conflicts > 0) {
+      conflicts--;
+      throw new ApiFailure(409, "conflict");
+    }
     store(Manifests.withMinimum(scaler.orElseThrow(), count));
   }
 
@@ -164,7 +170,7 @@ final class FakeCluster implements Cluster {
 
   @Override
   public boolean isSwitchedOff() {
-    return false;
+    return switchedOff;
   }
 
   @Override

@@ -80,6 +80,18 @@ class KeeperTest {
   }
 
   @Test
+  void aControllerThatIsSwitchedOffGivesTheMinimumBackAfterAnyNumberOfConflicts()
+      throws InterruptedException {
+    raiseTheMinimum();
+    cluster.switchedOff = true;
+    cluster.conflicts = 4;
+
+    new Controller(cluster.setup(this::optimizer, () -> now, false)).reportStop();
+
+    assertThat(cluster.minimum().current()).isEqualTo(2);
+  }
+
+  @Test
   void removingTheLabelUndoesEverything() {
     specs();
     raiseTheMinimum();

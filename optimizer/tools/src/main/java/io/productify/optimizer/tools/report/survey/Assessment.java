@@ -85,7 +85,7 @@ final class Assessment {
     this.terms = new ReplayTerms(whole, judged, spec, options);
     this.serviceLevel = terms.serviceLevel(unit);
     this.capacity = unit.proven(judged, serviceLevel);
-    this.outcomes = new PastOutcomes(judged, capacity);
+    this.outcomes = new PastOutcomes(judged, unit.proven(judged, terms.levelForLosses(unit)));
   }
 
   ServiceReport report() {
