@@ -6,7 +6,6 @@ import io.productify.optimizer.load.fleet.WorkloadLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.smallrye.mutiny.Uni;
-import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -44,7 +43,7 @@ public final class LoadMatchResource {
   public record WorkloadRequest(
       @Schema(description = "default if it is missing.") @Nullable String namespace,
       @Schema(description = "Deployment if it is missing.") @Nullable String kind,
-      @NotNull @Nullable String name,
+      @Schema(required = true) @Nullable String name,
       @Schema(description = "The load so far. It stays for as long as it has series.")
           @Nullable String chosen) {}
 
