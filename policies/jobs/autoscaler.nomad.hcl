@@ -41,7 +41,7 @@ job "productify-autoscaler" {
       driver = "docker"
 
       config {
-        image = "productify/nomad-autoscaler:0.2.0"
+        image = "productify/nomad-autoscaler:0.3.0"
         args  = ["agent", "-config", "${NOMAD_TASK_DIR}/agent.hcl"]
         ports = ["http"]
       }

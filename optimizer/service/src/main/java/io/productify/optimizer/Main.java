@@ -55,7 +55,7 @@ public final class Main {
   @Command(
       name = "optimizer",
       mixinStandardHelpOptions = true,
-      version = "productify-optimizer 0.2.0",
+      version = "productify-optimizer 0.3.0",
       description = "Plans replicas ahead of the load. Without a command it serves.",
       footer = "optimizer COMMAND --help lists the options of a command.")
   private static final class Optimizer implements Callable<Integer> {
