@@ -12,7 +12,7 @@ public interface ObjectiveSource {
   /** Reads the rate and the latency of a replica at a percentile. */
   CompletionStage<UsageHistory> latencies(ScalingTarget target, double percent, TimeGrid grid);
 
-  /** Reads the rate of a replica, with its errors and response times. */
+  /** Reads the rate of a replica, with its errors and response times, or the work of a queue. */
   CompletionStage<UsageHistory> outcomes(
       ScalingTarget target, Optional<LatencyObjective> latency, TimeGrid grid);
 

@@ -151,7 +151,9 @@ public final class UsageHistory {
     /** The CPU that all replicas use together. */
     CORES,
     /** The items of a queue that are not done. */
-    BACKLOG;
+    BACKLOG,
+    /** Items of a queue per second that all workers have finished. */
+    FINISHED;
 
     /** Returns the name for messages. */
     public String label() {

@@ -44,6 +44,21 @@ class QueueTest {
                     ".* items/s arrive, backlog \\d+, the oldest waits \\d+ s: \\d workers of 1[56]\\.\\d items/s \\(learned from a backlog\\).*done within 120 s.*"));
   }
 
+  /** The busy hours have proven 12.5 items per second, and the present shows only a tenth. */
+  @Test
+  void theFirstCapacityIsThatOfTheHistory() {
+    Timeline first =
+        queue("2m")
+            .load(second -> second < -3600 ? 100 : 10)
+            .history("25h")
+            .earlierCount(8)
+            .start()
+            .play("5m");
+
+    assertThat(first.lastCount()).as("%s", first).isLessThanOrEqualTo(2);
+    assertThat(first.good()).isEqualTo(100);
+  }
+
   @Test
   void aLongPromiseRidesOutAShortPeakAndAShortOneDoesNot() {
     Timeline patient = settled(queue("10m").limits(8, 100)).play("15m", SURGE.of(3).lasting("1m"));

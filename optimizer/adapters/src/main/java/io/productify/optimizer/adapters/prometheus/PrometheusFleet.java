@@ -150,6 +150,8 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     workload.ifPresent(known -> asked.put(Usage.CORES, cores(known, span)));
     if (ofLoad instanceof QueueQueries queue) {
       asked.put(Usage.BACKLOG, queue.meanBacklog(span));
+      asked.put(Usage.FINISHED, queue.finished(span));
+      queue.itemSeconds(span).ifPresent(query -> asked.put(Usage.RESPONSE_SECONDS, query));
     }
     Map<String, String> named = new LinkedHashMap<>();
     asked.forEach((usage, query) -> named.put(usage.label(), query));

@@ -8,6 +8,7 @@ import io.productify.optimizer.load.source.Selector;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -155,6 +156,29 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
     Function<Selector, String> before = selector -> PromQl.last(selector, fresh, span);
     return "clamp_min((%s - %s) + (%s or vector(0)), 0) / %d"
         .formatted(backlog(now), backlog(before), done(now, before), span);
+  }
+
+  /** Returns the items per second that were finished within a span. */
+  String finished(int span) {
+    int fresh = Math.max(1, span / 2);
+    return "(%s) / %d"
+        .formatted(
+            done(
+                selector -> PromQl.last(selector, fresh, 0),
+                selector -> PromQl.last(selector, fresh, span)),
+            span);
+  }
+
+  /**
+   * Returns the mean time from the arrival of an item until it is done, by Little's law; empty if
+   * the backlog may leave out the items in progress.
+   */
+  Optional<String> itemSeconds(int span) {
+    return queue
+        .inProgress()
+        .held()
+        .or(queue.inProgress()::unacknowledged)
+        .map(any -> "%s / (%s > 0)".formatted(meanBacklog(span), finished(span)));
   }
 
   /** Returns the mean number of items that were not done within a span. */

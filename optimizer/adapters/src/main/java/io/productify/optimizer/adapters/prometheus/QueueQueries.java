@@ -67,6 +67,14 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
     return first(each -> Optional.of(each.meanBacklog(span)));
   }
 
+  String finished(int span) {
+    return first(each -> Optional.of(each.finished(span)));
+  }
+
+  Optional<String> itemSeconds(int span) {
+    return firstIfAny(each -> each.itemSeconds(span));
+  }
+
   /** Returns the query of the time between two scrapes. */
   String scrapeInterval() {
     return first(each -> Optional.of(RhythmQueries.scrapeInterval(each.backlog(), grouping())));
@@ -124,12 +132,14 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   }
 
   private String first(Function<QueueExpressions, Optional<String>> query) {
-    return source
-        .firstWithData(
-            each ->
-                each.convention()
-                    .queue()
-                    .flatMap(queue -> query.apply(new QueueExpressions(each, queue))))
-        .orElseThrow();
+    return firstIfAny(query).orElseThrow();
+  }
+
+  private Optional<String> firstIfAny(Function<QueueExpressions, Optional<String>> query) {
+    return source.firstWithData(
+        each ->
+            each.convention()
+                .queue()
+                .flatMap(queue -> query.apply(new QueueExpressions(each, queue))));
   }
 }

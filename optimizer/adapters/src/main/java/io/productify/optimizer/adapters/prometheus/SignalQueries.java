@@ -151,6 +151,9 @@ final class SignalQueries {
       ScalingTarget target, int stepSeconds, Optional<LatencyObjective> latency) {
     int span = Math.max(stepSeconds, rates.spans().seconds());
     LoadQueries load = load(target);
+    if (load instanceof QueueQueries queue) {
+      return work(queue, meanReplicas(target, stepSeconds), span);
+    }
     Map<Usage, String> queries =
         latencies(
             target,
@@ -164,6 +167,15 @@ final class SignalQueries {
       List.of(Usage.LATENCY_SECONDS, Usage.LATENCY_FLOOR, Usage.LATENCY_BUCKETS)
           .forEach(queries::remove);
     }
+    return queries;
+  }
+
+  private static Map<Usage, String> work(QueueQueries queue, String replicas, int span) {
+    Map<Usage, String> queries =
+        new EnumMap<>(Map.of(Usage.RUNNING, replicas, Usage.FINISHED, queue.finished(span)));
+    queue
+        .itemSeconds(span)
+        .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
     return queries;
   }
 

@@ -196,6 +196,15 @@ public final class WorkerCapacity {
     }
   }
 
+  /** Takes over a rate that the history proves, unless a backlog has shown the present one. */
+  public void recall(double rate) {
+    if (measured.equals(Backoff.NONE)) {
+      proven = Math.max(proven, rate);
+      usual = Math.max(usual, rate);
+      capacity = Math.max(capacity, rate);
+    }
+  }
+
   /** Learns from one step with at least one worker. */
   public void observe(Work step, Situation now) {
     boolean busy = areFull(step);

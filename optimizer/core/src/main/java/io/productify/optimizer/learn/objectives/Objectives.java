@@ -57,8 +57,8 @@ public record Objectives(
         Instant now);
 
     /**
-     * Estimates a capacity from the errors and response times of the last days; empty if they show
-     * none, or are not read yet. The stage never fails.
+     * Estimates a capacity from the answers or the finished items of the last days; empty if they
+     * show none, or are not read yet. The stage never fails.
      *
      * @param serviceLevel share of the requests that must not fail, percent
      */

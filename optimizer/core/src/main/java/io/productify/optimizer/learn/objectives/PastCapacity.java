@@ -20,14 +20,21 @@ public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
       UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
     return history
         .column(UsageHistory.Usage.RUNNING)
-        .filter(any -> history.has(UsageHistory.Usage.FAILED_SHARE))
         .map(MetricsWindow::filled)
         .flatMap(
             counts ->
-                (latency.isPresent()
-                        ? LatencyCapacity.of(history, serviceLevel, latency).capacity()
-                        : LatencyCapacity.belowKnee(history, serviceLevel))
+                shownBy(history, serviceLevel, latency)
                     .map(capacity -> new PastCapacity(capacity, counts[counts.length - 1])));
+  }
+
+  private static Optional<LatencyCapacity> shownBy(
+      UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
+    if (!history.has(UsageHistory.Usage.FAILED_SHARE)) {
+      return new PastWork(history).capacity();
+    }
+    return latency.isPresent()
+        ? LatencyCapacity.of(history, serviceLevel, latency).capacity()
+        : LatencyCapacity.belowKnee(history, serviceLevel);
   }
 
   /**

@@ -10,7 +10,6 @@ import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.request.PlanningContext;
-import io.productify.optimizer.plan.request.PlanningParameters;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -25,9 +24,6 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
 
   /** A release is the cause of a harm that begins within this time. */
   private static final int RELEASE_SECONDS = 900;
-
-  /** The history is asked for until the application is so old. */
-  private static final int RECALL_SECONDS = 900;
 
   /** A histogram that has been missing for this time is a mistake in the policy. */
   private static final int UNTIMED_SECONDS = 900;
@@ -122,20 +118,12 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   }
 
   private boolean recalls() {
-    long first = learned.intervals().firstEpochSecond();
-    return (first == 0 || asked.now().getEpochSecond() - first < RECALL_SECONDS)
-        && !learned.recalled()
-        && findsCapacity();
+    return learned.mayRecall(asked.now()) && findsCapacity();
   }
 
   private CompletionStage<Optional<LatencyCapacity>> earlier(Sources sources) {
-    PlanningParameters parameters = asked.parameters();
     return recalls()
-        ? sources
-            .histories()
-            .earlier(asked.target(), parameters.serviceLevel(), parameters.latency(), asked.now())
-            .thenApply(
-                past -> past.flatMap(known -> known.forRunning(asked.request().counts().current())))
+        ? sources.pastCapacity(asked)
         : CompletableFuture.completedStage(Optional.empty());
   }
 }

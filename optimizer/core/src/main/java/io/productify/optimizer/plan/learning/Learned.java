@@ -10,6 +10,7 @@ import io.productify.optimizer.learn.outcomes.ShedLoad;
 import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.plan.safety.Rollback;
 import io.productify.optimizer.plan.safety.VanishedLoad;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 
@@ -52,6 +53,14 @@ public record Learned(
   private static final String VERSION = "replica.version";
 
   private static final int CURRENT_VERSION = 2;
+
+  /** The history is asked for a capacity until the application is so old. */
+  private static final int RECALL_SECONDS = 900;
+
+  boolean mayRecall(Instant now) {
+    long first = intervals.firstEpochSecond();
+    return !recalled && (first == 0 || now.getEpochSecond() - first < RECALL_SECONDS);
+  }
 
   Learned with(VanishedLoad next) {
     return new Learned(

@@ -1,6 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
@@ -78,7 +79,20 @@ public sealed interface LoadKind permits UncountedRequests, CountedRequests, Que
       Supplier<CompletionStage<OptionalDouble>> cpuPercent,
       CompletionStage<Optional<CpuWitness.Read>> witness,
       boolean budgetLeft,
-      boolean lossMargin) {}
+      boolean lossMargin) {
+
+    /** Reads the capacity that the history shows for the running replicas; empty without one. */
+    CompletionStage<Optional<LatencyCapacity>> pastCapacity(PlanningContext asked) {
+      return histories
+          .earlier(
+              asked.target(),
+              asked.parameters().serviceLevel(),
+              asked.parameters().latency(),
+              asked.now())
+          .thenApply(
+              past -> past.flatMap(known -> known.forRunning(asked.request().counts().current())));
+    }
+  }
 
   /** All that was read of the newest interval. */
   @FunctionalInterface

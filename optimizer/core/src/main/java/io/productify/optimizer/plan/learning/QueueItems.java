@@ -1,12 +1,15 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.plan.request.PlanningContext;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The items of a queue. {@link QueueLearning} learns from their backlog. */
@@ -33,11 +36,15 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
     return sources
         .metrics()
         .readQueue(asked.target(), seconds, asked.now())
-        .thenApply(
-            read ->
+        .thenCombine(
+            learned.mayRecall(asked.now()) && asked.parameters().learnsCapacity()
+                ? sources.pastCapacity(asked)
+                : CompletableFuture.completedStage(Optional.<LatencyCapacity>empty()),
+            (read, earlier) ->
                 new QueueLearning.Read(
                     requireASample(read),
                     times,
+                    earlier,
                     sources.budgetLeft(),
                     arrivals.window().quality(),
                     arrivals.blindSpots()))

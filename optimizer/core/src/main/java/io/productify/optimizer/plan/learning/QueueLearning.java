@@ -8,6 +8,7 @@ import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.capacity.WorkerCapacity;
 import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.learn.headroom.Measurement;
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.queue.Backlog;
@@ -53,11 +54,13 @@ final class QueueLearning {
    * All that was read.
    *
    * @param reading has a sample of the backlog
+   * @param earlier the capacity by the history, if it was asked for and has come
    * @param quality that of the arrivals
    */
   record Read(
       QueueReading reading,
       ResponseTimes times,
+      Optional<LatencyCapacity> earlier,
       boolean budgetLeft,
       DataQuality quality,
       List<String> blindSpots) {}
@@ -239,6 +242,7 @@ final class QueueLearning {
           backlog.shortestResponseSeconds(),
           maxWaitSeconds);
     }
+    items.earlier().ifPresent(earlier -> learner.recall(earlier.requestsPerSecond()));
     if (serving.fewest() > 0
         && serving.areKnownSince(end - seconds)
         && backlog.isWhole(seconds)

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The results of the queries about a queue.
@@ -23,6 +24,9 @@ record QueueResults(TimeSeries arrived, Map<QueueService.Exported, TimeSeries> e
       case "convention 1" -> Optional.of(List.of());
       case "pfy_total_requests", "rabbitmq_queue_messages", "kafka_consumergroup_lag" ->
           one(at -> Math.rint(arrived.last(at, fresh) - arrived.last(at - span, fresh)) / span);
+      case "finished" -> one(at -> finished(at, span));
+      case "response seconds" ->
+          one(at -> 1000 * sum("queue_backlog", one -> one.mean(at, span)) / finished(at, span));
       default ->
           Optional.of(
                   exported.entrySet().stream()
@@ -35,6 +39,21 @@ record QueueResults(TimeSeries arrived, Map<QueueService.Exported, TimeSeries> e
                       .toList())
               .filter(results -> !results.isEmpty());
     };
+  }
+
+  private double finished(long at, int span) {
+    return sum(
+            "queue_done",
+            one -> Math.max(0, one.last(at, span / 2) - one.last(at - span, span / 2)))
+        / span;
+  }
+
+  private double sum(String name, ToDoubleFunction<TimeSeries> value) {
+    return exported.entrySet().stream()
+        .filter(series -> series.getKey().query().equals(name))
+        .map(Map.Entry::getValue)
+        .mapToDouble(value)
+        .sum();
   }
 
   private static Optional<List<QueryResults.Result>> one(LongToDoubleFunction value) {

@@ -16,6 +16,8 @@ import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.testing.Await;
@@ -280,6 +282,25 @@ class RealQueuesTest {
     assertThat(read.backlog().waitSeconds()).isCloseTo(400, within(0.01));
     // The wait grows by a fifth of a second in each, so it passed 380 s a hundred seconds ago.
     assertThat(read.backlog().late(300, 380)).isCloseTo(1000, within(10.0));
+  }
+
+  @ParameterizedTest
+  @FieldSource("LOADS")
+  void theHistoryHasTheFinishedItemsAndTheirTimeOnlyIfTheBacklogHasThoseInProgress(String load) {
+    try (PrometheusSignals signals =
+        new PrometheusSignals(vertx, settings, SignalSettings.defaults(), () -> {})) {
+      UsageHistory past =
+          new PrometheusObjectives(signals, SignalSettings.defaults())
+              .outcomes(
+                  target(load, ""),
+                  Optional.empty(),
+                  TimeGrid.endingAt(NOW.minusSeconds(300), 300, 2))
+              .toCompletableFuture()
+              .join();
+
+      assertThat(past.points(Usage.FINISHED)).containsOnly(8.0);
+      assertThat(past.has(Usage.RESPONSE_SECONDS)).isEqualTo(load.matches("(rabbitmq|nats):.*"));
+    }
   }
 
   @ParameterizedTest

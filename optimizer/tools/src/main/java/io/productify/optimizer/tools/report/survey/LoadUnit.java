@@ -1,11 +1,11 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.objectives.PastWork;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.FoundLoad;
 import java.util.Optional;
-import java.util.function.IntToDoubleFunction;
 
 /** The kinds of load in a report. Each proves in its own way what a replica serves. */
 public enum LoadUnit {
@@ -13,7 +13,7 @@ public enum LoadUnit {
   ITEMS("items/s"),
   CORES("cores");
 
-  /** A rate is proven if replicas have run at it for this share of the time, as is a ceiling. */
+  /** A use of CPU is proven up to this percentile, as is a ceiling. */
   private static final double PROVEN_PERCENTILE = 99;
 
   private final String label;
@@ -36,22 +36,16 @@ public enum LoadUnit {
   /** Returns the load that the history proves for a replica; empty if it proves none. */
   Optional<LatencyCapacity> proven(ServiceHistory history, double serviceLevel) {
     UsageHistory usage = history.usage();
-    Optional<LatencyCapacity> shown =
-        switch (this) {
-          case REQUESTS ->
-              LatencyCapacity.belowKnee(usage, serviceLevel)
-                  .filter(
-                      any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS));
-          case ITEMS -> atLeast(history, step -> history.done(step) / history.provided(step));
-          case CORES -> atLeast(history, history::replicaRate);
-        };
-    return shown.map(capacity -> capacity.withoutWaiting(history.usualSeconds()));
-  }
-
-  private static Optional<LatencyCapacity> atLeast(
-      ServiceHistory history, IntToDoubleFunction rate) {
-    return Optional.of(history.percentile(PROVEN_PERCENTILE, rate))
-        .filter(high -> high > 0)
-        .map(high -> new LatencyCapacity(high, false));
+    return switch (this) {
+      case REQUESTS ->
+          LatencyCapacity.belowKnee(usage, serviceLevel)
+              .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS))
+              .map(capacity -> capacity.withoutWaiting(history.usualSeconds()));
+      case ITEMS -> new PastWork(usage.with(Usage.RUNNING, history::provided)).capacity();
+      case CORES ->
+          Optional.of(history.percentile(PROVEN_PERCENTILE, history::replicaRate))
+              .filter(high -> high > 0)
+              .map(high -> new LatencyCapacity(high, false));
+    };
   }
 }

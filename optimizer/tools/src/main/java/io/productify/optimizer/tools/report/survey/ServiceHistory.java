@@ -84,16 +84,10 @@ record ServiceHistory(UsageHistory usage) {
     return usage.at(Usage.CORES, step);
   }
 
-  /** Returns the items of a queue that were done: its arrivals, less the growth of its backlog. */
-  double done(int step) {
-    double growth = usage.at(Usage.BACKLOG, step) - usage.at(Usage.BACKLOG, step - 1);
-    return load(step) - growth / STEP_SECONDS;
-  }
-
   /** Returns the mean time of a request, or by Little's law that of an item with its wait. */
   double responseSeconds(int step) {
     return usage.has(Usage.BACKLOG)
-        ? usage.at(Usage.BACKLOG, step) / Math.max(0, done(step))
+        ? usage.at(Usage.BACKLOG, step) / usage.at(Usage.FINISHED, step)
         : usage.at(Usage.RESPONSE_SECONDS, step);
   }
 

@@ -81,7 +81,9 @@ class WorkloadRowsTest {
       }
       UsageHistory loaded = pods.with(Usage.REQUEST_RATE, rate);
       return load.isQueue()
-          ? loaded.with(Usage.BACKLOG, step -> 0.1 * rate.applyAsDouble(step))
+          ? loaded
+              .with(Usage.BACKLOG, step -> 0.1 * rate.applyAsDouble(step))
+              .with(Usage.FINISHED, rate)
           : loaded
               .with(Usage.FAILED_SHARE, step -> 1e-4)
               .with(
