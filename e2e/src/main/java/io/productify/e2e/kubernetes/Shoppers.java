@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -105,6 +107,16 @@ final class Shoppers implements AutoCloseable {
         failed,
         answers.size(),
         counts);
+    answers.stream()
+        .filter(one -> !one.isServed())
+        .collect(
+            Collectors.groupingBy(
+                one -> Duration.between(begin, one.due()).toSeconds() / 10 * 10,
+                TreeMap::new,
+                Collectors.groupingBy(Answer::status, Collectors.counting())))
+        .forEach(
+            (second, statuses) ->
+                System.out.println("  from " + second + " s, by status: " + statuses));
     expect(failed <= allowedShare * answers.size(), name + ": the requests are served");
   }
 
