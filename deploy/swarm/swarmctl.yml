@@ -49,6 +49,8 @@ services:
         templates:
           eager: {scale_up_cpu_avg: 50, scale_down_cpu: 20, cooldown_after_up: 30}
       OPTIMIZER_PLATFORM: swarm
+      # With observe, swarmctl shows the plans and changes no count.
+      OPTIMIZER_MODE: ${OPTIMIZER_MODE:-serve}
       OPTIMIZER_POLICY_FILE: /data/policy.yml
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
       OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090

@@ -127,6 +127,17 @@ class WatchLoopTest {
   }
 
   @Test
+  void whileTheOptimizerObservesNeitherTheMinimumNorADeployIsActedOn() {
+    label("min_replicas", "12");
+    assertThat(cycle("{desired:[10],no_change:true}")).isEqualTo(10);
+
+    swarm.deploy(
+        swarm.service().withReplicas(1).spec().with("TaskTemplate/ForceUpdate", 1), "completed");
+
+    assertThat(List.of(cycle("{desired:[1],no_change:true}"), cycle("<html>"))).containsOnly(1);
+  }
+
+  @Test
   void withoutAPlanADeployIsUndoneAndAChangeByHandIsNot() {
     cycle(10);
     swarm.deploy(
