@@ -6,6 +6,7 @@ import io.productify.optimizer.load.fleet.WorkloadLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.smallrye.mutiny.Uni;
+import jakarta.validation.constraints.NotNull;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -43,7 +44,7 @@ public final class LoadMatchResource {
   public record WorkloadRequest(
       @Schema(description = "default if it is missing.") @Nullable String namespace,
       @Schema(description = "Deployment if it is missing.") @Nullable String kind,
-      @Schema(required = true) @Nullable String name,
+      @NotNull String name,
       @Schema(description = "The load so far. It stays for as long as it has series.")
           @Nullable String chosen) {}
 
