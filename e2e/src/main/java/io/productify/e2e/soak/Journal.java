@@ -100,7 +100,7 @@ final class Journal {
     return !failures.isEmpty();
   }
 
-  /** Writes the tables for docs/reference/performance.md, and the failures. */
+  /** Writes the tables of the run, and the failures. */
   synchronized void report(String run) {
     out.printf("%n%s%n%n| fault | times | slowest recovery |%n|---|--:|--:|%n", run);
     faults.forEach(
