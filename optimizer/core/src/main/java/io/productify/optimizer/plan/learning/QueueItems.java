@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The items of a queue. {@link QueueLearning} learns from their backlog. */
@@ -36,15 +35,12 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
     return sources
         .metrics()
         .readQueue(asked.target(), seconds, asked.now())
-        .thenCombine(
-            learned.mayRecall(asked.now()) && asked.parameters().learnsCapacity()
-                ? sources.pastCapacity(asked)
-                : CompletableFuture.completedStage(Optional.<LatencyCapacity>empty()),
-            (read, earlier) ->
+        .thenApply(
+            read ->
                 new QueueLearning.Read(
                     requireASample(read),
                     times,
-                    earlier,
+                    earlier(sources),
                     sources.budgetLeft(),
                     arrivals.window().quality(),
                     arrivals.blindSpots()))
@@ -52,6 +48,18 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
             read ->
                 (context, fleet, load) ->
                     new QueueLearning(context, learned, read).lesson(fleet, load));
+  }
+
+  /**
+   * Returns the capacity by the history, if that has been read. A large queue needs all the time of
+   * a request, so no plan waits for it, and the first one does not ask.
+   */
+  private Optional<LatencyCapacity> earlier(Sources sources) {
+    return learned.intervals().firstEpochSecond() > 0
+            && learned.mayRecall(asked.now())
+            && asked.parameters().learnsCapacity()
+        ? sources.pastCapacity(asked).toCompletableFuture().getNow(Optional.empty())
+        : Optional.empty();
   }
 
   private static QueueReading requireASample(QueueReading read) {
