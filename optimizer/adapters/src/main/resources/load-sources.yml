@@ -5,6 +5,7 @@
 # 14 Unavailable, 15 DataLoss.
 
 traefik:
+  sees: [waiting, refusals, abandonment]
   conventions:
     # The router counts a request once, also when it is retried. It counts those that find no
     # server only with allowEmptyServices.
@@ -26,6 +27,7 @@ traefik:
       histogram: traefik_service_request_duration_seconds{protocol!~"websocket|sse"}
 
 envoy:
+  sees: [waiting, refusals, abandonment]
   conventions:
     # Consul Connect, at the sidecars of the service itself. A filter of statistics may leave only
     # the classes of the status.
@@ -73,6 +75,7 @@ envoy:
     - <<: [*cluster, *by-class, *envoy]
 
 envoy-gateway:
+  sees: [waiting, refusals, abandonment]
   conventions:
     # Each rule of a route is a cluster. NAME is NAMESPACE/ROUTE.
     - <<:
@@ -84,6 +87,7 @@ envoy-gateway:
     - <<: [*route, *by-class, *envoy]
 
 haproxy:
+  sees: [waiting, refusals]
   conventions:
     - name_labels: [proxy]
       requests: haproxy_backend_http_requests_total
@@ -94,6 +98,7 @@ haproxy:
       ready: haproxy_backend_active_servers
 
 caddy:
+  sees: [waiting, refusals]
   conventions:
     # Only the histogram has the status.
     - name_labels: [host, server]
@@ -108,6 +113,7 @@ caddy:
       histogram: caddy_http_request_duration_seconds
 
 nginx:
+  sees: [waiting, refusals, abandonment]
   conventions:
     - <<: &status
         errors: '{status=~"5.."}'
@@ -125,6 +131,7 @@ nginx:
       histogram: nginx_ingress_controller_request_duration_seconds{status!~"1.."}
 
 kong:
+  sees: [waiting, refusals, abandonment]
   conventions:
     - name_labels: [service, route]
       scope_labels: [workspace]
@@ -136,6 +143,7 @@ kong:
       unit: milliseconds
 
 istio:
+  sees: [waiting, refusals, abandonment]
   conventions:
     # Caller and callee both count a request. The callee gives 0 to one that its caller has ended.
     - &istio
@@ -168,6 +176,7 @@ istio:
       failed_at_callers: *no-workload
 
 linkerd:
+  sees: [waiting, refusals]
   per_replica: true
   conventions:
     - name_labels: [deployment, statefulset]
@@ -184,6 +193,7 @@ linkerd:
       unit: milliseconds
 
 micrometer:
+  sees: []
   per_replica: true
   conventions:
     - <<: *status
@@ -196,6 +206,7 @@ micrometer:
       histogram: http_server_requests_seconds
 
 otel:
+  sees: []
   per_replica: true
   conventions:
     # Names that were translated for Prometheus.
@@ -232,6 +243,7 @@ otel:
       unit: milliseconds
 
 spanmetrics:
+  sees: []
   conventions:
     # The connector of the OpenTelemetry Collector.
     - &spans
@@ -254,6 +266,7 @@ spanmetrics:
       unit: seconds
 
 http:
+  sees: []
   per_replica: true
   conventions:
     - &http
@@ -274,6 +287,7 @@ http:
       requests: http_request_duration_seconds_count
 
 django:
+  sees: []
   per_replica: true
   conventions:
     - name_labels: *application
@@ -284,6 +298,7 @@ django:
       histogram: django_http_requests_latency_including_middlewares_seconds
 
 grpc:
+  sees: []
   per_replica: true
   conventions:
     # The interceptors for Go and Java. The time of a stream is no response time.

@@ -41,6 +41,7 @@ final class OverrideKeys {
           "target_cpu_utilization",
           "cpu_witness",
           "learn_capacity",
+          "sees_overload",
           "refusals_are_overload",
           "vanished_load_hold",
           "enabled",

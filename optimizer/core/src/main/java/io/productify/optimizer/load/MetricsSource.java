@@ -23,6 +23,11 @@ public interface MetricsSource {
     return false;
   }
 
+  /** Tells whether its series would show that replicas are overloaded. */
+  default boolean seesOverload(ScalingTarget target) {
+    return false;
+  }
+
   default boolean isQueue(ScalingTarget target) {
     return false;
   }

@@ -18,6 +18,7 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
           Parameter.LATENCY_MS,
           Parameter.LATENCY_PERCENT,
           Parameter.REFUSALS_ARE_OVERLOAD,
+          Parameter.SEES_OVERLOAD,
           Parameter.VANISHED_LOAD_HOLD,
           Parameter.CPU_WITNESS);
 
@@ -26,6 +27,7 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
           Parameter.LATENCY_MS,
           Parameter.LATENCY_PERCENT,
           Parameter.REFUSALS_ARE_OVERLOAD,
+          Parameter.SEES_OVERLOAD,
           Parameter.MAX_WAIT,
           Parameter.REQUESTS_PER_SECOND_PER_REPLICA,
           Parameter.CAPACITY_PER_REPLICA,

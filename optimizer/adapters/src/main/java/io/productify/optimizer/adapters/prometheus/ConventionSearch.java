@@ -241,10 +241,12 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
                 ? new LoadSource(
                     source.name(),
                     source.perReplica(),
+                    source.sees(),
                     List.of(load.candidates().get(0).convention()))
                 : new LoadSource(
                     source.name(),
                     source.perReplica(),
+                    source.sees(),
                     used.stream().map(each -> candidates.get(each.candidate()).asFound()).toList(),
                     used.stream().anyMatch(Sighting::nativeHistograms),
                     used.size() > 1 && used.stream().allMatch(each -> addUp(used.get(0), each))));

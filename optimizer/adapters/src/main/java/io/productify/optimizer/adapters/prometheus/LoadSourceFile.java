@@ -17,6 +17,7 @@ import io.productify.optimizer.load.source.LoadSource.ResponseTime;
 import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
 import io.productify.optimizer.load.source.Selector;
+import io.productify.optimizer.load.source.Sight;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,7 +41,7 @@ import org.yaml.snakeyaml.error.YAMLException;
 /** Reads load sources from YAML: the shipped {@code load-sources.yml}, and a user's own file. */
 public final class LoadSourceFile {
 
-  private static final List<String> SOURCE_KEYS = List.of("conventions", "per_replica");
+  private static final List<String> SOURCE_KEYS = List.of("conventions", "per_replica", "sees");
   private static final List<String> CALLER_KEYS =
       List.of("name_labels", "requests", "namespace_label");
   private static final List<String> CONVENTION_KEYS =
@@ -147,6 +149,7 @@ public final class LoadSourceFile {
     return new LoadSource(
         name,
         perReplica,
+        Set.copyOf(each(fields, "sees", Sight::parse)),
         list(fields.get("conventions")).stream()
             .map(
                 each ->

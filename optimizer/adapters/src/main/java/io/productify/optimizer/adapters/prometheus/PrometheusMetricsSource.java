@@ -90,6 +90,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   }
 
   @Override
+  public boolean seesOverload(ScalingTarget target) {
+    return settings.series().sources().seesOverload(target.identity().loadOrDefault());
+  }
+
+  @Override
   public boolean isQueue(ScalingTarget target) {
     return settings.series().sources().isQueue(target.identity().loadOrDefault());
   }

@@ -2,6 +2,7 @@ package io.productify.optimizer.load.source;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -9,6 +10,7 @@ import java.util.function.UnaryOperator;
  *
  * @param name as before the colon of {@code load}
  * @param perReplica whether each replica counts its own requests; else a proxy counts for all
+ * @param sees the signs of an overload that its series show
  * @param conventions the ways in which it names its series, at least 1
  * @param nativeHistograms whether its histograms may be native ones
  * @param namesAddUp whether each replica or proxy counts with the first convention that it has;
@@ -17,13 +19,15 @@ import java.util.function.UnaryOperator;
 public record LoadSource(
     String name,
     boolean perReplica,
+    Set<Sight> sees,
     List<Convention> conventions,
     boolean nativeHistograms,
     boolean namesAddUp) {
 
   /** Creates a source with histograms of either kind. */
-  public LoadSource(String name, boolean perReplica, List<Convention> conventions) {
-    this(name, perReplica, conventions, true, false);
+  public LoadSource(
+      String name, boolean perReplica, Set<Sight> sees, List<Convention> conventions) {
+    this(name, perReplica, sees, conventions, true, false);
   }
 
   public LoadSource {
@@ -37,7 +41,12 @@ public record LoadSource(
     if (conventions.stream().map(each -> each.queue().isPresent()).distinct().count() > 1) {
       throw new IllegalArgumentException("all of its conventions must have a backlog, or none");
     }
+    sees = Set.copyOf(sees);
     conventions = List.copyOf(conventions);
+  }
+
+  public boolean seesOverload() {
+    return Sight.showOverload(sees);
   }
 
   public boolean isQueue() {

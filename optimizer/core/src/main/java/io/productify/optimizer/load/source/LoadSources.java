@@ -45,6 +45,11 @@ public record LoadSources(List<LoadSource> all, boolean queryAllowed) {
     return named(load.source()).filter(LoadSource::isQueue).isPresent();
   }
 
+  /** Tells whether the source of a load sees an overload. An unknown one does not. */
+  public boolean seesOverload(NamedLoad load) {
+    return named(load.source()).filter(LoadSource::seesOverload).isPresent();
+  }
+
   /** Returns the names of all sources, for a message. */
   public String names() {
     return String.join(

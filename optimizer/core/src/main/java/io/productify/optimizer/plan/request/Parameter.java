@@ -98,6 +98,10 @@ public enum Parameter {
   /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
   LEARN_CAPACITY(flag(), null),
   /**
+   * Whether the counter of the load sees an overload, as a proxy does; by default its source tells.
+   */
+  SEES_OVERLOAD(flag(), null),
+  /**
    * Whether refusals such as 429 come from full replicas, or never do; by default a trial tells.
    */
   REFUSALS_ARE_OVERLOAD(flag(), null),

@@ -330,6 +330,11 @@ public final class PlanningParameters {
     return optionalDecimal(inPercent).stream().map(percent -> percent / 100).findAny();
   }
 
+  /** Tells whether the counter of the load sees an overload; empty if its source must tell. */
+  public Optional<Boolean> seesOverload() {
+    return value(Parameter.SEES_OVERLOAD).map(Boolean.class::cast);
+  }
+
   /** Tells whether CPU is read beside counted requests. */
   public boolean hasCpuWitness() {
     return (Boolean) value(Parameter.CPU_WITNESS).orElse(true);
