@@ -68,6 +68,14 @@ public enum Series {
           "pfy_activator_pending_requests",
           "Gauge of requests held through a cold start")),
 
+  /**
+   * The busy workers of all replicas. This and the next two come only without sight of an overload.
+   */
+  BUSY_WORKERS,
+  /** The work of the busiest replica in two minutes, as a multiple of the mean. */
+  IMBALANCE,
+  /** The workers that a replica says it has. */
+  POOL_SIZE,
   /** The mean cores of a warm replica. This and the next ones come only with a load of CPU. */
   WARM_CPU,
 
@@ -84,7 +92,11 @@ public enum Series {
   CPU_LIMIT,
 
   /** The share of its limit that the fullest container of the warm replicas uses. */
-  LIMIT_SHARE;
+  LIMIT_SHARE,
+  /** The share of its memory limit that the fullest container uses, in the mean of the replicas. */
+  MEMORY_SHARE,
+  /** The containers that have just been restarted, or killed for their memory. */
+  RESTARTS;
 
   private final Optional<Weight> weight;
   private final List<Metric> metrics;

@@ -28,7 +28,7 @@ public record Backoff(long sinceEpochSecond, long seconds) {
   }
 
   /** Does the same for a finding that is likely to end: its wait only doubles. */
-  Backoff doubled(long epochSecond, long firstSeconds) {
+  public Backoff doubled(long epochSecond, long firstSeconds) {
     return repeated(epochSecond, firstSeconds, 2);
   }
 

@@ -16,12 +16,12 @@ public record Objective(
     double serviceLevel, Optional<LatencyObjective> latency, int windowDays, double ceiling) {
 
   /** Returns the share of the requests that may be bad. */
-  double allowed() {
+  public double allowed() {
     return 1 - serviceLevel / 100;
   }
 
   /** Returns the failed requests that one slow request is worth. */
-  double slowWeight() {
+  public double slowWeight() {
     return allowed()
         / (1
             - latency.map(LatencyObjective::percent).orElse(LatencyObjective.DEFAULT_PERCENT)

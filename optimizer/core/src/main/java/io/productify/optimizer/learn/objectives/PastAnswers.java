@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /** Judges the answers at each point of a history. */
-final class PastAnswers {
+public final class PastAnswers {
 
   /** Where no errors are counted, answers this many times faster than usual are taken for some. */
   private static final double FAILING_FAST = 4;
@@ -42,7 +42,7 @@ final class PastAnswers {
    * @param slowFactor without a latency, the multiple of the usual response time from which answers
    *     are slow
    */
-  PastAnswers(
+  public PastAnswers(
       UsageHistory history,
       double serviceLevel,
       Optional<LatencyObjective> latency,
@@ -75,6 +75,10 @@ final class PastAnswers {
             .mapToDouble(point -> shares[point])
             .toArray();
     return new Median().evaluate(known) + 1 - serviceLevel / 100;
+  }
+
+  public boolean isGood(int point) {
+    return at(point) == Verdict.GOOD;
   }
 
   Verdict at(int point) {

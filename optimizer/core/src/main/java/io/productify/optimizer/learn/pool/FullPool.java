@@ -1,0 +1,148 @@
+package io.productify.optimizer.learn.pool;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Backoff;
+import io.productify.optimizer.learn.capacity.Cap;
+import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.capacity.Trial;
+
+/**
+ * Answers replicas that look full. They hide how much they lack, so a {@link Trial} doubles the
+ * count, round after round, until the counted load stops growing. Immutable.
+ *
+ * @param trial the last round
+ * @param sign what has begun it
+ * @param before the work of a replica then
+ * @param badShare of the requests then
+ * @param inVain the time for which full replicas get no further trial
+ * @param steady the busy workers of all replicas that have rested and hidden nothing, as under a
+ *     load test
+ */
+public record FullPool(
+    Trial trial, Sign sign, Served before, double badShare, Backoff inVain, Cap steady) {
+  public static final FullPool NONE =
+      new FullPool(Trial.NONE, Sign.NONE, Served.NONE, 0, Backoff.NONE, Cap.NONE);
+
+  private static final int GROWTH = 2;
+  private static final int FIRST_HOLD_SECONDS = 600;
+
+  /** Busy workers within this share of each other are the same. */
+  private static final double SAME_WORKERS = 0.05;
+
+  /** The way in which replicas look full. */
+  public enum Sign {
+    NONE,
+    /** Nearly all the workers that they are known to have are busy. */
+    BUSY,
+    /** Their busy workers rest. */
+    RESTING,
+    /** They count more bad requests than usual. */
+    FAILING
+  }
+
+  /**
+   * A look at the replicas.
+   *
+   * @param replicas those whose work the newest rates show
+   * @param each the work of one of them
+   * @param grows whether the counted load still grows
+   * @param most the highest count that the limits allow
+   * @param patienceSeconds time in which new replicas must help
+   */
+  public record Look(
+      long epochSecond,
+      Sign sign,
+      int replicas,
+      int running,
+      Served each,
+      double badShare,
+      boolean grows,
+      int most,
+      int patienceSeconds) {
+    double load() {
+      return each.rate() * replicas;
+    }
+  }
+
+  /** Judges the open round, or ends a verdict whose state is over. */
+  public FullPool judged(Look now) {
+    if (!trial.isOpen()) {
+      boolean over =
+          now.sign == Sign.NONE || PoolWindow.exceeds(now.load(), (1 + SAME_WORKERS) * load());
+      return over ? new FullPool(trial, sign, before, badShare, Backoff.NONE, steady) : this;
+    }
+    if (sign == Sign.FAILING && now.sign == Sign.NONE && now.running <= trial.from()) {
+      return with(trial.ended(Trial.Result.PASSED, trial.to(), now.epochSecond));
+    }
+    double left =
+        sign == Sign.FAILING ? now.badShare / badShare : now.each.workers() / before.workers();
+    boolean lacksMore = now.sign != Sign.NONE && hasGrown(now);
+    int settling = lacksMore ? 0 : now.grows ? now.patienceSeconds : Conditions.SETTLING_SECONDS;
+    Trial next =
+        trial.after(
+            new Trial.Reading(now.epochSecond, now.replicas, now.load(), left),
+            settling,
+            now.patienceSeconds);
+    boolean useless = next.result() == Trial.Result.IN_VAIN && sign != Sign.FAILING;
+    boolean hidNothing = next.hasHelped() && sign == Sign.RESTING && !hasGrown(now);
+    return new FullPool(
+        next,
+        sign,
+        before,
+        badShare,
+        useless ? inVain.doubled(now.epochSecond, FIRST_HOLD_SECONDS) : inVain,
+        hidNothing
+            ? new Cap(0, steady.backoff()).lowered(before.workers() * trial.from(), now.epochSecond)
+            : steady);
+  }
+
+  /** Begins a round if the replicas look full, and none is open. */
+  public FullPool begun(Look now) {
+    int to = Math.min(now.most, GROWTH * now.replicas);
+    return now.sign == Sign.NONE
+            || trial.isOpen()
+            || inVain.holds(now.epochSecond)
+            || to <= now.running
+        ? this
+        : new FullPool(
+            new Trial(new Trial.Reading(now.epochSecond, now.replicas, now.load(), 1), to),
+            now.sign,
+            now.each,
+            now.badShare,
+            inVain,
+            steady);
+  }
+
+  private FullPool with(Trial next) {
+    return new FullPool(next, sign, before, badShare, inVain, steady);
+  }
+
+  private double load() {
+    return before.rate() * trial.from();
+  }
+
+  /** Tells whether more requests are counted than before the last round. */
+  public boolean hasGrown(Look now) {
+    return PoolWindow.exceeds(now.load(), load());
+  }
+
+  /** Tells whether some resting workers are known to hide nothing. */
+  public boolean isSteadyAt(double workers, long epochSecond) {
+    return Math.abs(workers / steady.at(epochSecond) - 1) < SAME_WORKERS;
+  }
+
+  /** Returns the count that is tried; 0 without a trial. */
+  public int replicas() {
+    return trial.isOpen() ? trial.to() : 0;
+  }
+
+  FullPool exchange(Checkpoint state) {
+    return new FullPool(
+        trial.exchange(state.part("trial")),
+        state.choice("sign", sign),
+        before.exchange(state.part("before")),
+        state.number("bad_share", badShare),
+        inVain.exchange(state.part("in_vain")),
+        steady.exchange(state.part("steady")));
+  }
+}

@@ -1,0 +1,86 @@
+package io.productify.optimizer.learn.pool;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Cap;
+import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.load.Slowness;
+import java.util.Objects;
+
+/**
+ * All that is known of replicas that count their own requests.
+ *
+ * @param begun whether the work before the first plan was judged
+ * @param recalled whether the history was read
+ * @param cap that of a harm which the replicas have counted themselves, and so would see again
+ */
+public record LearnedPool(
+    ShownCapacity shown, boolean begun, boolean recalled, FullPool full, BadRequests bad, Cap cap) {
+  public static final LearnedPool NONE =
+      new LearnedPool(ShownCapacity.NONE, false, false, FullPool.NONE, BadRequests.NONE, Cap.NONE);
+
+  /**
+   * Judges the open trial, learns from its end, and begins the next.
+   *
+   * <pre>
+   * more replicas                                consequence
+   * count more than resting workers did          the pool has only those workers
+   * end bad requests, or far slower answers      a cap
+   * do not lessen bad requests                   these are the usual ones
+   * </pre>
+   */
+  public LearnedPool after(FullPool.Look now) {
+    FullPool judged = full.judged(now);
+    boolean helped = full.trial().isOpen() && judged.trial().hasHelped();
+    boolean failed = full.trial().isOpen() && full.sign() == FullPool.Sign.FAILING;
+    if (failed && judged.trial().result() == Trial.Result.IN_VAIN) {
+      return new LearnedPool(shown, begun, recalled, judged, bad.asUsual(now.epochSecond()), cap);
+    }
+    Served before = full.before();
+    boolean waited =
+        before.workers() * now.each().rate()
+            > Slowness.FACTOR * now.each().workers() * before.rate();
+    boolean pooled = helped && full.sign() == FullPool.Sign.RESTING && full.hasGrown(now);
+    return new LearnedPool(
+        pooled ? shown.within(before.workers()) : shown,
+        begun,
+        recalled,
+        judged.begun(now),
+        bad,
+        helped && (failed || waited) ? cap.lowered(safeRate(now.each()), now.epochSecond()) : cap);
+  }
+
+  /** A dependency may have recovered by chance, so a cap takes at most half of the capacity. */
+  private double safeRate(Served relief) {
+    double half = relief.rate() > 0 ? shown.rate(relief.workers() / relief.rate(), 1, 0) / 2 : 0;
+    return Math.max(
+        half,
+        Math.max(relief.rate(), ShownCapacity.shareOf(shown.workers()) * full.before().rate()));
+  }
+
+  public LearnedPool with(BadRequests other) {
+    return new LearnedPool(shown, begun, recalled, full, other, cap);
+  }
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return Objects.hash(
+        shown.peaks(),
+        shown.usual(),
+        begun,
+        recalled,
+        full.replicas(),
+        full.inVain(),
+        bad.usual(),
+        cap);
+  }
+
+  public LearnedPool exchange(Checkpoint state) {
+    return new LearnedPool(
+        shown.exchange(state),
+        state.flag("begun", begun),
+        state.flag("recalled", recalled),
+        full.exchange(state.part("full")),
+        bad.exchange(state.part("bad")),
+        cap.exchange(state.part("cap")));
+  }
+}

@@ -1,0 +1,159 @@
+package io.productify.optimizer.learn.pool;
+
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.Slowness;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
+
+/** The requests and the busy workers of all replicas in the last minutes. */
+public final class PoolWindow {
+  /**
+   * The work of N requests that come by chance varies by at least 1 / sqrt(N). Below this share of
+   * that, it rests: a full pool always has the same workers busy.
+   */
+  static final double RESTING = 0.45;
+
+  /** With so many spans, chance gives that once in several thousand times. */
+  private static final int SPANS = 16;
+
+  /** Long requests blur short spans, so longer ones are tried too. */
+  private static final List<Integer> SPAN_SECONDS = List.of(15, 30, 60);
+
+  /** A response time, an imbalance and a need hold for so many minutes. */
+  public static final int MINUTES = 5;
+
+  /** More replicas do not help one that is far slower than the others. */
+  private static final double MAX_IMBALANCE = 1.6;
+
+  private final MetricsWindow window;
+  private final double[] rates;
+  private final double[] busy;
+  private final double[] scraped;
+  private final int sampleSeconds;
+
+  /**
+   * @param knownSeconds stands in for missing response times
+   * @param sampleSeconds the time between two scrapes
+   */
+  public PoolWindow(MetricsWindow window, double knownSeconds, int sampleSeconds) {
+    this.window = window;
+    this.sampleSeconds = Math.max(sampleSeconds, window.grid().stepSeconds());
+    double[] counted = window.column(Series.REQUEST_RATE).orElseThrow();
+    double[] times =
+        MetricsWindow.filled(
+            window.column(Series.RESPONSE_TIME).orElse(new double[counted.length]));
+    double[] known = MetricsWindow.filled(counted);
+    double[] work =
+        IntStream.range(0, known.length)
+            .mapToDouble(i -> known[i] * (times[i] > 0 ? times[i] : knownSeconds))
+            .toArray();
+    this.rates = known;
+    this.busy = work;
+    this.scraped =
+        window
+            .column(Series.BUSY_WORKERS)
+            .orElseGet(
+                () ->
+                    IntStream.range(0, known.length)
+                        .mapToDouble(i -> counted[i] >= 0 ? work[i] : Double.NaN)
+                        .toArray());
+  }
+
+  private int points(int seconds) {
+    return Math.max(1, seconds / window.grid().stepSeconds());
+  }
+
+  /** Returns the mean of a span that has some others of its length after it. */
+  private double mean(double[] values, int seconds, int later) {
+    int until = Math.max(1, values.length - later * points(seconds));
+    int from = Math.max(0, until - points(seconds));
+    return StatUtils.mean(values, from, until - from);
+  }
+
+  /** Returns the requests per second of the last seconds. */
+  public double load(int seconds) {
+    return mean(rates, seconds, 0);
+  }
+
+  public double loadOfMinute(int ago) {
+    return mean(rates, 60, ago);
+  }
+
+  /** Returns the mean response time of a minute; {@code NaN} without a request. */
+  public double secondsOfMinute(int ago) {
+    return mean(busy, 60, ago) / loadOfMinute(ago);
+  }
+
+  /** Returns the median of the last minutes' times, or the newest if that is far shorter. */
+  public double seconds() {
+    double median =
+        new Median()
+            .evaluate(IntStream.range(0, MINUTES).mapToDouble(this::secondsOfMinute).toArray());
+    return Slowness.KNEE * secondsOfMinute(0) < median ? secondsOfMinute(0) : median;
+  }
+
+  /** Returns the load that both halves of the last minute had. */
+  public double lastingLoad() {
+    return Math.min(mean(rates, 30, 0), mean(rates, 30, 1));
+  }
+
+  /** Returns the busy workers that both halves of the last minute had. */
+  public double lastingWorkers() {
+    return Math.min(mean(busy, 30, 0), mean(busy, 30, 1));
+  }
+
+  /** Tells whether a load of a minute is above another by more than chance. */
+  public static boolean exceeds(double load, double other) {
+    return load > other + Math.max(0.03 * other, 3 * Math.sqrt(other / 60));
+  }
+
+  /** Tells whether there are enough samples for {@link #restingWorkers}. */
+  public boolean canTellRest() {
+    return Arrays.stream(scraped).filter(Double::isFinite).count()
+        >= Math.min(scraped.length, SPANS * points(Math.max(sampleSeconds, SPAN_SECONDS.get(0))));
+  }
+
+  /** Returns the busy workers of all replicas if these have rested for minutes; else 0. */
+  public double restingWorkers() {
+    return SPAN_SECONDS.stream()
+        .mapToInt(seconds -> Math.max(seconds, sampleSeconds))
+        .filter(seconds -> SPANS * points(seconds) < scraped.length)
+        .mapToDouble(this::restingWorkers)
+        .max()
+        .orElse(0);
+  }
+
+  /** The newest point may lack late samples. */
+  private double restingWorkers(int seconds) {
+    int length = points(seconds);
+    double[] spans =
+        IntStream.rangeClosed(1, SPANS)
+            .mapToDouble(i -> StatUtils.mean(scraped, scraped.length - 1 - i * length, length))
+            .toArray();
+    double workers = StatUtils.mean(spans);
+    double chance = workers / Math.sqrt(load(SPANS * seconds) * seconds);
+    return Math.sqrt(StatUtils.variance(spans)) < RESTING * chance ? workers : 0;
+  }
+
+  /** Returns the usual work of the busiest replica, as a multiple of the mean. */
+  public double imbalance() {
+    return Math.max(
+        1,
+        Math.min(
+            MAX_IMBALANCE, window.median(Series.IMBALANCE, points(2 * 60 * MINUTES)).orElse(1.0)));
+  }
+
+  /**
+   * Returns the workers that a replica says it has; 0 if it does not, or works on more requests.
+   */
+  public double poolSize(int replicas) {
+    return window
+        .level(Series.POOL_SIZE)
+        .filter(size -> size >= 1 && lastingWorkers() < Slowness.KNEE * size * replicas)
+        .orElse(0.0);
+  }
+}

@@ -1,0 +1,217 @@
+package io.productify.optimizer.learn.pool;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.objectives.PastAnswers;
+import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.Slowness;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
+
+/**
+ * The work that replicas have been seen to do. A peak may have been all they could, so plans stay
+ * well below it. Lighter work changes nothing, so that caution does not add up. Immutable.
+ *
+ * @param peaks the minutes that no other exceeds in both rate and busy workers
+ * @param usual the work that they had before the first plan, unless they were full at it
+ * @param seconds the mean response time that is planned with; 0 until one is known
+ */
+public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
+  public static final ShownCapacity NONE = new ShownCapacity(List.of(), Served.NONE, 0);
+
+  /** The length of a point of the history. Longer means would hide the peaks. */
+  public static final int STEP_SECONDS = 60;
+
+  /** Stands for a response time that is not measured. It is so long that only rates count. */
+  public static final double UNTIMED_SECONDS = 1000;
+
+  /** The share of a peak that the replicas get in the mean, and that the busiest one gets. */
+  private static final double MEAN_SHARE = 0.8;
+
+  private static final double BUSIEST_SHARE = 0.9;
+
+  /** Peaks within this factor are the same, which keeps their number small. */
+  private static final double SAME = 1.02;
+
+  /** So many of the highest points of a history may be false samples. */
+  private static final int OUTLIERS = 2;
+
+  private static final int MIN_POINTS = 12;
+
+  /** Returns what a history shows. Its usual work is the 90th percentile. */
+  public static ShownCapacity of(
+      UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
+    IntPredicate fast =
+        latency.isPresent()
+            ? new PastAnswers(history, serviceLevel, latency, Slowness.FACTOR)::isGood
+            : any -> true;
+    double seconds =
+        new Median()
+            .evaluate(
+                IntStream.range(0, history.grid().length())
+                    .mapToDouble(i -> secondsAt(history, i))
+                    .toArray());
+    List<Integer> descending =
+        IntStream.range(1, history.grid().length())
+            .filter(i -> servedAt(history, i).rateAt(seconds) > 0 && fast.test(i))
+            .boxed()
+            .sorted(Comparator.comparingDouble(i -> -servedAt(history, i).rateAt(seconds)))
+            .toList();
+    if (descending.size() < MIN_POINTS || !(seconds > 0)) {
+      return NONE;
+    }
+    List<Integer> busiest = descending.subList(0, Math.max(MIN_POINTS, descending.size() / 10));
+    double peak = servedAt(history, descending.get(OUTLIERS)).rateAt(seconds);
+    double usual =
+        wereFull(history, busiest)
+            ? 0
+            : servedAt(history, busiest.get(busiest.size() - 1)).rateAt(seconds);
+    return new ShownCapacity(
+        List.of(new Served(peak, peak * seconds)), new Served(usual, usual * seconds), seconds);
+  }
+
+  private static double secondsAt(UsageHistory history, int point) {
+    return history.has(Usage.RESPONSE_SECONDS)
+        ? history.at(Usage.RESPONSE_SECONDS, point)
+        : UNTIMED_SECONDS;
+  }
+
+  /** Replicas that have stopped within a point have done a part of its work. */
+  private static Served servedAt(UsageHistory history, int point) {
+    double rate =
+        history.at(Usage.REPLICA_RATE, point)
+            * Math.min(1, history.at(Usage.RUNNING, point) / history.at(Usage.RUNNING, point - 1));
+    double failed = history.at(Usage.FAILED_SHARE, point);
+    return new Served(failed > 0 ? rate * (1 - failed) : rate, rate * secondsAt(history, point));
+  }
+
+  /** Tells whether the busy workers have rested at most of some points, as in a full pool. */
+  private static boolean wereFull(UsageHistory history, List<Integer> points) {
+    double[] changes =
+        points.stream()
+            .mapToDouble(
+                i -> {
+                  double requests =
+                      history.at(Usage.REPLICA_RATE, i)
+                          * history.at(Usage.RUNNING, i)
+                          * history.grid().stepSeconds();
+                  return Math.abs(
+                          servedAt(history, i - 1).workers() / servedAt(history, i).workers() - 1)
+                      * Math.sqrt(requests);
+                })
+            .toArray();
+    return !(new Median().evaluate(changes) > PoolWindow.RESTING);
+  }
+
+  /** Adds a peak, unless a known one is as high. */
+  public ShownCapacity with(Served peak) {
+    if (!(peak.rate() > 0 && peak.workers() > 0)
+        || peaks.stream().anyMatch(known -> covers(known, peak))) {
+      return this;
+    }
+    Stream<Served> others =
+        peaks.stream()
+            .filter(known -> known.rate() > peak.rate() || known.workers() > peak.workers());
+    return new ShownCapacity(Stream.concat(others, Stream.of(peak)).toList(), usual, seconds);
+  }
+
+  private static boolean covers(Served one, Served other) {
+    return SAME * one.rate() >= other.rate() && SAME * one.workers() >= other.workers();
+  }
+
+  /** Adds the peaks of a history, and takes its usual work. */
+  public ShownCapacity with(ShownCapacity history) {
+    ShownCapacity all = withUsual(history.usual);
+    for (Served peak : history.peaks) {
+      all = all.with(peak);
+    }
+    return all;
+  }
+
+  public ShownCapacity withUsual(Served work) {
+    return new ShownCapacity(peaks, work, seconds);
+  }
+
+  /** Returns it for another response time. Timed and untimed work cannot be compared. */
+  public ShownCapacity at(double otherSeconds) {
+    return seconds == UNTIMED_SECONDS && otherSeconds != seconds
+        ? NONE.at(otherSeconds)
+        : new ShownCapacity(peaks, usual, otherSeconds);
+  }
+
+  /** Forgets the work that does not fit into a pool of some workers, or leaves it no room. */
+  public ShownCapacity within(double pool) {
+    return new ShownCapacity(
+        peaks.stream()
+            .map(peak -> new Served(peak.rate(), Math.min(pool, peak.workers())))
+            .toList(),
+        new Served(usual.rate(), Math.min(usual.workers(), shareOf(pool) * pool)),
+        seconds);
+  }
+
+  /** Returns the workers that a replica has at least. */
+  double workers() {
+    return peaks.stream().mapToDouble(Served::workers).reduce(1, Math::max);
+  }
+
+  /** Returns the highest rate that is shown for the present response time. */
+  public double peakRate() {
+    return peakRate(seconds);
+  }
+
+  private double peakRate(double atSeconds) {
+    return peaks.stream().mapToDouble(peak -> peak.rateAt(atSeconds)).max().orElse(0);
+  }
+
+  /** Square-root staffing: a single worker may be half busy, and of four workers three. */
+  static double shareOf(double workers) {
+    return Math.min(MEAN_SHARE, 1 - Slowness.MIN_IN_PROGRESS / Math.sqrt(Math.max(1, workers)));
+  }
+
+  /**
+   * Returns the requests per second to plan for one replica.
+   *
+   * @param imbalance the work of the busiest replica, as a multiple of the mean
+   * @param pool the workers that the server says it has; 0 if it does not. A peak that has left
+   *     them room has hidden no request
+   */
+  public double rate(double atSeconds, double imbalance, double pool) {
+    double share =
+        workers() < shareOf(pool) * pool
+            ? BUSIEST_SHARE
+            : Math.min(shareOf(workers()), BUSIEST_SHARE / imbalance);
+    return Math.max(
+        Math.max(share * peakRate(atSeconds), usual.rateAt(atSeconds)),
+        Slowness.MIN_IN_PROGRESS / atSeconds);
+  }
+
+  /** Returns that rate for evenly loaded replicas; empty if nothing is shown. */
+  public OptionalDouble usualRate() {
+    return peaks.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(rate(seconds, 1, 0));
+  }
+
+  /** Returns the busy workers from which a replica looks full: half of its room is then used. */
+  public double fullWorkers(double pool) {
+    double known = Math.max(pool, workers());
+    double ofPool = known * (1 + shareOf(known)) / 2;
+    return pool > 0 ? ofPool : Math.max(ofPool, usual.workers() / shareOf(known));
+  }
+
+  ShownCapacity exchange(Checkpoint state) {
+    return new ShownCapacity(
+        state
+            .rows(
+                "peaks", 2, peaks.stream().map(peak -> new double[] {peak.rate(), peak.workers()}))
+            .map(row -> new Served(row[0], row[1]))
+            .toList(),
+        usual.exchange(state.part("usual")),
+        state.number("seconds", seconds));
+  }
+}
