@@ -204,6 +204,7 @@ micrometer:
       abandoned: '{status=~"499|RESET"}'
       blind_spots: &inside requests whose client gave up count as answered, unless the server notices that
       histogram: http_server_requests_seconds
+      pool_size: [tomcat_threads_config_max_threads, jetty_threads_config_max]
 
 otel:
   sees: []

@@ -75,7 +75,15 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
   /** Only a load with outcomes or of CPU learns a startup time. */
   private static StateChanges.Learning learning(
       ApplicationState read, Decision answer, Lesson lesson) {
-    Learned next = lesson.next();
+    // An assisted autoscaler may go below the answer before it has the new minimum.
+    int ordered =
+        answer.request().reported().assist().isPresent()
+            ? 0
+            : IntStream.of(answer.desired()).min().orElse(0);
+    Learned next =
+        lesson
+            .next()
+            .with(lesson.next().safety().answered(ordered, answer.stamp().now().getEpochSecond()));
     return new StateChanges.Learning(
         read.learned(),
         lesson.measurement().isPresent() || lesson.need().cpu().isPresent()

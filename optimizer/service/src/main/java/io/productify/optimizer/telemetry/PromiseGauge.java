@@ -18,6 +18,9 @@ enum PromiseGauge {
   LOST_RATIO(
       "share of the requests that was bad for lack of replicas; NaN unless requests are counted",
       slo -> slo.measured().map(figures -> figures.lost() / 100).orElse(Double.NaN)),
+  REPLICAS_LOOK_FULL(
+      "1 while replicas that count their own requests look full; NaN for other loads",
+      slo -> slo.isCountedInside() ? (slo.looksFull() ? 1 : 0) : Double.NaN),
   ERROR_BUDGET_REMAINING_RATIO(
       "share of the error budget that is left, below 0 if it was overspent", SloStatus::budgetLeft);
 

@@ -56,6 +56,11 @@ public final class Cluster {
     place(now);
   }
 
+  /** Loses replicas, which the next step replaces. */
+  void lose(int dead) {
+    replicas.crash(dead);
+  }
+
   /** Takes an order unless it is refused, and returns the change of the desired count. */
   int order(int count, long now) {
     boolean refuses =

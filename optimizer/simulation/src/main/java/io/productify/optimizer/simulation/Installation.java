@@ -141,17 +141,21 @@ public final class Installation {
 
   private ScalingTarget withCpu(CpuScrapes.Setup cpu) {
     NamedLoad load =
-        cpu.isLoad() ? NamedLoad.cpu(orchestrator()) : new NamedLoad("traefik", "shop");
+        cpu.isLoad() ? NamedLoad.cpu(orchestrator()) : new NamedLoad(counter(), "shop");
     String job = scrapes.setup().nomad() ? "shop" : "deployment";
     return ScalingTarget.of(
         "web", new Identity("shop", "default", job, Optional.of(load), List.of()), "");
+  }
+
+  private String counter() {
+    return scrapes.setup().inside() ? "micrometer" : "traefik";
   }
 
   private ScalingTarget withoutCpu() {
     Optional<NamedLoad> load =
         Optional.of(
                 new NamedLoad(
-                    scrapes.setup().queue().map(QueueService::source).orElse("traefik"), "shop"))
+                    scrapes.setup().queue().map(QueueService::source).orElse(counter()), "shop"))
             .filter(any -> scrapes.setup().proxies() > 0);
     return ScalingTarget.of("web", new Identity("shop", "", "", load, List.of()), "");
   }

@@ -251,7 +251,8 @@ public final class Scenario {
                     Optional.of(service)
                         .filter(QueueService.class::isInstance)
                         .map(QueueService.class::cast),
-                    profile.cpu().map(cpu -> new CpuScrapes.Setup(cpu, byCpu, startupSeconds))),
+                    profile.cpu().map(cpu -> new CpuScrapes.Setup(cpu, byCpu, startupSeconds)),
+                    profile.isCountedInside()),
                 service.bucketBounds(),
                 all),
             all);

@@ -39,12 +39,14 @@ public final class Simulation {
   /** Plays the next step under an agent. */
   public Step step(Agent agent) {
     long begin = now;
+    cluster.lose(service.vitals().died());
     cluster.advanceTo(begin, stepSeconds);
     Snapshot snapshot = service.snapshot(begin, cluster.ready(), cluster.desired());
     installation.ifPresent(parts -> parts.advanceTo(snapshot, stepSeconds));
     int change = agent.act(snapshot, cluster);
     Traffic traffic = service.play(begin, stepSeconds, cluster.ready());
     installation.ifPresent(parts -> parts.scrapes().count(traffic.counted(), stepSeconds));
+    installation.ifPresent(parts -> parts.scrapes().note(service.vitals()));
     now += stepSeconds;
     installation
         .flatMap(parts -> parts.scrapes().cpu())

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param measured whether requests are counted; else the served share is estimated
  * @param lost share of the requests that were bad for lack of replicas, percent; only if measured
  * @param latency the second objective; only if measured
+ * @param countedInside true if the requests are counted inside the replicas, where none that waits
+ *     or is dropped shows; else absent, as in the decision log
+ * @param replicasLookFull whether such replicas look full. A kept promise then has no {@code
+ *     served}
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ServiceLevelBody(
@@ -33,7 +37,9 @@ public record ServiceLevelBody(
     boolean learning,
     boolean measured,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double lost,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LatencyBody latency) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LatencyBody latency,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean countedInside,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean replicasLookFull) {
 
   /**
    * A latency objective.
@@ -64,6 +70,8 @@ public record ServiceLevelBody(
                                     1000 * wanted.seconds(),
                                     wanted.percent(),
                                     figures.withinLatency())))
-            .orElse(null));
+            .orElse(null),
+        slo.isCountedInside() ? true : null,
+        slo.isCountedInside() ? slo.looksFull() : null);
   }
 }

@@ -26,6 +26,9 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
   private static final String READY = "cpu ready";
   private static final String REQUEST = "cpu request";
   private static final String LIMIT = "cpu limit";
+  private static final String MEMORY = "cpu memory";
+  private static final String MEMORY_LIMIT = "cpu memory limit";
+  private static final String RESTARTS = "cpu restarts";
 
   /** A replica is warm from this age on, if it has also been ready for a third of that time. */
   private static final int WARM_SECONDS = 180;
@@ -96,6 +99,9 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
             ready -> queries.put(READY, grouping().aggregate("count", ofEachReplica(ready))));
     series.requests().ifPresent(cores -> queries.put(REQUEST, byContainer("min", cores)));
     queries.put(LIMIT, byContainer("min", series.limits()));
+    queries.put(MEMORY, byContainer("avg", series.memory()));
+    queries.put(MEMORY_LIMIT, byContainer("min", series.memoryLimits()));
+    queries.put(RESTARTS, grouping().aggregate("count", series.restarted(range)));
     return queries;
   }
 
@@ -180,19 +186,27 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
                                 valueOf(warm, name, i) >= 0 || known(warm, i).findAny().isEmpty()),
                     i)));
     columns.put(Series.CPU_LIMIT, column(grid, i -> sum(limits, known(warm, i), i)));
+    columns.put(Series.LIMIT_SHARE, fullest(warm, limits, grid));
     columns.put(
-        Series.LIMIT_SHARE,
-        column(
-            grid,
-            i ->
-                known(warm, i)
-                    .mapToDouble(name -> valueOf(warm, name, i) / valueOf(limits, name, i))
-                    .filter(Double::isFinite)
-                    .max()
-                    .orElse(Double.NaN)));
+        Series.MEMORY_SHARE,
+        fullest(containers(answer, MEMORY, grid), containers(answer, MEMORY_LIMIT, grid), grid));
+    columns.put(Series.RESTARTS, SampleSeries.sum(answer.series(RESTARTS), grid));
     return new ScrapedLoad(
         new MetricsWindow(grid, columns, answer.quality()),
         Arrays.stream(use).mapToInt(cores -> Double.isNaN(cores) ? 0 : 1).toArray());
+  }
+
+  /** Returns the highest share of its limit that a container uses. */
+  private static double[] fullest(
+      Map<String, double[]> use, Map<String, double[]> limits, TimeGrid grid) {
+    return column(
+        grid,
+        i ->
+            known(use, i)
+                .mapToDouble(name -> valueOf(use, name, i) / valueOf(limits, name, i))
+                .filter(Double::isFinite)
+                .max()
+                .orElse(Double.NaN));
   }
 
   /** Reads the answer to {@link #means}. */

@@ -27,6 +27,7 @@ final class CpuSeries {
 
   private static final String USAGE = "container_cpu_usage_seconds_total";
   private static final String SERVICE = "container_label_com_docker_swarm_service_name";
+  private static final String WORKING_SET = "container_memory_working_set_bytes";
   private static final String POD = "pod";
   private static final String CONTAINER = "container";
 
@@ -189,6 +190,52 @@ final class CpuSeries {
                   select(
                       SignalSeries.THROTTLED_PERIODS.defaultName(), "", UnaryOperator.identity()));
     };
+  }
+
+  /** Returns the bytes in use. Nomad's usage has the page cache too, so it is the second choice. */
+  String memory() {
+    return switch (orchestrator) {
+      case KUBERNETES -> positive(WORKING_SET, "container!=\"\",container!=\"POD\"");
+      case SWARM -> positive(WORKING_SET, "");
+      case NOMAD ->
+          positive(SignalSeries.MEMORY_RSS.defaultName(), "")
+              + " or "
+              + positive(SignalSeries.MEMORY_USAGE.defaultName(), "");
+    };
+  }
+
+  /** Returns the bytes at which a container is killed. */
+  String memoryLimits() {
+    return switch (orchestrator) {
+      case KUBERNETES -> positive("kube_pod_container_resource_limits", "resource=\"memory\"");
+      case SWARM -> positive("container_spec_memory_limit_bytes", "");
+      case NOMAD ->
+          positive(SignalSeries.MEMORY_MAX.defaultName(), "")
+              + " or "
+              + positive(MetricNames.ALLOCS_MEMORY_ALLOCATED, "");
+    };
+  }
+
+  /**
+   * Returns the containers that were restarted within a span. Nomad's counter is there only for a
+   * minute after it has grown. Swarm replaces a task, which the count shows, so there it is those
+   * in which a process was killed for its memory.
+   */
+  String restarted(int span) {
+    UnaryOperator<String> grown = counter -> "increase(%s[%ds]) > 0".formatted(counter, span);
+    return switch (orchestrator) {
+      case KUBERNETES -> select("kube_pod_container_status_restarts_total", "", grown);
+      case SWARM -> select("container_oom_events_total", "", grown);
+      case NOMAD ->
+          select(
+              "nomad_client_allocs_restart",
+              "",
+              counter -> "%1$s unless %1$s == %1$s offset %2$ds".formatted(counter, span));
+    };
+  }
+
+  private String positive(String metric, String further) {
+    return select(metric, further, "%s > 0"::formatted);
   }
 
   private String allocated() {

@@ -65,7 +65,8 @@ public final class LoadSourceFile {
           "histogram",
           "gauge",
           "unit",
-          "ready");
+          "ready",
+          "pool_size");
   private static final List<String> QUEUE_KEYS =
       List.of(
           "name_labels",
@@ -199,6 +200,7 @@ public final class LoadSourceFile {
         Endings.UNKNOWN.with(each(fields, "blind_spots", Function.identity())),
         Optional.empty(),
         Optional.empty(),
+        List.of(),
         Optional.of(series));
   }
 
@@ -224,6 +226,7 @@ public final class LoadSourceFile {
         responseTime(fields, always),
         Optional.ofNullable(fields.get("ready"))
             .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))),
+        each(fields, "pool_size", Selector::parse),
         Optional.empty());
   }
 

@@ -23,7 +23,11 @@ final class PackedWindow {
   /** The series that make up the load. */
   private static final Set<Series> WHOLE =
       EnumSet.of(
-          Series.REQUEST_RATE, Series.WARM_CPU, Series.MEASURED_REPLICAS, Series.READY_REPLICAS);
+          Series.REQUEST_RATE,
+          Series.BUSY_WORKERS,
+          Series.WARM_CPU,
+          Series.MEASURED_REPLICAS,
+          Series.READY_REPLICAS);
 
   /** The samples of a series up to its newest one. */
   private record Column(long startEpochSecond, float[] values) {}

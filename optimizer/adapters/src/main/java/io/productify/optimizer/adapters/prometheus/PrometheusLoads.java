@@ -108,6 +108,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             Endings.UNKNOWN,
             Optional.empty(),
             Optional.empty(),
+            List.of(),
             Optional.empty());
     all.add(Map.entry(NamedLoad.DEFAULT, configured));
     return all;

@@ -188,6 +188,7 @@ final class WindowReader {
         .window(ofLoad.rates().spans().seconds())
         .forEach((metric, text) -> queries.put(names.nameOf(metric), text));
     queries.putAll(ScrapedLoad.queries(ofLoad));
+    PoolQueries.of(ofLoad).ifPresent(pool -> queries.putAll(pool.points()));
     return queries;
   }
 
@@ -201,9 +202,13 @@ final class WindowReader {
     if (load.queries(client.dialect()) instanceof CpuQueries cpu) {
       return cpu.window(answer, grid);
     }
-    ScrapedLoad read =
+    ScrapedLoad counted =
         ScrapedLoad.of(
             answer, load.series(), grid, load.spans(), windows.pointBefore(load.key(), grid));
+    ScrapedLoad read =
+        PoolQueries.of(load.queries(client.dialect()))
+            .map(pool -> pool.addTo(counted, answer))
+            .orElse(counted);
     return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
         ? read.ofAccepted(answer, load.series())
         : read;

@@ -39,6 +39,10 @@ public record Headroom(
         leastRoom);
   }
 
+  public Headroom with(double[] loads, SloStatus other) {
+    return new Headroom(loads, other, grounds, budgetRemark, unservedByDay, leastRoom);
+  }
+
   /** Returns this headroom with other loads, which all have the same grounds. */
   public Headroom with(double[] loads, String why) {
     return new Headroom(

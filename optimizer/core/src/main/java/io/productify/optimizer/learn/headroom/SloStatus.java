@@ -39,8 +39,20 @@ public record SloStatus(
    * @param lost share of the requests that were bad for lack of replicas, percent
    * @param latency the second objective
    * @param withinLatency share of the requests that were not slower than it, percent
+   * @param inside whether they are counted inside the replicas, where no waiting request shows
+   * @param looksFull whether such replicas look full now
    */
-  public record Counted(double lost, Optional<LatencyObjective> latency, double withinLatency) {}
+  public record Counted(
+      double lost,
+      Optional<LatencyObjective> latency,
+      double withinLatency,
+      boolean inside,
+      boolean looksFull) {
+    /** Creates the figures of a source that sees an overload. */
+    public Counted(double lost, Optional<LatencyObjective> latency, double withinLatency) {
+      this(lost, latency, withinLatency, false, false);
+    }
+  }
 
   /** Creates an estimated promise without counts of requests, as the decision log keeps it. */
   public SloStatus(
@@ -84,6 +96,33 @@ public record SloStatus(
   /** Tells whether there is a served share. With a guessed capacity there is none. */
   public boolean isKnown() {
     return !Double.isNaN(served);
+  }
+
+  /**
+   * Returns this promise as the replicas count it. While they look full, only a broken one is
+   * known.
+   */
+  public SloStatus countedInside(boolean full) {
+    boolean unknown = full && budgetLeft > 0;
+    return new SloStatus(
+        serviceLevel,
+        windowDays,
+        unknown ? Double.NaN : served,
+        unknown ? Double.NaN : budgetLeft,
+        learning,
+        loadRequests,
+        unservedRequests,
+        windowRequests,
+        coveredSeconds,
+        measured.map(own -> new Counted(own.lost, own.latency, own.withinLatency, true, full)));
+  }
+
+  public boolean isCountedInside() {
+    return measured.filter(Counted::inside).isPresent();
+  }
+
+  public boolean looksFull() {
+    return measured.filter(Counted::looksFull).isPresent();
   }
 
   /** Returns this promise as a measured one. */

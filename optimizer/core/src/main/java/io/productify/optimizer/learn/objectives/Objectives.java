@@ -57,6 +57,18 @@ public record Objectives(
         Instant now);
 
     /**
+     * Reads what replicas have shown in the last week; empty until that is read. The stage never
+     * fails.
+     */
+    default CompletionStage<Optional<PastPool>> shown(
+        ScalingTarget target,
+        double serviceLevel,
+        Optional<LatencyObjective> latency,
+        Instant now) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /**
      * Estimates a capacity from the answers or the finished items of the last days; empty if they
      * show none, or are not read yet. The stage never fails.
      *

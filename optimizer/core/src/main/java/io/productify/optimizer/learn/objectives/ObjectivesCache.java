@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.objectives;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity.Estimate;
+import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ObjectiveSource;
 import io.productify.optimizer.load.RefreshingCache;
@@ -38,6 +39,7 @@ public final class ObjectivesCache implements Objectives.Source {
 
   private final RefreshingCache<String, OptionalDouble> budgets;
   private final RefreshingCache<List<Object>, Optional<PastCapacity>> earlier;
+  private final RefreshingCache<List<Object>, PastPool> shown;
 
   /** What a history shows, and whether the application has requests but no histogram. */
   private record Estimated(Estimate estimate, boolean lacksHistogram, Instant at) {
@@ -85,6 +87,7 @@ public final class ObjectivesCache implements Objectives.Source {
     this.latencies =
         new RefreshingCache<>(applications, Estimated::lifetimeSeconds, source.patience());
     this.budgets = new RefreshingCache<>(applications, left -> MINUTE_SECONDS);
+    this.shown = new RefreshingCache<>(applications, found -> HOUR_SECONDS, source.patience());
     this.earlier = new RefreshingCache<>(applications, found -> HOUR_SECONDS, source.patience());
   }
 
@@ -127,6 +130,35 @@ public final class ObjectivesCache implements Objectives.Source {
                         TimeGrid.endingAt(now, LatencyCapacity.STEP_SECONDS, WEEK_POINTS))
                     .thenApply(history -> PastCapacity.of(history, serviceLevel, latency)))
         .thenApply(found -> found.flatMap(Function.identity()));
+  }
+
+  @Override
+  public CompletionStage<Optional<PastPool>> shown(
+      ScalingTarget target, double serviceLevel, Optional<LatencyObjective> latency, Instant now) {
+    TimeGrid week =
+        TimeGrid.endingAt(
+            now,
+            ShownCapacity.STEP_SECONDS,
+            WEEK_POINTS * LatencyCapacity.STEP_SECONDS / ShownCapacity.STEP_SECONDS);
+    return shown.get(
+        List.of(target, serviceLevel, latency),
+        now,
+        old ->
+            source
+                .outcomes(target, latency, week)
+                .thenCompose(
+                    history -> {
+                      PastPool past = PastPool.of(history, serviceLevel, latency);
+                      return past.shown()
+                          .aroundThePeak(history)
+                          .filter(any -> latency.isEmpty())
+                          .map(
+                              steps ->
+                                  source
+                                      .outcomes(target, latency, steps)
+                                      .thenApply(past::refinedBy))
+                          .orElseGet(() -> CompletableFuture.completedStage(past));
+                    }));
   }
 
   private static TimeGrid lastDays(Instant now) {

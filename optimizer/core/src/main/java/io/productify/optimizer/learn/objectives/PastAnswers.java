@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /** Judges the answers at each point of a history. */
-public final class PastAnswers {
+final class PastAnswers {
 
   /** Where no errors are counted, answers this many times faster than usual are taken for some. */
   private static final double FAILING_FAST = 4;
@@ -42,7 +42,7 @@ public final class PastAnswers {
    * @param slowFactor without a latency, the multiple of the usual response time from which answers
    *     are slow
    */
-  public PastAnswers(
+  PastAnswers(
       UsageHistory history,
       double serviceLevel,
       Optional<LatencyObjective> latency,
@@ -77,7 +77,7 @@ public final class PastAnswers {
     return new Median().evaluate(known) + 1 - serviceLevel / 100;
   }
 
-  public boolean isGood(int point) {
+  boolean isGood(int point) {
     return at(point) == Verdict.GOOD;
   }
 

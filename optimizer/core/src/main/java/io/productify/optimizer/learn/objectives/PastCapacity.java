@@ -13,7 +13,7 @@ import java.util.Optional;
 public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
 
   /** The mean count of the last minutes may lag so far behind a scale-up. */
-  private static final double LAGGING = 0.75;
+  static final double LAGGING = 0.75;
 
   /** Returns the capacity of a history; empty if it shows none. */
   public static Optional<PastCapacity> of(

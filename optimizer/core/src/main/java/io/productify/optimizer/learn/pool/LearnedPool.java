@@ -41,7 +41,7 @@ public record LearnedPool(
             > Slowness.FACTOR * now.each().workers() * before.rate();
     boolean pooled = helped && full.sign() == FullPool.Sign.RESTING && full.hasGrown(now);
     return new LearnedPool(
-        pooled ? shown.within(before.workers()) : shown,
+        pooled ? shown.fullAt(before) : shown,
         begun,
         recalled,
         judged.begun(now),

@@ -12,12 +12,11 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
 /** The requests and the busy workers of all replicas in the last minutes. */
 public final class PoolWindow {
   /**
-   * The work of N requests that come by chance varies by at least 1 / sqrt(N). Below this share of
-   * that, it rests: a full pool always has the same workers busy.
+   * Busy workers vary at least as much as the rate does, unless the pool is full. Below this share
+   * of that they rest. With so many spans, chance gives that less than once a week.
    */
-  static final double RESTING = 0.45;
+  static final double RESTING = 0.3;
 
-  /** With so many spans, chance gives that once in several thousand times. */
   private static final int SPANS = 16;
 
   /** Long requests blur short spans, so longer ones are tried too. */
@@ -79,6 +78,11 @@ public final class PoolWindow {
     return mean(rates, seconds, 0);
   }
 
+  /** Returns the highest load of one of the last minutes. */
+  public double highestLoad() {
+    return IntStream.range(0, MINUTES).mapToDouble(this::loadOfMinute).max().orElse(0);
+  }
+
   public double loadOfMinute(int ago) {
     return mean(rates, 60, ago);
   }
@@ -127,16 +131,24 @@ public final class PoolWindow {
         .orElse(0);
   }
 
-  /** The newest point may lack late samples. */
+  /** Requests without work move only the rate, so it counts up to twice the noise of Poisson. */
   private double restingWorkers(int seconds) {
+    double[] workers = spans(scraped, seconds);
+    double[] loads = spans(rates, seconds);
+    double expected = Math.min(variation(loads), 2 / Math.sqrt(StatUtils.mean(loads) * seconds));
+    return variation(workers) < RESTING * expected ? StatUtils.mean(workers) : 0;
+  }
+
+  /** The newest point may lack late samples. */
+  private double[] spans(double[] values, int seconds) {
     int length = points(seconds);
-    double[] spans =
-        IntStream.rangeClosed(1, SPANS)
-            .mapToDouble(i -> StatUtils.mean(scraped, scraped.length - 1 - i * length, length))
-            .toArray();
-    double workers = StatUtils.mean(spans);
-    double chance = workers / Math.sqrt(load(SPANS * seconds) * seconds);
-    return Math.sqrt(StatUtils.variance(spans)) < RESTING * chance ? workers : 0;
+    return IntStream.rangeClosed(1, SPANS)
+        .mapToDouble(i -> StatUtils.mean(values, values.length - 1 - i * length, length))
+        .toArray();
+  }
+
+  private static double variation(double[] values) {
+    return Math.sqrt(StatUtils.variance(values)) / StatUtils.mean(values);
   }
 
   /** Returns the usual work of the busiest replica, as a multiple of the mean. */

@@ -1,9 +1,8 @@
 package io.productify.optimizer.learn.pool;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.learn.objectives.PastAnswers;
-import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
+import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import java.util.Comparator;
@@ -22,12 +21,15 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
  * @param peaks the minutes that no other exceeds in both rate and busy workers
  * @param usual the work that they had before the first plan, unless they were full at it
  * @param seconds the mean response time that is planned with; 0 until one is known
+ * @param bounded whether the peaks have filled the pool, so that no typed capacity may exceed them
  */
-public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
-  public static final ShownCapacity NONE = new ShownCapacity(List.of(), Served.NONE, 0);
+public record ShownCapacity(List<Served> peaks, Served usual, double seconds, boolean bounded) {
+  public static final ShownCapacity NONE = new ShownCapacity(List.of(), Served.NONE, 0, false);
 
   /** The length of a point of the history. Longer means would hide the peaks. */
   public static final int STEP_SECONDS = 60;
+
+  private static final int FINE_STEP_SECONDS = 15;
 
   /** Stands for a response time that is not measured. It is so long that only rates count. */
   public static final double UNTIMED_SECONDS = 1000;
@@ -45,13 +47,11 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
 
   private static final int MIN_POINTS = 12;
 
-  /** Returns what a history shows. Its usual work is the 90th percentile. */
-  public static ShownCapacity of(
-      UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
-    IntPredicate fast =
-        latency.isPresent()
-            ? new PastAnswers(history, serviceLevel, latency, Slowness.FACTOR)::isGood
-            : any -> true;
+  /**
+   * Returns what the points of a history with fast answers show. Its usual work is the 90th
+   * percentile.
+   */
+  public static ShownCapacity of(UsageHistory history, IntPredicate fast) {
     double seconds =
         new Median()
             .evaluate(
@@ -74,7 +74,45 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
             ? 0
             : servedAt(history, busiest.get(busiest.size() - 1)).rateAt(seconds);
     return new ShownCapacity(
-        List.of(new Served(peak, peak * seconds)), new Served(usual, usual * seconds), seconds);
+        List.of(new Served(peak, peak * seconds)),
+        new Served(usual, usual * seconds),
+        seconds,
+        false);
+  }
+
+  /**
+   * Returns the fine steps around the highest point of a history that is trusted; empty without
+   * one.
+   */
+  public Optional<TimeGrid> aroundThePeak(UsageHistory history) {
+    return IntStream.range(1, history.grid().length())
+        .filter(
+            i ->
+                peaks.stream()
+                    .anyMatch(peak -> peak.rate() == servedAt(history, i).rateAt(seconds)))
+        .mapToObj(
+            i ->
+                new TimeGrid(
+                    history.grid().epochSecondAt(i) - 2L * STEP_SECONDS,
+                    FINE_STEP_SECONDS,
+                    4 * STEP_SECONDS / FINE_STEP_SECONDS))
+        .findFirst();
+  }
+
+  /**
+   * Adds the peak of those steps: a pool may be full only for the seconds until new replicas come.
+   */
+  public ShownCapacity refinedBy(UsageHistory fine) {
+    double rate =
+        IntStream.range(1, fine.grid().length())
+            .mapToDouble(i -> servedAt(fine, i).rateAt(seconds))
+            .filter(Double::isFinite)
+            .max()
+            .orElse(0);
+    // A request brings all its time when it ends.
+    double peak =
+        Math.min(peakRate() / MEAN_SHARE, rate * FINE_STEP_SECONDS / (FINE_STEP_SECONDS + seconds));
+    return with(new Served(peak, peak * seconds));
   }
 
   private static double secondsAt(UsageHistory history, int point) {
@@ -119,7 +157,8 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
     Stream<Served> others =
         peaks.stream()
             .filter(known -> known.rate() > peak.rate() || known.workers() > peak.workers());
-    return new ShownCapacity(Stream.concat(others, Stream.of(peak)).toList(), usual, seconds);
+    return new ShownCapacity(
+        Stream.concat(others, Stream.of(peak)).toList(), usual, seconds, bounded);
   }
 
   private static boolean covers(Served one, Served other) {
@@ -136,14 +175,14 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
   }
 
   public ShownCapacity withUsual(Served work) {
-    return new ShownCapacity(peaks, work, seconds);
+    return new ShownCapacity(peaks, work, seconds, bounded);
   }
 
   /** Returns it for another response time. Timed and untimed work cannot be compared. */
   public ShownCapacity at(double otherSeconds) {
     return seconds == UNTIMED_SECONDS && otherSeconds != seconds
         ? NONE.at(otherSeconds)
-        : new ShownCapacity(peaks, usual, otherSeconds);
+        : new ShownCapacity(peaks, usual, otherSeconds, bounded);
   }
 
   /** Forgets the work that does not fit into a pool of some workers, or leaves it no room. */
@@ -153,7 +192,21 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
             .map(peak -> new Served(peak.rate(), Math.min(pool, peak.workers())))
             .toList(),
         new Served(usual.rate(), Math.min(usual.workers(), shareOf(pool) * pool)),
-        seconds);
+        seconds,
+        bounded);
+  }
+
+  /** Learns from replicas that were full at some work. */
+  ShownCapacity fullAt(Served work) {
+    ShownCapacity cut = within(work.workers());
+    return new ShownCapacity(cut.peaks, cut.usual, seconds, true);
+  }
+
+  /** Adds a typed capacity as a peak. */
+  public ShownCapacity withTyped(double rate, double usualSeconds) {
+    return with(
+        new Served(
+            rate, Math.min(rate * usualSeconds, bounded ? workers() : Double.POSITIVE_INFINITY)));
   }
 
   /** Returns the workers that a replica has at least. */
@@ -212,6 +265,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds) {
             .map(row -> new Served(row[0], row[1]))
             .toList(),
         usual.exchange(state.part("usual")),
-        state.number("seconds", seconds));
+        state.number("seconds", seconds),
+        state.flag("bounded", bounded));
   }
 }

@@ -60,6 +60,7 @@ public record LoadSource(
    * @param responseTime empty if the source measures none
    * @param ready gauge whose sum is the replicas that a proxy sends requests to; empty if it has
    *     none
+   * @param poolSize gauges of the workers of a replica, of which the first with data counts
    */
   public record Convention(
       Naming naming,
@@ -67,6 +68,7 @@ public record LoadSource(
       Endings endings,
       Optional<ResponseTime> responseTime,
       Optional<Selector> ready,
+      List<Selector> poolSize,
       Optional<QueueSeries> queue) {
 
     /**
@@ -92,11 +94,12 @@ public record LoadSource(
                   new ResponseTime(
                       wider.apply(time.series()), time.histogram(), time.unitsPerSecond())),
           ready,
+          poolSize,
           queue);
     }
 
     public Convention with(Naming other) {
-      return new Convention(other, requests, endings, responseTime, ready, queue);
+      return new Convention(other, requests, endings, responseTime, ready, poolSize, queue);
     }
   }
 

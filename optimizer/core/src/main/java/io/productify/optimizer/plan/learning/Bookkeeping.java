@@ -3,25 +3,33 @@ package io.productify.optimizer.plan.learning;
 import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.learn.outcomes.Interval;
+import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
 import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.plan.request.PlanningContext;
 import java.util.Optional;
 
 /**
  * Turns the newest requests, and the causes of the bad ones, into their entry in the error budget.
  *
+ * @param before the intervals before the newest one
  * @param max the highest count of the effective limits
  */
-record Bookkeeping(PlanningContext context, MetricsWindow window, NewestInterval newest, int max) {
+record Bookkeeping(
+    PlanningContext context,
+    MetricsWindow window,
+    NewestInterval newest,
+    Intervals before,
+    int max) {
 
   /**
    * A trial may end, and book its requests, without any new ones.
    *
    * @param each the requests per second that a replica serves
+   * @param shed whether the refusals of an earlier span are bad. No trial can tell that
    */
-  Optional<Booking> of(
-      Optional<Interval> judged, Causes causes, double each, Optional<Booking.Requests> backfill) {
+  Optional<Booking> of(Optional<Interval> judged, Causes causes, double each, boolean shed) {
     Optional<Interval> promised = judged.filter(any -> newest.isPromised());
     if (promised.isEmpty() && (!newest.isPromised() || causes.lost() + causes.earlierShed() == 0)) {
       return Optional.empty();
@@ -48,7 +56,7 @@ record Bookkeeping(PlanningContext context, MetricsWindow window, NewestInterval
                 own.failed() + causes.earlierShed(),
                 own.slow(),
                 lost),
-            backfill,
+            backfill(shed),
             beyondMax ? 0 : lost - unavoidable));
   }
 
@@ -63,7 +71,19 @@ record Bookkeeping(PlanningContext context, MetricsWindow window, NewestInterval
                     0, 1 - seen.fewest() * each / Math.max(Double.MIN_NORMAL, seen.offered())));
   }
 
-  static Booking.Requests requests(Interval seen, long ageSeconds) {
+  private Optional<Booking.Requests> backfill(boolean shed) {
+    return before
+        .backfill(context.time())
+        .flatMap(
+            span ->
+                newest
+                    .outcomes()
+                    .flatMap(Outcomes::backfill)
+                    .map(earlier -> newest.alone(earlier, span.seconds()))
+                    .map(seen -> requests(shed ? seen : seen.withRefused(0), span.ageSeconds())));
+  }
+
+  private static Booking.Requests requests(Interval seen, long ageSeconds) {
     return new Booking.Requests(
         ageSeconds,
         seen.counted(),

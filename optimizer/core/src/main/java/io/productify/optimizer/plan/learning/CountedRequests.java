@@ -71,9 +71,7 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   }
 
   /** Fails with {@code MissingHistogramException} if a latency was never measured. */
-  @Override
-  public CompletionStage<Evidence> read(
-      MetricsReading reading, ResponseTimes times, Sources sources) {
+  Optional<Outcomes> usableOutcomes(MetricsReading reading) {
     boolean untimed =
         asked.parameters().latency().isPresent()
             && reading
@@ -86,6 +84,13 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
       throw new Objectives.MissingHistogramException(
           asked.target().identity().loadOrDefault().missingBuckets());
     }
+    return reading.outcomes().filter(any -> !untimed);
+  }
+
+  @Override
+  public CompletionStage<Evidence> read(
+      MetricsReading reading, ResponseTimes times, Sources sources) {
+    Optional<Outcomes> outcomes = usableOutcomes(reading);
     CompletionStage<OptionalDouble> cpu =
         findsCapacity()
             ? CompletableFuture.completedStage(OptionalDouble.empty())
@@ -97,7 +102,7 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
             (earlier, percent) ->
                 new RequestLearning.Read(
                     reading.window(),
-                    reading.outcomes().filter(any -> !untimed),
+                    outcomes,
                     times,
                     percent,
                     earlier,

@@ -7,8 +7,10 @@ import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
+import io.productify.optimizer.learn.pool.LearnedPool;
 import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.plan.safety.Rollback;
+import io.productify.optimizer.plan.safety.SafetyState;
 import io.productify.optimizer.plan.safety.VanishedLoad;
 import java.time.Instant;
 import java.util.List;
@@ -29,10 +31,10 @@ public record Learned(
     LearnedQueue queue,
     Abandonment abandonment,
     ShedLoad shed,
-    Rollback rollback,
+    SafetyState safety,
     SlowResponses.Memory slowResponses,
-    VanishedLoad vanished,
-    LearnedCpu cpu) {
+    LearnedCpu cpu,
+    LearnedPool pool) {
 
   /** Before the first request. */
   public static final Learned NONE =
@@ -44,10 +46,10 @@ public record Learned(
           LearnedQueue.NONE,
           Abandonment.UNKNOWN,
           ShedLoad.NONE,
-          Rollback.NONE,
+          SafetyState.NONE,
           SlowResponses.Memory.NONE,
-          VanishedLoad.NONE,
-          LearnedCpu.NONE);
+          LearnedCpu.NONE,
+          LearnedPool.NONE);
 
   /** A document without this line has version 1. */
   private static final String VERSION = "replica.version";
@@ -62,7 +64,15 @@ public record Learned(
     return !recalled && (first == 0 || now.getEpochSecond() - first < RECALL_SECONDS);
   }
 
-  Learned with(VanishedLoad next) {
+  public Rollback rollback() {
+    return safety.rollback();
+  }
+
+  public VanishedLoad vanished() {
+    return safety.vanished();
+  }
+
+  public Learned with(SafetyState next) {
     return new Learned(
         intervals,
         startup,
@@ -71,10 +81,10 @@ public record Learned(
         queue,
         abandonment,
         shed,
-        rollback,
-        slowResponses,
         next,
-        cpu);
+        slowResponses,
+        cpu,
+        pool);
   }
 
   Learned with(LearnedCpu next) {
@@ -86,25 +96,15 @@ public record Learned(
         queue,
         abandonment,
         shed,
-        rollback,
+        safety,
         slowResponses,
-        vanished,
-        next);
+        next,
+        pool);
   }
 
   Learned with(SlowResponses.Memory next) {
     return new Learned(
-        intervals,
-        startup,
-        capacity,
-        recalled,
-        queue,
-        abandonment,
-        shed,
-        rollback,
-        next,
-        vanished,
-        cpu);
+        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, next, cpu, pool);
   }
 
   Learned with(Intervals read, StartupTime started, LearnedQueue next) {
@@ -116,10 +116,25 @@ public record Learned(
         next,
         abandonment,
         shed,
-        rollback,
+        safety,
         slowResponses,
-        vanished,
-        cpu);
+        cpu,
+        pool);
+  }
+
+  Learned with(NewestInterval newest, LearnedPool next) {
+    return new Learned(
+        newest.intervals(),
+        newest.startup(),
+        capacity,
+        recalled,
+        queue,
+        newest.abandonment(),
+        shed,
+        safety,
+        slowResponses,
+        cpu,
+        next);
   }
 
   public Learned with(StartupTime started, CapacityLearner next) {
@@ -131,10 +146,10 @@ public record Learned(
         queue,
         abandonment,
         shed,
-        rollback,
+        safety,
         slowResponses,
-        vanished,
-        cpu);
+        cpu,
+        pool);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
@@ -144,14 +159,22 @@ public record Learned(
         startup.seconds(),
         capacity.revision(),
         queue.revision(),
-        rollback.revision(),
-        vanished.vanished(),
+        rollback().revision(),
+        vanished().vanished(),
+        safety.deaths().revision(),
+        pool.revision(),
         cpu.revision());
   }
 
   /** Adds the state to a document. An application without outcomes has next to none. */
   public void save(Checkpoint document) {
-    vanished.save(document.part("safety"));
+    vanished().save(document.part("safety"));
+    if (safety.deaths().survived() > 0 || safety.deaths().diedEpochSecond() > 0) {
+      safety.deaths().exchange(document.part("safety.deaths"));
+    }
+    if (!pool.equals(NONE.pool)) {
+      pool.exchange(document.part("pool"));
+    }
     if (cpu.revision() != NONE.cpu.revision()) {
       cpu.exchange(document.part("cpu"));
     }
@@ -165,7 +188,7 @@ public record Learned(
       document.flag("replica.recalled", recalled);
       queue.exchange(document.part("worker"));
       abandonment.exchange(document.part("outcomes.abandoned"));
-      rollback.exchange(document.part("safety"));
+      rollback().exchange(document.part("safety"));
     }
   }
 
@@ -187,9 +210,13 @@ public record Learned(
         NONE.queue.exchange(document.part("worker")),
         Abandonment.UNKNOWN.exchange(document.part("outcomes.abandoned")),
         ShedLoad.NONE,
-        Rollback.NONE.exchange(document.part("safety")).keeping(rollback),
+        new SafetyState(
+            Rollback.NONE.exchange(document.part("safety")).keeping(rollback()),
+            vanished().load(document.part("safety")),
+            safety.deaths().exchange(document.part("safety.deaths")),
+            safety.memory()),
         slowResponses,
-        vanished.load(document.part("safety")),
-        NONE.cpu.exchange(document.part("cpu")));
+        NONE.cpu.exchange(document.part("cpu")),
+        NONE.pool.exchange(document.part("pool")));
   }
 }

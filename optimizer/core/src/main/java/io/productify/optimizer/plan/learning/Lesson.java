@@ -54,6 +54,17 @@ public record Lesson(
     return Floor.highest(floors, SafePlan.Correction.Kind.SLOW_ANSWERS);
   }
 
+  /** Returns this lesson with the floors that keep replicas alive. */
+  Lesson with(Survival survival) {
+    return new Lesson(
+        next.with(next.safety().with(survival.deaths(), survival.memory())),
+        need,
+        Stream.concat(survival.floors().stream(), floors.stream()).toList(),
+        quality,
+        measurement,
+        remarks);
+  }
+
   /**
    * Returns this lesson with the floor of a load that has vanished. With a minimum of 0 there is
    * none.
@@ -74,7 +85,7 @@ public record Lesson(
             : VanishedLoad.NONE;
     Optional<Floor> floor = vanished.floor(load, need.perReplica().orElse(typedCapacity), hold);
     return new Lesson(
-        next.with(vanished),
+        next.with(next.safety().with(vanished)),
         need,
         Stream.concat(floors.stream(), floor.stream()).toList(),
         floor.isPresent() ? quality.and(DataQuality.INCIDENT) : quality,

@@ -21,7 +21,8 @@ import java.util.function.Supplier;
  * only place that tells them apart. A kind says what to read, and turns that into a {@link Lesson},
  * whose {@link Need} sizes and explains the count.
  */
-public sealed interface LoadKind permits UncountedRequests, CountedRequests, QueueItems, UsedCpu {
+public sealed interface LoadKind
+    permits UncountedRequests, CountedRequests, InsideRequests, QueueItems, UsedCpu {
 
   static LoadKind of(PlanningContext context, MetricsSource source, Learned learned) {
     PlanningParameters parameters = context.parameters();
@@ -31,9 +32,13 @@ public sealed interface LoadKind permits UncountedRequests, CountedRequests, Que
     if (parameters.maxWaitSeconds().isPresent() && source.isQueue(context.target())) {
       return new QueueItems(context, learned);
     }
-    return parameters.serviceLevel() > 0 && source.countsErrors(context.target())
-        ? new CountedRequests(context, learned)
-        : new UncountedRequests(context, learned);
+    if (parameters.serviceLevel() == 0 || !source.countsErrors(context.target())) {
+      return new UncountedRequests(context, learned);
+    }
+    CountedRequests counted = new CountedRequests(context, learned);
+    return parameters.seesOverload().orElseGet(() -> source.seesOverload(context.target()))
+        ? counted
+        : new InsideRequests(counted);
   }
 
   /** Returns the question for the outcomes that are read with the load; empty if there are none. */

@@ -33,6 +33,9 @@ record NewestInterval(
    */
   private static final double INCOMPLETE = 1.5;
 
+  /** No count falls if the errors have not been read for this time. */
+  private static final int STALE_SECONDS = 120;
+
   /** The input of a measurement. */
   record Source(
       MetricsWindow window, Optional<Outcomes> outcomes, double usualSeconds, int coldSeconds) {}
@@ -146,5 +149,13 @@ record NewestInterval(
   /** The first outcomes are from before the promise. */
   boolean isPromised() {
     return intervals.untilEpochSecond() != intervals.firstEpochSecond();
+  }
+
+  DataQuality staleness(MetricsWindow window) {
+    boolean stale =
+        window.level(Series.REQUEST_RATE).orElse(0.0) > 0
+            && Math.abs(window.grid().endEpochSecond() - intervals.untilEpochSecond())
+                > Math.max(STALE_SECONDS, window.grid().stepSeconds());
+    return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
 }

@@ -9,7 +9,6 @@ import io.productify.optimizer.learn.capacity.Probe;
 import io.productify.optimizer.learn.capacity.RequestCost;
 import io.productify.optimizer.learn.capacity.Sample;
 import io.productify.optimizer.learn.capacity.Turnover;
-import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.outcomes.Interval;
@@ -46,9 +45,6 @@ final class RequestLearning {
   /** A release has replaced at least this share of the replicas. */
   private static final double RELEASED_SHARE = 0.5;
 
-  /** No count falls if the errors have not been read for this time. */
-  private static final int STALE_SECONDS = 120;
-
   /**
    * All that was read.
    *
@@ -78,6 +74,7 @@ final class RequestLearning {
   private final NewestInterval newest;
   private final Conditions conditions;
   private final CpuWitness witness;
+  private final Survival survival;
   private final int running;
   private final long end;
 
@@ -102,6 +99,12 @@ final class RequestLearning {
                 read.times.baselineSeconds(),
                 conditions(false, 0).coldSeconds()));
 
+    this.survival =
+        Survival.of(
+            context,
+            fleet,
+            learned.safety(),
+            new Survival.Read(read.window, cpu.map(CpuWitness.Read::window)));
     this.witness =
         CpuWitness.of(
             asked,
@@ -175,50 +178,57 @@ final class RequestLearning {
     Rollback rollback = rollback(judged, causes, expensive > 0);
     int knownGood = rollback.floor(load, end);
     SlowResponses.Finding slow = slowResponses();
-    int probe = probe(load, knownGood);
+    int probe = probe(load, Math.max(knownGood, survival.fewestReplicas()));
     int tried =
         learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
     return new Lesson(
-        new Learned(
-            newest.intervals(),
-            newest.startup(),
-            learner,
-            learned.recalled() || read.earlier.isPresent(),
-            learned.queue(),
-            newest.abandonment(),
-            shed,
-            rollback,
-            slow.next(),
-            learned.vanished(),
-            witness.next()),
-        new RequestNeed(parameters, capacity, probe, means.peak(), learner.keepsMargin()),
-        List.of(
-            Floor.ofATrial(context.inOneOrder(tried, fleet)),
-            Floor.ofTheProvenRate(
-                parameters.learnsCapacity()
-                    ? Math.min(learner.keptReplicas(load, conditions, end), context.standing(fleet))
-                    : 0),
-            Floor.ofSlowResponses(slow.minReplicas()),
-            Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
-            Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
-            Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
-        (tried > 0 && read.times.areSlow() ? DataQuality.SATURATED : slow.quality())
-            .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
-            .and(staleness()),
-        Optional.of(
-            new Measurement(
-                new Bookkeeping(context, read.window, newest, fleet.limits().ceiling())
-                    .of(
-                        judged,
-                        causes,
-                        capacity.map(Capacity::requestsPerSecond).orElse(read.times.capacity()),
-                        backfill()),
-                capacity.map(Capacity::badShare),
-                parameters.learnsCapacity() && Double.isInfinite(read.times.capacity()),
-                parameters.learnsCapacity() ? learner.shareOfFormerRate() : 1,
-                parameters.latency())),
-        new Lesson.Remarks(
-            note(tried).or(slow::note), sentences(), read.blindSpots, learner.limited()));
+            new Learned(
+                newest.intervals(),
+                newest.startup(),
+                learner,
+                learned.recalled() || read.earlier.isPresent(),
+                learned.queue(),
+                newest.abandonment(),
+                shed,
+                learned.safety().with(rollback),
+                slow.next(),
+                witness.next(),
+                learned.pool()),
+            new RequestNeed(parameters, capacity, probe, means.peak(), learner.keepsMargin()),
+            List.of(
+                Floor.ofATrial(context.inOneOrder(tried, fleet)),
+                Floor.ofTheProvenRate(
+                    parameters.learnsCapacity()
+                        ? Math.min(
+                            learner.keptReplicas(load, conditions, end), context.standing(fleet))
+                        : 0),
+                Floor.ofSlowResponses(slow.minReplicas()),
+                Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
+                Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
+                Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
+            (tried > 0 && read.times.areSlow() ? DataQuality.SATURATED : slow.quality())
+                .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
+                .and(newest.staleness(read.window)),
+            Optional.of(
+                new Measurement(
+                    new Bookkeeping(
+                            context,
+                            read.window,
+                            newest,
+                            learned.intervals(),
+                            fleet.limits().ceiling())
+                        .of(
+                            judged,
+                            causes,
+                            capacity.map(Capacity::requestsPerSecond).orElse(read.times.capacity()),
+                            parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
+                    capacity.map(Capacity::badShare),
+                    parameters.learnsCapacity() && Double.isInfinite(read.times.capacity()),
+                    parameters.learnsCapacity() ? learner.shareOfFormerRate() : 1,
+                    parameters.latency())),
+            new Lesson.Remarks(
+                note(tried).or(slow::note), sentences(), read.blindSpots, learner.limited()))
+        .with(survival);
   }
 
   private Causes learn() {
@@ -239,6 +249,9 @@ final class RequestLearning {
     Optional<RequestCost.Reading> cost = witness.cost(read.window).filter(any -> !isShared());
     learner.weigh(cost, end);
     witness.tell(learner, read.times.requestsPerSecond());
+    if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
+      learner.servesAtMost(survival.deaths().cap().rate(), end);
+    }
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
     causes =
         causes.plus(
@@ -356,24 +369,6 @@ final class RequestLearning {
         .orElse(before);
   }
 
-  /** Earlier refusals cannot be tried, so they are bad unless a rate limiter still refuses. */
-  private Optional<Booking.Requests> backfill() {
-    boolean shed = parameters.refusalsAreOverload().orElse(learner.limited() == 0);
-    return learned
-        .intervals()
-        .backfill(context.time())
-        .flatMap(
-            span ->
-                newest
-                    .outcomes()
-                    .flatMap(Outcomes::backfill)
-                    .map(earlier -> newest.alone(earlier, span.seconds()))
-                    .map(
-                        seen ->
-                            Bookkeeping.requests(
-                                shed ? seen : seen.withRefused(0), span.ageSeconds())));
-  }
-
   private Optional<Plan.Note> note(int tried) {
     Symptoms symptoms = new Symptoms(conditions.objective(), read.times);
     Optional<Interval> seen =
@@ -411,13 +406,5 @@ final class RequestLearning {
                     .filter(any -> read.recalls && read.earlier.isEmpty()))
             .flatMap(Optional::stream);
     return Stream.concat(ofRequests, witness.sentences(learner.cost())).toList();
-  }
-
-  private DataQuality staleness() {
-    boolean stale =
-        read.times.requestsPerSecond() > 0
-            && Math.abs(end - newest.intervals().untilEpochSecond())
-                > Math.max(STALE_SECONDS, read.window.grid().stepSeconds());
-    return DataQuality.ofInput(Optional.of("the errors could not be read").filter(why -> stale));
   }
 }

@@ -74,7 +74,14 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             .filter(cores -> cores > 0)
             .orElseThrow(this::withoutARequest);
     return CompletableFuture.completedStage(
-        (context, fleet, load) -> lesson(new Read(context, fleet, load, cpu, request)));
+        (context, fleet, load) ->
+            lesson(new Read(context, fleet, load, cpu, request))
+                .with(
+                    Survival.of(
+                        context,
+                        fleet,
+                        learned.safety(),
+                        new Survival.Read(reading.window(), Optional.of(reading.window())))));
   }
 
   private InvalidCapacityException withoutARequest() {

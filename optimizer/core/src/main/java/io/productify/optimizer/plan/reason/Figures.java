@@ -2,6 +2,7 @@ package io.productify.optimizer.plan.reason;
 
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.headroom.SloStatus;
+import io.productify.optimizer.load.source.Sight;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -24,6 +25,9 @@ public final class Figures {
     SloStatus slo = headroom.slo();
     String learning =
         slo.learning() ? "; still learning: less than two days of load are known" : "";
+    if (slo.looksFull() && !slo.isKnown()) {
+      return "; the good share is unknown: it is " + Sight.INSIDE + ", which look full" + learning;
+    }
     if (slo.loadRequests() == 0) {
       return learning;
     }
@@ -40,7 +44,8 @@ public final class Figures {
                     "%s in %s, %s %% %s%s"
                         .formatted(
                             good,
-                            length(slo.coveredSeconds()),
+                            length(slo.coveredSeconds())
+                                + (measured.inside() ? " (" + Sight.INSIDE + ")" : ""),
                             percent(measured.lost(), RoundingMode.HALF_UP),
                             lost,
                             measured.latency().isEmpty()

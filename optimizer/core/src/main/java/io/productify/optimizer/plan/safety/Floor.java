@@ -60,6 +60,27 @@ public record Floor(int replicas, Correction.Kind kind, String reason) {
         replicas, Correction.Kind.ROLLBACK, "requests failed, and this count last served well");
   }
 
+  public static Floor ofADeath(int replicas) {
+    return new Floor(
+        replicas, Correction.Kind.ROLLBACK, "with fewer, a replica died or was restarted");
+  }
+
+  public static Floor ofMemory(int replicas) {
+    return new Floor(
+        replicas, Correction.Kind.REMOVAL, "fewer might use over 90 % of their memory");
+  }
+
+  public static Floor ofFullReplicas(int replicas) {
+    return new Floor(
+        replicas,
+        Correction.Kind.SLOW_ANSWERS,
+        "replicas look full, and may hide waiting requests");
+  }
+
+  public static Floor ofRecentWork(int replicas) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, "the work of the last minutes needed them");
+  }
+
   /** Returns the highest count of some floors of a kind; 0 without one. */
   public static int highest(List<Floor> floors, Correction.Kind kind) {
     return floors.stream()

@@ -1,5 +1,6 @@
 package io.productify.optimizer.view.serving;
 
+import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.reactive.Block;
 import io.productify.optimizer.plan.engine.reactive.ReactiveRules;
@@ -16,7 +17,10 @@ public enum Condition {
   AT_MAX(Status.SHORT),
   /** The cluster has no room for the replicas. */
   NO_ROOM(Status.SHORT),
-  /** The load exceeds the capacity of the running replicas, or items of a queue are late. */
+  /**
+   * The load exceeds the capacity of the running replicas, they look full, or items of a queue are
+   * late.
+   */
   OVERLOADED(Status.SHORT),
   /** Replicas fail as soon as they start. */
   CRASH_LOOP(Status.SHORT),
@@ -60,7 +64,13 @@ public enum Condition {
         .queue()
         .map(queue -> queue.waitSeconds() > queue.maxWaitSeconds())
         .orElse(
-            rate > TOLERATED * each * decision.request().counts().current() && !probes(decision))) {
+            decision
+                .slo()
+                .filter(SloStatus::isCountedInside)
+                .map(SloStatus::looksFull)
+                .orElse(
+                    rate > TOLERATED * each * decision.request().counts().current()
+                        && !probes(decision)))) {
       return Optional.of(OVERLOADED);
     }
     boolean doubt = decision.served().doubt().isPresent() || block == Block.MISSING_SIGNAL;

@@ -48,6 +48,11 @@ record QueryResults(Scrapes scrapes) {
   record Result(Map<String, String> labels, LongToDoubleFunction value) {}
 
   List<Result> of(NamedQuery query) {
+    if (query.name().startsWith("cpu memory") && scrapes.cpu().isPresent()) {
+      return query.name().endsWith("limit")
+          ? whileKnown(Gauge.MEMORY_SHARE, 1)
+          : one(at -> gauge(Gauge.MEMORY_SHARE, at));
+    }
     if (query.name().startsWith("cpu ") || query.text().contains("container_cpu_usage")) {
       return scrapes.cpu().map(cpu -> cpu.of(query)).orElse(List.of());
     }
@@ -73,6 +78,7 @@ record QueryResults(Scrapes scrapes) {
                       proxy -> Double.isNaN(proxy[REQUESTS].at(at)) ? Double.NaN : STATUSES));
       case "pfy_total_requests",
           "pfy_response_time_seconds_count",
+          "http_server_requests_seconds_count",
           "traefik_router_requests_total" ->
           one(at -> scrapes.rate(REQUESTS, at, span));
       case "outcome_requests" -> new StatusResults(scrapes).newest(query);
@@ -100,6 +106,8 @@ record QueryResults(Scrapes scrapes) {
                   scrapes.setup().coarse()
                       ? List.of(of -> of.applyAsDouble(REQUESTS))
                       : STATUSES_OF_LOAD));
+      case "pool imbalance" -> one(at -> gauge(Gauge.IMBALANCE, at));
+      case "pool size" -> one(at -> gauge(Gauge.POOL_SIZE, at));
       case "reporters" -> one(at -> reporters(at, span));
       case "scrape_interval" -> one(at -> scrapes.setup().coarse() ? 1 : scrapeInterval(at));
       case "outcome_mean", "backfill_mean" ->
@@ -196,7 +204,11 @@ record QueryResults(Scrapes scrapes) {
   }
 
   private double reporters(long at, int span) {
-    double each = scrapes.setup().proxies() == 0 ? gauge(Gauge.READY, at) : 1;
+    int proxies = scrapes.setup().proxies();
+    double each =
+        proxies == 0 || scrapes.setup().inside()
+            ? gauge(Gauge.READY, at) / Math.max(1, proxies)
+            : 1;
     return scrapes.sum(
         proxy ->
             Double.isNaN(lastRate(proxy[REQUESTS], at, span)) ? Double.NaN : each > 0 ? each : 1);

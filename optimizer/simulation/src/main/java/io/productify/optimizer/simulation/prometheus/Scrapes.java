@@ -4,6 +4,7 @@ import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.Traffic;
+import io.productify.optimizer.simulation.service.Vitals;
 import io.productify.optimizer.view.baseline.Snapshot;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -39,7 +40,10 @@ public final class Scrapes {
     /** The number of times that all replicas were replaced. */
     RELEASES,
     CPU_PERCENT,
-    WAITING
+    WAITING,
+    IMBALANCE,
+    POOL_SIZE,
+    MEMORY_SHARE
   }
 
   /**
@@ -50,6 +54,8 @@ public final class Scrapes {
    * @param cpuPercentAtCapacity processor use of a saturated replica
    * @param queue that of a broker, which takes the place of the one proxy
    * @param cpu empty if the CPU of the replicas has no series
+   * @param inside whether the counters are those of Micrometer; each proxy then stands for a part
+   *     of the replicas
    */
   public record Setup(
       long firstEpochSecond,
@@ -59,7 +65,8 @@ public final class Scrapes {
       boolean nomad,
       double cpuPercentAtCapacity,
       Optional<QueueService> queue,
-      Optional<CpuScrapes.Setup> cpu) {
+      Optional<CpuScrapes.Setup> cpu,
+      boolean inside) {
 
     /** Creates the setup of a service without a queue, and without series of CPU. */
     public Setup(
@@ -77,7 +84,8 @@ public final class Scrapes {
           nomad,
           cpuPercentAtCapacity,
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
   }
 
@@ -101,6 +109,7 @@ public final class Scrapes {
 
   private final double[] totals;
   private int countedSeconds;
+  private Vitals vitals = Vitals.UNKNOWN;
 
   /**
    * @param bounds of the histogram's buckets, seconds
@@ -146,6 +155,10 @@ public final class Scrapes {
     for (int i = 0; i < totals.length; i++) {
       totals[i] += setup.coarse() ? (rates[i] - totals[i]) * weight : rates[i] * seconds;
     }
+  }
+
+  public void note(Vitals newest) {
+    vitals = newest;
   }
 
   /** Scrapes if that is due, and stores the samples that arrive. */
@@ -204,6 +217,11 @@ public final class Scrapes {
     gauge(Gauge.ALLOCATIONS).set(at, setup.nomad() ? gauge(Gauge.READY).at(at) : Double.NaN);
     gauge(Gauge.RELEASES).set(at, events.changes(Fault.RELEASE, snapshot.epochSecond()));
     gauge(Gauge.CPU_PERCENT).set(at, setup.cpuPercentAtCapacity() * snapshot.utilization());
+    if (!vitals.equals(Vitals.UNKNOWN)) {
+      gauge(Gauge.IMBALANCE).set(at, vitals.imbalance());
+      gauge(Gauge.POOL_SIZE).set(at, vitals.poolSize());
+      gauge(Gauge.MEMORY_SHARE).set(at, vitals.memoryShare());
+    }
     if (snapshot.waiting() > 0 || has(Gauge.WAITING)) {
       gauge(Gauge.WAITING).set(at, snapshot.waiting());
     }

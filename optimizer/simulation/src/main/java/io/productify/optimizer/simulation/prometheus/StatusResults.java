@@ -55,7 +55,7 @@ record StatusResults(Scrapes scrapes) {
     return byStatus(counter -> at -> span * scrapes.rate(counter, at, span));
   }
 
-  private static List<Result> byStatus(IntFunction<LongToDoubleFunction> of) {
+  private List<Result> byStatus(IntFunction<LongToDoubleFunction> of) {
     // A trace without recorded errors has no status at all.
     LongToDoubleFunction answered =
         at ->
@@ -76,7 +76,8 @@ record StatusResults(Scrapes scrapes) {
         result("404", known.apply(NOT_FOUND)));
   }
 
-  private static Result result(String code, LongToDoubleFunction value) {
-    return new Result(Map.of("code", code, "candidate", "0"), value);
+  private Result result(String code, LongToDoubleFunction value) {
+    return new Result(
+        Map.of(scrapes.setup().inside() ? "status" : "code", code, "candidate", "0"), value);
   }
 }

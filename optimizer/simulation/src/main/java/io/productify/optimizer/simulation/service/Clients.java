@@ -33,6 +33,7 @@ final class Clients {
   private final PriorityQueue<Request> retries =
       new PriorityQueue<>(Comparator.comparingDouble(Request::sentAt));
   private final double[] within = new double[BOUNDS.length];
+  private final boolean inside;
   private double requests;
   private double failed;
   private double abandoned;
@@ -42,15 +43,32 @@ final class Clients {
   private double sent;
   private double lost;
 
+  /**
+   * @param inside whether only the replicas count, so that no request without a worker shows
+   */
+  Clients(boolean inside) {
+    this.inside = inside;
+  }
+
+  /** Counts a request that a worker has finished, whether its client still waits or not. */
+  void finished(End end, double workSeconds) {
+    if (inside) {
+      count(1, workSeconds);
+      failed += end == End.FAILED ? 1 : 0;
+    }
+  }
+
   void ended(Request request, End end, double at) {
     ended(request, end, at, at - request.sentAt());
   }
 
   void ended(Request request, End end, double at, double responseSeconds) {
-    count(end == End.SHED ? 0 : 1, responseSeconds);
     refused += end == End.SHED ? 1 : 0;
-    abandoned += end == End.LEFT || end == End.TIMED_OUT ? 1 : 0;
-    failed += end == End.FAILED || end == End.REFUSED ? 1 : 0;
+    if (!inside) {
+      count(end == End.SHED ? 0 : 1, responseSeconds);
+      abandoned += end == End.LEFT || end == End.TIMED_OUT ? 1 : 0;
+      failed += end == End.FAILED || end == End.REFUSED ? 1 : 0;
+    }
     if (end != End.ANSWERED && end != End.LEFT && request.retriesLeft() > 0) {
       retries.add(new Request(at + BACKOFF_SECONDS, request.retriesLeft() - 1));
     } else {

@@ -38,6 +38,11 @@ final class Replica {
   /** Seconds of work that have begun, and are not counted as CPU yet. */
   private double uncounted;
 
+  private int begunInStep;
+  private double workedInStep;
+  private double recentWork;
+  private double memoryShare;
+
   /**
    * The properties in which replicas differ.
    *
@@ -61,6 +66,7 @@ final class Replica {
     advanceTo(request.sentAt());
     if (work.failsAtOnce()) {
       clients.ended(request, End.FAILED, request.sentAt());
+      clients.finished(End.FAILED, Traffic.NO_WORK_SECONDS);
     } else if (inProgress.size() < work.workers() && queue.isEmpty() && orphans == 0) {
       begin(request, request.sentAt());
     } else if (queue.size() + orphans < profile.queue) {
@@ -71,11 +77,12 @@ final class Replica {
   }
 
   private void begin(Request request, double now) {
+    begunInStep++;
     double spent = work.spentSeconds();
     inProgress.add(
         new InProgress(
             request,
-            profile.hidesWaiting ? now : request.sentAt(),
+            profile.hidesWaiting || profile.countsInside ? now : request.sentAt(),
             work.doneAt(now, now - start.readyAt(), start.speed())));
     uncounted += work.spentSeconds() - spent;
   }
@@ -95,9 +102,9 @@ final class Replica {
   void advanceTo(double now) {
     while (!inProgress.isEmpty() && inProgress.element().doneAt() <= now) {
       InProgress done = inProgress.remove();
-      if (!done.isOrphan()) {
-        answer(done);
-      }
+      double seconds = done.doneAt() - done.timedFrom() + profile.waitSeconds;
+      workedInStep += seconds;
+      clients.finished(done.isOrphan() ? End.TIMED_OUT : answer(done, seconds), seconds);
       expire(done.doneAt());
       while (queue.size() + orphans > 0 && inProgress.size() < work.workers()) {
         begin(orphans > 0 ? ORPHAN : queue.remove(), done.doneAt());
@@ -107,16 +114,14 @@ final class Replica {
     expire(now);
   }
 
-  private void answer(InProgress done) {
+  private End answer(InProgress done, double seconds) {
     if (done.doneAt() > deadline(done.request())) {
       clients.ended(done.request(), End.TIMED_OUT, deadline(done.request()));
-    } else {
-      clients.ended(
-          done.request(),
-          work.end(),
-          done.doneAt(),
-          done.doneAt() - done.timedFrom() + profile.waitSeconds);
+      return End.TIMED_OUT;
     }
+    End end = work.end();
+    clients.ended(done.request(), end, done.doneAt(), seconds);
+    return end;
   }
 
   private void expire(double now) {
@@ -125,6 +130,23 @@ final class Replica {
       clients.ended(abandoned, End.TIMED_OUT, deadline(abandoned));
       orphans += profile.worksForLeftClients ? 1 : 0;
     }
+  }
+
+  /** Lets its memory, and its work of about two minutes, follow a step that has ended. */
+  void endStep(int seconds) {
+    profile.memory.ifPresent(
+        own -> memoryShare = own.after(memoryShare, (double) begunInStep / seconds, seconds));
+    recentWork += workedInStep - recentWork * seconds / 60;
+    begunInStep = 0;
+    workedInStep = 0;
+  }
+
+  double recentWork() {
+    return recentWork;
+  }
+
+  double memoryShare() {
+    return memoryShare;
   }
 
   /** Drops all requests. */

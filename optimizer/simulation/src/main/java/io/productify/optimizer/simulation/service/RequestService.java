@@ -5,6 +5,7 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.Clients.Request;
 import io.productify.optimizer.view.baseline.Snapshot;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -27,7 +28,7 @@ public final class RequestService implements SimulatedService {
   private final SplittableRandom arrivals;
   private final SplittableRandom unwanted;
   private final Work work;
-  private final Clients clients = new Clients();
+  private final Clients clients;
   private final List<Replica> serving = new ArrayList<>();
   private final List<Replica> draining = new ArrayList<>();
 
@@ -40,6 +41,7 @@ public final class RequestService implements SimulatedService {
   private double batchSeconds;
   private double nextBatchAt;
   private int steps;
+  private Vitals vitals = Vitals.UNKNOWN;
   private double busyReplicas = Double.NaN;
   private List<CpuProfile.Use> cpu = List.of();
 
@@ -50,6 +52,7 @@ public final class RequestService implements SimulatedService {
       ServiceProfile profile, LongToDoubleFunction load, Events events, long seed) {
     this.profile = profile;
     this.load = load;
+    this.clients = new Clients(profile.countsInside);
     this.events = events;
     this.arrivals = new SplittableRandom(seed);
     this.unwanted = new SplittableRandom(~seed);
@@ -87,8 +90,37 @@ public final class RequestService implements SimulatedService {
     draining.removeIf(Replica::isIdle);
     busyReplicas = Math.min(ready, work.spentSeconds() / seconds / work.workers());
     profile.cpu.ifPresent(own -> countCpu(own, epochSecond, seconds));
+    endStep(end, seconds);
     steps++;
     return clients.endStep(seconds);
+  }
+
+  /** Kills the replicas whose memory is at its limit. */
+  private void endStep(double end, int seconds) {
+    if (!profile.countsInside && profile.memory.isEmpty()) {
+      return;
+    }
+    serving.forEach(replica -> replica.endStep(seconds));
+    DoubleSummaryStatistics worked =
+        serving.stream().mapToDouble(Replica::recentWork).summaryStatistics();
+    List<Replica> dead = serving.stream().filter(replica -> replica.memoryShare() >= 1).toList();
+    vitals =
+        new Vitals(
+            worked.getMax() / worked.getAverage(),
+            profile.exportsPoolSize ? work.workers() : Double.NaN,
+            serving.stream()
+                .mapToDouble(Replica::memoryShare)
+                .filter(share -> share > 0)
+                .average()
+                .orElse(Double.NaN),
+            dead.size());
+    serving.removeAll(dead);
+    dead.forEach(replica -> stop(replica, end, HEALTH_CHECK_SECONDS));
+  }
+
+  @Override
+  public Vitals vitals() {
+    return vitals;
   }
 
   private void countCpu(CpuProfile own, long epochSecond, int seconds) {

@@ -26,6 +26,9 @@ public final class ServiceProfile {
   double waitSeconds;
   boolean hidesWaiting;
   boolean failsFast;
+  boolean countsInside;
+  boolean exportsPoolSize;
+  Optional<MemoryProfile> memory = Optional.empty();
   boolean worksForLeftClients;
   double speedSpread;
   double weightSpread;
@@ -54,6 +57,31 @@ public final class ServiceProfile {
   /** Leaves the time in the queue out of the response times, as an application's own metrics do. */
   public ServiceProfile hidesWaiting() {
     hidesWaiting = true;
+    return this;
+  }
+
+  /**
+   * Lets each replica count what its workers have finished, with their time alone, in the place of
+   * a proxy.
+   */
+  public ServiceProfile countsInside() {
+    countsInside = true;
+    return this;
+  }
+
+  /** Lets such a replica export the number of its workers. */
+  public ServiceProfile exportsPoolSize(boolean exports) {
+    exportsPoolSize = exports;
+    return this;
+  }
+
+  public boolean isCountedInside() {
+    return countsInside;
+  }
+
+  /** Gives the replicas a memory that kills them at its limit. It has series if their CPU has. */
+  public ServiceProfile memory(MemoryProfile profile) {
+    memory = Optional.of(profile);
     return this;
   }
 
@@ -172,6 +200,9 @@ public final class ServiceProfile {
         + (speedSpread > 0 ? ", speeds vary by " + speedSpread : "")
         + (weightSpread > 0 ? ", weights vary by " + weightSpread : "")
         + (sessionSeconds > 0 ? ", sessions of " + sessionSeconds + " s" : "")
+        + (countsInside ? ", counted inside" : "")
+        + (exportsPoolSize ? ", exports its pool" : "")
+        + memory.map(own -> ", " + own).orElse("")
         + cpu.map(own -> ", " + own).orElse("");
   }
 }

@@ -17,6 +17,10 @@ public interface SimulatedService {
     return List.of();
   }
 
+  default Vitals vitals() {
+    return Vitals.UNKNOWN;
+  }
+
   /** Returns the finite bounds of the histogram of response times, seconds; none without one. */
   double[] bucketBounds();
 }

@@ -47,16 +47,19 @@ final class HarmSearch {
     Judge judge = new Judge(world);
     Finding finding = Finding.of(world, judge);
     if (!finding.holds()) {
-      try {
-        Files.write(
-            Files.createDirectories(timelines).resolve("seed-" + world.seed() + ".log"),
-            Stream.concat(Stream.of(describe(finding)), judge.timeline().lines().stream())
-                .toList());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      keep(timelines, world, describe(finding), judge);
     }
     return finding;
+  }
+
+  static void keep(Path timelines, World world, String heading, Judge judge) {
+    try {
+      Files.write(
+          Files.createDirectories(timelines).resolve("seed-" + world.seed() + ".log"),
+          Stream.concat(Stream.of(heading), judge.timeline().lines().stream()).toList());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Leaves out events, one at a time, for as long as a world still fails. */

@@ -65,6 +65,54 @@ final class Judge {
     };
   }
 
+  /**
+   * Returns the long harms, as far as scale-downs have caused them: one came in the harm or in the
+   * ten minutes before it, and the count before it would have served well.
+   */
+  List<OwnHarm> harmsOfScaleDowns() {
+    return run.harms().stream()
+        .filter(harm -> harm.size() * harm.get(0).step().seconds() > REACTION_SECONDS)
+        .map(this::ofScaleDowns)
+        .toList();
+  }
+
+  /**
+   * The part of a harm that a scale-down has caused.
+   *
+   * @param seconds without those in which an event has left the optimizer helpless
+   */
+  record OwnHarm(long second, long seconds, long clientSeconds) {}
+
+  private OwnHarm ofScaleDowns(List<Moment> harm) {
+    long first = harm.get(0).second();
+    List<Moment> removals =
+        run.between(first - 600, harm.get(harm.size() - 1).second()).stream()
+            .filter(moment -> moment.step().change() < 0)
+            .toList();
+    int before =
+        removals.stream()
+            .mapToInt(moment -> moment.step().desired() - moment.step().change())
+            .max()
+            .orElse(0);
+    if (before == 0) {
+      return new OwnHarm(first, 0, 0);
+    }
+    Played kept = Played.on(before, world.scenario(), harm.get(harm.size() - 1).second() + 60);
+    List<Moment> own =
+        harm.stream()
+            .filter(moment -> moment.second() >= removals.get(0).second())
+            .filter(
+                moment ->
+                    !Played.isHarm(
+                        kept.between(moment.second() / 60 * 60, moment.second() / 60 * 60 + 60)))
+            .toList();
+    int step = harm.get(0).step().seconds();
+    return new OwnHarm(
+        first,
+        step * own.stream().filter(moment -> !world.isHelpless(moment.second())).count(),
+        (long) step * own.size());
+  }
+
   long longestHarmSeconds() {
     return run.harms().stream().mapToLong(this::clock).max().orElse(0);
   }
@@ -115,7 +163,7 @@ final class Judge {
         .filter(any -> reported + unresolved < 0.9 * above);
   }
 
-  private int allowed() {
+  int allowed() {
     return world.startupSeconds() + world.settlingSeconds() + REACTION_SECONDS;
   }
 

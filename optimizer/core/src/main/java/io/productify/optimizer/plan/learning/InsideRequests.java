@@ -1,0 +1,71 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.pool.ShownCapacity;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.plan.request.PlanningContext;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Requests that are counted inside the replicas, where no overload shows. They are read as other
+ * counted requests are. But {@link PoolLearning} runs no probe, and uses nothing that probes have
+ * learned.
+ */
+record InsideRequests(CountedRequests counted) implements LoadKind {
+  @Override
+  public boolean findsCapacity() {
+    return counted.findsCapacity();
+  }
+
+  @Override
+  public OptionalInt startupSeconds() {
+    return counted.startupSeconds();
+  }
+
+  @Override
+  public Optional<ScalingTarget> witness() {
+    return counted.witness();
+  }
+
+  @Override
+  public Optional<Outcomes.Query> outcomes() {
+    return counted.outcomes();
+  }
+
+  @Override
+  public CompletionStage<Evidence> read(
+      MetricsReading reading, ResponseTimes times, Sources sources) {
+    Optional<Outcomes> outcomes = counted.usableOutcomes(reading);
+    return history(sources)
+        .thenCombine(
+            sources.witness(),
+            (history, cpu) ->
+                (context, fleet, load) ->
+                    new PoolLearning(
+                            new CpuWitness.Asked(context, fleet, load.past()),
+                            counted.learned(),
+                            new PoolLearning.Read(reading, outcomes, times, history, cpu))
+                        .lesson()
+                        .holdingAVanishedLoad(context, fleet, load, times.capacity()));
+  }
+
+  /** It is read once. A later history has the room that plans have left, and would ask for more. */
+  private CompletionStage<Optional<ShownCapacity>> history(Sources sources) {
+    PlanningContext asked = counted.asked();
+    return counted.learned().pool().recalled()
+        ? CompletableFuture.completedStage(Optional.empty())
+        : sources
+            .histories()
+            .shown(
+                asked.target(),
+                asked.parameters().serviceLevel(),
+                asked.parameters().latency(),
+                asked.now())
+            .thenApply(
+                past -> past.map(known -> known.forRunning(asked.request().counts().current())));
+  }
+}

@@ -1,0 +1,333 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.capacity.Causes;
+import io.productify.optimizer.learn.capacity.Objective;
+import io.productify.optimizer.learn.headroom.Measurement;
+import io.productify.optimizer.learn.outcomes.Interval;
+import io.productify.optimizer.learn.pool.BadRequests;
+import io.productify.optimizer.learn.pool.FullPool;
+import io.productify.optimizer.learn.pool.LearnedPool;
+import io.productify.optimizer.learn.pool.PoolWindow;
+import io.productify.optimizer.learn.pool.Served;
+import io.productify.optimizer.learn.pool.ShownCapacity;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Floor;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Learns from requests that are counted inside the replicas, in one plan: adds their work to the
+ * {@link ShownCapacity}, tries more replicas while they look full, and books the requests.
+ */
+final class PoolLearning {
+  private static final int COLD_SECONDS = 180;
+
+  private static final DoubleUnaryOperator BEYOND_CAPACITY = load -> Math.max(0, 1 - 1 / load);
+
+  /**
+   * All that was read.
+   *
+   * @param outcomes empty if they could not be read
+   * @param history empty unless it has just come
+   */
+  record Read(
+      MetricsReading reading,
+      Optional<Outcomes> outcomes,
+      ResponseTimes times,
+      Optional<ShownCapacity> history,
+      Optional<CpuWitness.Read> cpu) {}
+
+  private final PlanningContext context;
+  private final PlanningParameters parameters;
+  private final Fleet fleet;
+  private final Learned learned;
+  private final LearnedPool known;
+  private final Read read;
+  private final NewestInterval newest;
+  private final PoolReading work;
+  private final PoolWindow window;
+  private final Objective objective;
+  private final CpuWitness witness;
+  private final Survival survival;
+  private final double poolSize;
+  private final boolean cold;
+  private final long end;
+
+  PoolLearning(CpuWitness.Asked asked, Learned learned, Read read) {
+    MetricsWindow counted = read.reading.window();
+    this.context = asked.context();
+    this.parameters = context.parameters();
+    this.fleet = asked.fleet();
+    this.learned = learned;
+    this.known = learned.pool();
+    this.read = read;
+    this.end = counted.grid().endEpochSecond();
+    this.newest =
+        NewestInterval.of(
+            context,
+            learned,
+            new NewestInterval.Source(
+                counted, read.outcomes, read.times.baselineSeconds(), COLD_SECONDS));
+    this.work = new PoolReading(read, newest, fleet.running(), known.shown().seconds());
+    this.window = work.window();
+    this.poolSize = work.isTimed() ? window.poolSize(fleet.running()) : 0;
+    this.cold = work.mayBeCold(COLD_SECONDS);
+    this.objective =
+        new Objective(
+            parameters.serviceLevel(),
+            parameters.latency(),
+            parameters.serviceLevelWindowDays(),
+            read.times.capacity());
+    this.witness = CpuWitness.of(asked, read.cpu, learned.cpu(), read.times.requestsPerSecond());
+    this.survival =
+        Survival.of(
+            context,
+            fleet,
+            learned.safety(),
+            new Survival.Read(counted, read.cpu.map(CpuWitness.Read::window)));
+  }
+
+  Lesson lesson() {
+    LearnedPool measured = measured();
+    FullPool.Look look = look(measured);
+    LearnedPool next = measured.after(look);
+    boolean full = look.sign() != FullPool.Sign.NONE || next.full().replicas() > fleet.running();
+    boolean undecided =
+        next.bad().seconds() > 0
+            ? !next.bad().last() || next.full().replicas() > 0
+            : next.full().replicas() > 0;
+    double each = rate(next, next.shown().seconds());
+    return new Lesson(
+            learned
+                .with(newest, undecided ? next : next.with(next.bad().booked()))
+                .with(witness.next()),
+            new PoolNeed(
+                Optional.of(capacity(next.shown(), each))
+                    .filter(any -> parameters.learnsCapacity()),
+                full),
+            floors(next, full),
+            (full ? DataQuality.SATURATED : DataQuality.COMPLETE)
+                .and(newest.staleness(read.reading.window())),
+            Optional.of(measurement(next, undecided, each)),
+            remarks(next, full))
+        .with(survival);
+  }
+
+  /** Cold replicas are slow by themselves, and more of them would be too. */
+  private double seconds() {
+    double last = known.shown().seconds();
+    double now = window.seconds();
+    if (!work.isTimed() || !(now > 0)) {
+      return last > 0 ? last : ShownCapacity.UNTIMED_SECONDS;
+    }
+    return cold && last > 0 ? Math.min(last, now) : now;
+  }
+
+  /** Returns the state with the newest requests, and with the history. */
+  private LearnedPool measured() {
+    BadRequests bad =
+        newest
+            .requests()
+            .map(seen -> parameters.refusalsAreOverload().orElse(true) ? seen : seen.withRefused(0))
+            .filter(any -> newest.isPromised())
+            .map(seen -> known.bad().after(seen, objective, cold))
+            .orElse(known.bad());
+    boolean late =
+        newest
+            .requests()
+            .filter(seen -> objective.slowWeight() * seen.slowShare() > objective.allowed())
+            .isPresent();
+    ShownCapacity shown = known.shown().at(seconds()).with(late ? Served.NONE : work.proven());
+    Optional<ShownCapacity> history = read.history.filter(past -> !past.peaks().isEmpty());
+    boolean begins =
+        !known.begun() && window.canTellRest() && read.reading.window().quality().measuresLoad();
+    if (history.isPresent()) {
+      shown = shown.with(history.get());
+    } else if (!known.begun()) {
+      Served found = work.recent(shown.seconds());
+      shown =
+          shown.withUsual(
+              work.resting() > 0
+                  ? Served.NONE
+                  : new Served(
+                      Math.max(found.rate(), shown.usual().rate()),
+                      Math.max(found.workers(), shown.usual().workers())));
+    }
+    return new LearnedPool(
+        shown,
+        known.begun() || begins || history.isPresent(),
+        known.recalled() || read.history.isPresent(),
+        known.full(),
+        bad,
+        known.cap());
+  }
+
+  /**
+   * A typed capacity counts as a peak at the usual response time, and an exported pool bounds all
+   * peaks.
+   */
+  private ShownCapacity withTyped(ShownCapacity shown) {
+    double typed = objective.ceiling();
+    ShownCapacity all =
+        Double.isFinite(typed)
+            ? shown.withTyped(
+                typed, work.isTimed() ? read.times.baselineSeconds() : shown.seconds())
+            : shown;
+    return poolSize > 0 ? all.within(poolSize) : all;
+  }
+
+  private FullPool.Look look(LearnedPool pool) {
+    return new FullPool.Look(
+        end,
+        sign(pool),
+        work.fewest(),
+        fleet.running(),
+        work.newest(),
+        pool.bad().share(),
+        PoolWindow.exceeds(window.loadOfMinute(0), window.loadOfMinute(1)),
+        fleet.limits().ceiling(),
+        COLD_SECONDS);
+  }
+
+  private FullPool.Sign sign(LearnedPool pool) {
+    double resting = work.resting();
+    if (resting > 0 && poolSize == 0 && !pool.full().isSteadyAt(resting, end)) {
+      return FullPool.Sign.RESTING;
+    }
+    boolean excused = cold && pool.full().replicas() == 0 && !pool.full().inVain().holds(end);
+    double busy =
+        work.busy(excused ? Math.min(work.seconds(), pool.shown().seconds()) : work.seconds());
+    if (pool.begun() && busy >= withTyped(pool.shown()).fullWorkers(poolSize)) {
+      return FullPool.Sign.BUSY;
+    }
+    return pool.bad().last() ? FullPool.Sign.FAILING : FullPool.Sign.NONE;
+  }
+
+  /**
+   * Returns the requests per second to plan for one replica. While more replicas do not help, it is
+   * the rate that keeps the count.
+   */
+  private double rate(LearnedPool pool, double seconds) {
+    double shown = withTyped(pool.shown()).rate(seconds, window.imbalance(), poolSize);
+    double keeping =
+        pool.full().inVain().holds(end) ? window.highestLoad() / pool.full().trial().from() : 0;
+    return Math.min(
+        Math.min(objective.ceiling(), Math.max(shown, keeping)),
+        Math.min(pool.cap().at(end), survival.deaths().cap().at(end)));
+  }
+
+  private Capacity capacity(ShownCapacity shown, double each) {
+    Capacity.Basis learnedAs =
+        each >= survival.deaths().cap().at(end) ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
+    return new Capacity(
+        each,
+        each >= objective.ceiling() ? Capacity.Basis.TYPED : learnedAs,
+        new Capacity.Evidence(
+            newest.intervals().firstEpochSecond() > 0 ? newest.intervals().firstEpochSecond() : end,
+            shown.peakRate(),
+            work.isTimed() ? shown.seconds() : read.times.baselineSeconds()),
+        Optional.empty(),
+        BEYOND_CAPACITY,
+        List::of);
+  }
+
+  /** The counted load falls when a pool shrinks, so no count follows it before that would show. */
+  private List<Floor> floors(LearnedPool pool, boolean full) {
+    int standing = context.standing(fleet);
+    int needed =
+        IntStream.range(0, parameters.learnsCapacity() ? PoolWindow.MINUTES + 1 : 0)
+            .filter(ago -> window.loadOfMinute(ago) > 0)
+            .map(
+                ago ->
+                    (int)
+                        Math.ceil(
+                            window.loadOfMinute(ago) / rate(pool, window.secondsOfMinute(ago))))
+            .max()
+            .orElse(0);
+    int held = pool.full().inVain().holds(end) ? pool.full().trial().from() : full ? standing : 0;
+    boolean unjudged =
+        !pool.begun() && Double.isInfinite(objective.ceiling()) && parameters.learnsCapacity();
+    return List.of(
+        Floor.ofFullReplicas(Math.max(held, context.inOneOrder(pool.full().replicas(), fleet))),
+        Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
+        Floor.ofTheProvenRate(unjudged ? standing : 0),
+        Floor.ofRecentWork(Math.min(standing, needed)));
+  }
+
+  private boolean isRateLimited(LearnedPool pool) {
+    return !parameters.refusalsAreOverload().orElse(!pool.bad().hasUsual(end));
+  }
+
+  /** Unusual refusals wait for the end of their trial. */
+  private Measurement measurement(LearnedPool pool, boolean undecided, double each) {
+    BadRequests bad = pool.bad();
+    boolean helped = known.full().replicas() > 0 && pool.full().trial().hasHelped();
+    Causes causes =
+        undecided ? Causes.NONE : new Causes(0, bad.refused(), helped ? bad.lost() : 0, 0, false);
+    Optional<Interval> judged =
+        newest
+            .requests()
+            .map(seen -> isRateLimited(pool) || bad.seconds() > 0 ? seen.withRefused(0) : seen);
+    boolean learns = parameters.learnsCapacity();
+    return new Measurement(
+        new Bookkeeping(
+                context,
+                read.reading.window(),
+                newest,
+                learned.intervals(),
+                fleet.limits().ceiling())
+            .of(judged, causes, learns ? each : objective.ceiling(), !isRateLimited(pool)),
+        Optional.of(BEYOND_CAPACITY).filter(any -> learns),
+        learns,
+        1,
+        parameters.latency());
+  }
+
+  private Lesson.Remarks remarks(LearnedPool pool, boolean full) {
+    double limited = isRateLimited(pool) ? newest.requests().map(Interval::refused).orElse(0.0) : 0;
+    Optional<String> bound =
+        read.outcomes
+            .flatMap(Outcomes::slow)
+            .flatMap(slow -> parameters.latency().flatMap(slow::missingBound));
+    return new Lesson.Remarks(
+        note(pool, full),
+        Stream.concat(
+                bound.stream(), Stream.of(limited).filter(rate -> rate > 0).map(Symptoms::limiter))
+            .toList(),
+        read.reading.blindSpots(),
+        limited);
+  }
+
+  private Optional<Plan.Note> note(LearnedPool pool, boolean full) {
+    String symptom =
+        pool.bad().last() || !work.isTimed()
+            ? new Symptoms(objective, read.times).of(newest.requests())
+            : "a replica has %s busy workers"
+                .formatted(
+                    ResponseTimes.twoDigits(
+                        pool.full().replicas() > 0
+                            ? pool.full().before().workers()
+                            : work.newest().workers()));
+    if (pool.full().replicas() > 0) {
+      return Optional.of(
+          Plan.Note.responseTime(
+              "%s: trying whether %d replicas help".formatted(symptom, pool.full().replicas())));
+    }
+    return Optional.of(
+            pool.full().inVain().holds(end)
+                ? Plan.Note.noRelief(symptom + ", and more replicas did not help")
+                : Plan.Note.responseTime(symptom + ", and more requests may be waiting"))
+        .filter(any -> full);
+  }
+}

@@ -1,0 +1,43 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.Forecast;
+import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.reason.RequestReason;
+import io.productify.optimizer.plan.reason.Sized;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Requests that are counted inside the replicas are planned with a capacity that has room to spare.
+ * A part of that room is their headroom.
+ *
+ * @param capacity empty if it is not learned
+ */
+record PoolNeed(Optional<Capacity> capacity, boolean looksFull) implements Need {
+  /** The share of the headroom that the planned capacity must cover, beside the expected load. */
+  private static final double COVERED = 0.85;
+
+  @Override
+  public Optional<Double> perReplica() {
+    return capacity.map(Capacity::requestsPerSecond);
+  }
+
+  @Override
+  public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
+    double[] needs = headroom.requestsPerSecond().clone();
+    if (capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent()) {
+      Arrays.setAll(
+          needs,
+          step -> Math.max(COVERED * needs[step], Math.min(needs[step], forecast.mean()[step])));
+    }
+    return headroom.with(needs, headroom.slo().countedInside(looksFull));
+  }
+
+  @Override
+  public String explain(Sized plan) {
+    return RequestReason.of(plan, capacity)
+        + "; this counter sees no waiting, so there are no probes: the load of a proxy would save more, or sees_overload = true if the server takes every request at once";
+  }
+}

@@ -1,0 +1,70 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.outcomes.WindowMeans;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.safety.Deaths;
+import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.MemoryByRate;
+import io.productify.optimizer.plan.safety.SafetyState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies the rules that keep replicas alive to one plan: {@link Deaths} and {@link MemoryByRate}.
+ */
+record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
+
+  /**
+   * The input of these rules.
+   *
+   * @param load the window of the load
+   * @param replicas the window of the CPU, which has memory and restarts too; empty if it is not
+   *     read
+   */
+  record Read(MetricsWindow load, Optional<MetricsWindow> replicas) {}
+
+  static Survival of(PlanningContext context, Fleet fleet, SafetyState known, Read read) {
+    long now = context.now().getEpochSecond();
+    PlanRequest.Reported reported = context.request().reported();
+    WindowMeans means = new WindowMeans(read.load);
+    double load = means.of(Series.REQUEST_RATE, Conditions.SETTLING_SECONDS);
+    boolean restarted =
+        read.replicas.flatMap(window -> window.median(Series.RESTARTS, 1)).orElse(0.0) > 0;
+    Deaths deaths =
+        known
+            .deaths()
+            .after(
+                new Deaths.Look(
+                    now,
+                    fleet.running(),
+                    fleet.withPending(),
+                    load,
+                    restarted,
+                    reported.rollingOut() || reported.observed()));
+    MemoryByRate memory =
+        known
+            .memory()
+            .after(
+                fleet.running(),
+                means.of(Series.REQUEST_RATE, MemoryByRate.SETTLING_SECONDS),
+                read.replicas
+                    .flatMap(window -> window.level(Series.MEMORY_SHARE))
+                    .filter(share -> share > 0 && !reported.rollingOut()),
+                now);
+    return new Survival(
+        deaths,
+        memory,
+        List.of(
+            Floor.ofADeath(context.inOneOrder(deaths.floor(load, now), fleet)),
+            Floor.ofMemory(Math.min(context.standing(fleet), memory.floor(load, now)))));
+  }
+
+  int fewestReplicas() {
+    return floors.stream().mapToInt(Floor::replicas).max().orElse(0);
+  }
+}

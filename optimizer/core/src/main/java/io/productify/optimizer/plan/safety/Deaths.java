@@ -1,0 +1,159 @@
+package io.productify.optimizer.plan.safety;
+
+import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Cap;
+import io.productify.optimizer.plan.safety.KnownGoodCounts.Count;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * The rule for replicas that go although nobody has ordered it. The others get their load, and may
+ * die of it too. Immutable.
+ *
+ * <pre>
+ * a replica dies                            consequence
+ * soon after a scale-down                   the count of before comes back
+ * at a rate that none has survived before   a cap below that rate
+ * </pre>
+ *
+ * @param seen the running replicas of each recent minute, and of the last plan; not saved
+ * @param ordered the lowest count of the last answers; not saved
+ * @param survived the highest rate that replicas have had for a whole watch without a death
+ * @param restored the count that has come back
+ */
+public record Deaths(
+    List<Count> seen,
+    Count ordered,
+    double survived,
+    long diedEpochSecond,
+    Count restored,
+    Cap cap) {
+  private static final Count NO_COUNT = new Count(0, 1, 0);
+
+  public static final Deaths NONE = new Deaths(List.of(), NO_COUNT, 0, 0, NO_COUNT, Cap.NONE);
+
+  /** Memory follows the load within this time. A restored count stays for as long. */
+  private static final int WATCH_SECONDS = 600;
+
+  /** An order takes effect within this time. After a longer pause, others may have scaled. */
+  private static final int ORDER_SECONDS = 120;
+
+  /** A cap is at most this share of the deadly rate, unless replicas have survived more. */
+  private static final double SAFE_SHARE = 0.8;
+
+  /**
+   * A look at the replicas.
+   *
+   * @param asked those that run or start
+   * @param restarted whether the platform has just restarted one in its place
+   * @param excused whether somebody else may be stopping replicas, as in a rollout
+   */
+  public record Look(
+      long epochSecond, int running, int asked, double load, boolean restarted, boolean excused) {}
+
+  public Deaths after(Look now) {
+    long at = now.epochSecond;
+    List<Count> recent =
+        seen.stream()
+            .filter(count -> count.epochSecond() <= at && at - count.epochSecond() <= WATCH_SECONDS)
+            .toList();
+    Count newest = new Count(now.running, now.load, at);
+    Deaths next =
+        new Deaths(appended(recent, newest), ordered, survived, diedEpochSecond, restored, cap);
+    if (recent.isEmpty() || now.excused) {
+      return next;
+    }
+    Count last = recent.get(recent.size() - 1);
+    boolean vanished =
+        at - last.epochSecond() <= ORDER_SECONDS
+            && now.running < Math.min(last.replicas(), Math.max(ordered.replicas(), now.asked));
+    if (vanished || now.restarted) {
+      return next.died(recent, at);
+    }
+    boolean watched =
+        recent.size() < seen.size() && recent.size() > 1 && !isRecent(diedEpochSecond, at);
+    double lasting = watched ? recent.stream().mapToDouble(Deaths::rate).min().orElse(0) : 0;
+    return new Deaths(
+        next.seen, ordered, Math.max(survived, lasting), diedEpochSecond, restored, cap);
+  }
+
+  private static List<Count> appended(List<Count> counts, Count newest) {
+    return Stream.concat(
+            counts.stream()
+                .filter(
+                    count ->
+                        count.replicas() != newest.replicas()
+                            || count.epochSecond() / 60 != newest.epochSecond() / 60),
+            Stream.of(newest))
+        .toList();
+  }
+
+  private static double rate(Count count) {
+    return count.replicas() > 0 ? count.load() / count.replicas() : 0;
+  }
+
+  private static boolean isRecent(long epochSecond, long now) {
+    return Math.abs(now - epochSecond) <= WATCH_SECONDS;
+  }
+
+  /** Only the first death of a cascade tells the rate. The counts after it are no scale-downs. */
+  private Deaths died(List<Count> recent, long at) {
+    Count last = recent.get(recent.size() - 1);
+    List<Count> since =
+        recent.stream()
+            .filter(count -> count.epochSecond() > diedEpochSecond + ORDER_SECONDS)
+            .toList();
+    int before = since.stream().mapToInt(Count::replicas).max().orElse(0);
+    double deadly = rate(last);
+    boolean removed = before > last.replicas();
+    boolean untried =
+        !since.isEmpty()
+            && deadly > KnownGoodCounts.SAME_LOAD * survived
+            && (removed || survived > 0);
+    double safe = Math.max(survived, last.load() / Math.max(1, before));
+    double limit = Math.max(survived, Math.min(SAFE_SHARE * deadly, (safe + deadly) / 2));
+    // A second death at a rate that was survived is no chance, so that rate must be earned again.
+    return new Deaths(
+        seen,
+        ordered,
+        removed && !untried ? 0 : survived,
+        at,
+        removed && deadly > 0 ? new Count(before, last.load(), at) : restored,
+        untried ? cap.lowered(limit, at) : cap);
+  }
+
+  /** Notes the lowest count of an answer. */
+  public Deaths answered(int replicas, long epochSecond) {
+    boolean open =
+        ordered.replicas() < replicas
+            && Math.abs(epochSecond - ordered.epochSecond()) < ORDER_SECONDS;
+    return open
+        ? this
+        : new Deaths(
+            seen, new Count(replicas, 1, epochSecond), survived, diedEpochSecond, restored, cap);
+  }
+
+  /** Returns the fewest replicas at a load; 0 if the plan decides. */
+  public int floor(double load, long epochSecond) {
+    return Math.max(
+        isRecent(restored.epochSecond(), epochSecond) ? restored.at(load) : 0,
+        (int) Math.ceil(load / cap.at(epochSecond)));
+  }
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return Objects.hash(restored, cap);
+  }
+
+  /** Saves the state, or returns the saved one with the counts that this instance has seen. */
+  public Deaths exchange(Checkpoint state) {
+    return new Deaths(
+        seen,
+        ordered,
+        state.number("survived", survived),
+        state.whole("at", diedEpochSecond),
+        Count.exchange(state, "restored", Stream.of(restored)).findAny().orElse(restored),
+        cap.exchange(state.part("cap")));
+  }
+}
