@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.load.fleet.WorkloadLoad;
+import io.productify.optimizer.load.fleet.WorkloadLoads;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.smallrye.mutiny.Uni;
@@ -12,6 +13,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -34,8 +36,11 @@ public final class LoadMatchResource {
   private static final Duration SHARED_FOR = Duration.ofMinutes(1);
 
   private final LoadSearch search;
+  private final Clock clock;
+  private final WorkloadLoads loads = new WorkloadLoads();
 
-  LoadMatchResource(LoadSearch search) {
+  LoadMatchResource(LoadSearch search, Clock clock) {
+    this.clock = clock;
     this.search = search;
   }
 
@@ -45,7 +50,7 @@ public final class LoadMatchResource {
       @Schema(description = "default if it is missing.") @Nullable String namespace,
       @Schema(description = "Deployment if it is missing.") @Nullable String kind,
       @NotNull String name,
-      @Schema(description = "The load so far. It stays for as long as it has series.")
+      @Schema(description = "The load so far. It stays unless another is clearly better.")
           @Nullable String chosen) {}
 
   /** The answer to {@code POST /loads/match}. */
@@ -81,8 +86,12 @@ public final class LoadMatchResource {
         .completionStage(() -> search.find(SHARED_FOR))
         .map(
             all ->
-                workload
-                    .among(all, Objects.requireNonNullElse(asked.chosen(), ""))
+                loads
+                    .choose(
+                        workload,
+                        all,
+                        Objects.requireNonNullElse(asked.chosen(), ""),
+                        clock.instant())
                     .map(
                         found ->
                             new WorkloadLoadResponse(

@@ -65,12 +65,13 @@ public record InventedFleet(int firstSeed, int size) implements FleetSource {
         .map(
             name ->
                 new FoundLoad(
-                    new NamedLoad("istio", name),
-                    NAMESPACE,
-                    List.of(),
-                    Double.NaN,
-                    OptionalInt.empty(),
-                    false))
+                        new NamedLoad("istio", name),
+                        NAMESPACE,
+                        List.of(),
+                        Double.NaN,
+                        OptionalInt.empty(),
+                        false)
+                    .with(FoundLoad.Counter.PROXY))
         .toList();
   }
 

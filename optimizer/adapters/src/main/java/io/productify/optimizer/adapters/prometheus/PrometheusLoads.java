@@ -45,6 +45,8 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private static final List<String> NAMESPACE_LABELS =
       List.of("k8s_namespace_name", "exported_namespace", "namespace", "kubernetes_namespace");
 
+  private static final String INSTANCE = "instance";
+
   private final SeriesSettings settings;
   private final RateSpans assumed;
   private final QueryApi client;
@@ -135,7 +137,11 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     }
     Selector counter = convention.requests().where(settings.configured());
     List<String> labels =
-        Stream.of(grouping(convention, client.dialect()), POD_LABELS, NAMESPACE_LABELS)
+        Stream.of(
+                grouping(convention, client.dialect()),
+                POD_LABELS,
+                NAMESPACE_LABELS,
+                List.of(INSTANCE))
             .flatMap(List::stream)
             .distinct()
             .toList();
@@ -152,11 +158,17 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                 loads.entrySet().stream()
                     .map(
                         load ->
-                            load.getValue()
-                                .with(
-                                    pods(
-                                        series.getOrDefault(load.getKey(), PrometheusAnswer.NONE))))
+                            countedBy(
+                                load.getValue(),
+                                series.getOrDefault(load.getKey(), PrometheusAnswer.NONE)))
                     .toList());
+  }
+
+  private static FoundLoad countedBy(FoundLoad load, PrometheusAnswer answer) {
+    long instances =
+        answer.series().stream().map(series -> series.label(INSTANCE)).distinct().count();
+    return load.with(pods(answer))
+        .with(new FoundLoad.Counter(load.counter().seesOverload(), (int) instances));
   }
 
   private static Set<String> pods(PrometheusAnswer answer) {
@@ -338,7 +350,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .map(label -> new LabelMatcher(label, "=", series.label(label)));
   }
 
-  private static Map<Key, FoundLoad> loads(
+  private Map<Key, FoundLoad> loads(
       String source, Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms) {
     Map<String, List<Key>> namesakes =
         rates.keySet().stream().collect(Collectors.groupingBy(Key::name));
@@ -349,13 +361,17 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                 rate -> {
                   Key key = rate.getKey();
                   RateSpans spans = rhythms.get(key);
+                  NamedLoad load = new NamedLoad(source, key.name());
                   return new FoundLoad(
-                      new NamedLoad(source, key.name()),
-                      convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
-                      key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
-                      rate.getValue(),
-                      spans == null ? OptionalInt.empty() : OptionalInt.of(spans.intervalSeconds()),
-                      convention.queue().isPresent());
+                          load,
+                          convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
+                          key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
+                          rate.getValue(),
+                          spans == null
+                              ? OptionalInt.empty()
+                              : OptionalInt.of(spans.intervalSeconds()),
+                          convention.queue().isPresent())
+                      .with(new FoundLoad.Counter(settings.sources().seesOverload(load), 0));
                 }));
   }
 

@@ -2,7 +2,6 @@ package io.productify.optimizer.load.fleet;
 
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.PodNames;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,46 +18,35 @@ public record WorkloadLoad(String namespace, String kind, String name) {
   /** Health checks and scrapes alone give a pod fewer requests per second than this. */
   private static final double BUSY_RATE = 1;
 
-  /** The ways in which a load belongs to a workload. The first sees the most of its requests. */
-  private enum Tie {
-    MESH,
-    OWN_PODS,
-    PROXY
-  }
-
   /**
    * Returns the load to plan by; empty if none belongs to the workload.
    *
-   * @param chosen the load so far, as a policy names it. It stays for as long as it has series
+   * @param chosen the load so far, as a policy names it. It stays unless another is clearly better
    */
-  public Optional<FoundLoad> among(List<FoundLoad> loads, String chosen) {
-    List<FoundLoad> own = loads.stream().filter(load -> tie(load).isPresent()).toList();
+  Optional<FoundLoad> among(List<FoundLoad> loads, String chosen) {
+    List<FoundLoad> own = loads.stream().filter(this::owns).toList();
+    boolean busy =
+        own.stream().anyMatch(load -> load.requestsPerSecond() > BUSY_RATE * load.pods().size());
+    LoadChoice choice = new LoadChoice(own);
     return own.stream()
         .filter(load -> load.load().text().equals(chosen))
         .findFirst()
-        .or(
-            () ->
-                own.stream()
-                    .filter(load -> load.requestsPerSecond() > BUSY_RATE * load.pods().size())
-                    .min(
-                        Comparator.comparing((FoundLoad load) -> tie(load).orElseThrow())
-                            .thenComparing(load -> -load.requestsPerSecond())));
+        .map(choice::after)
+        .or(() -> choice.best().filter(any -> busy));
   }
 
-  private Optional<Tie> tie(FoundLoad load) {
+  boolean owns(FoundLoad load) {
     if (load.isQueue()) {
-      return Optional.empty();
+      return false;
     }
-    if (!load.pods().isEmpty()) {
-      Predicate<String> isOwn =
-          Pattern.compile(
-                  Pattern.quote(namespace + "/") + new PodNames(kind, name).regex(Pattern::quote))
-              .asMatchPredicate();
-      return Optional.of(load.load().isOfAMesh() ? Tie.MESH : Tie.OWN_PODS)
-          .filter(any -> load.pods().stream().allMatch(isOwn));
+    if (load.pods().isEmpty()) {
+      return isNamedBy(load);
     }
-    return Optional.of(load.load().isOfAMesh() ? Tie.MESH : Tie.PROXY)
-        .filter(any -> isNamedBy(load));
+    Predicate<String> isOwn =
+        Pattern.compile(
+                Pattern.quote(namespace + "/") + new PodNames(kind, name).regex(Pattern::quote))
+            .asMatchPredicate();
+    return load.pods().stream().allMatch(isOwn);
   }
 
   /** Traefik names the backend of an Ingress by its namespace, its Service and its port. */

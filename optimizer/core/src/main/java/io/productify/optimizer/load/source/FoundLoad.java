@@ -23,14 +23,26 @@ public record FoundLoad(
     double requestsPerSecond,
     OptionalInt scrapeIntervalSeconds,
     boolean isQueue,
-    Set<String> pods) {
+    Set<String> pods,
+    Counter counter) {
+
+  /**
+   * Where the requests of a load are counted.
+   *
+   * @param seesOverload whether its source does, as a proxy
+   * @param instances the replicas that count it themselves; 0 if none is known
+   */
+  public record Counter(boolean seesOverload, int instances) {
+    public static final Counter UNKNOWN = new Counter(false, 0);
+    public static final Counter PROXY = new Counter(true, 0);
+  }
 
   public FoundLoad {
     matchers = List.copyOf(matchers);
     pods = Set.copyOf(pods);
   }
 
-  /** Creates a load that names no pods. */
+  /** Creates a load of whose counter nothing is known. */
   public FoundLoad(
       NamedLoad load,
       String namespace,
@@ -38,12 +50,69 @@ public record FoundLoad(
       double requestsPerSecond,
       OptionalInt scrapeIntervalSeconds,
       boolean isQueue) {
-    this(load, namespace, matchers, requestsPerSecond, scrapeIntervalSeconds, isQueue, Set.of());
+    this(
+        load,
+        namespace,
+        matchers,
+        requestsPerSecond,
+        scrapeIntervalSeconds,
+        isQueue,
+        Set.of(),
+        Counter.UNKNOWN);
   }
 
   public FoundLoad with(Set<String> itsPods) {
     return new FoundLoad(
-        load, namespace, matchers, requestsPerSecond, scrapeIntervalSeconds, isQueue, itsPods);
+        load,
+        namespace,
+        matchers,
+        requestsPerSecond,
+        scrapeIntervalSeconds,
+        isQueue,
+        itsPods,
+        counter);
+  }
+
+  public FoundLoad with(Counter itsCounter) {
+    return new FoundLoad(
+        load,
+        namespace,
+        matchers,
+        requestsPerSecond,
+        scrapeIntervalSeconds,
+        isQueue,
+        pods,
+        itsCounter);
+  }
+
+  public FoundLoad withRate(double perSecond) {
+    return new FoundLoad(
+        load, namespace, matchers, perSecond, scrapeIntervalSeconds, isQueue, pods, counter);
+  }
+
+  /** Returns the sum of two loads of one source, such as the routes of one workload. */
+  public FoundLoad plus(FoundLoad other) {
+    return new FoundLoad(
+        new NamedLoad(load.source(), load.name() + "," + other.load.name()),
+        namespace,
+        matchers,
+        requestsPerSecond + other.requestsPerSecond,
+        scrapeIntervalSeconds,
+        isQueue,
+        pods,
+        counter);
+  }
+
+  /**
+   * Tells whether it is a load of requests whose source sees an overload. A mesh is a proxy too.
+   */
+  public boolean isCountedByProxy() {
+    return !isQueue && counter.seesOverload();
+  }
+
+  /** Tells whether it is a load of requests whose source sees no overload. */
+  public boolean isCountedInside() {
+    return !isQueue && !load.isCpu() && !counter.seesOverload();
   }
 
   /**

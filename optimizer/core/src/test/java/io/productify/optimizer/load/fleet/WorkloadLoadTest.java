@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -24,7 +26,8 @@ class WorkloadLoadTest {
         rate,
         OptionalInt.empty(),
         false,
-        Set.of(pods));
+        Set.of(pods),
+        new FoundLoad.Counter(!name.matches("(http|micrometer):.*"), 0));
   }
 
   private static String chosen(String before, FoundLoad... loads) {
@@ -63,11 +66,81 @@ class WorkloadLoadTest {
   }
 
   @Test
-  void aMeshComesBeforeThePodsAndTheseBeforeAProxy() {
+  void aMeshComesBeforeAProxyAndThatBeforeThePods() {
     FoundLoad proxy = load("nginx:shop", "prod", 9);
     FoundLoad own = load("http:shop", "prod", 8, POD);
 
-    assertThat(chosen("", proxy, own)).isEqualTo("http:shop");
+    assertThat(chosen("", proxy, own)).isEqualTo("nginx:shop");
     assertThat(chosen("", proxy, own, load("istio:shop", "prod", 7))).isEqualTo("istio:shop");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 100, 105, nginx:shop",
+    "'', 100, 130, http:shop",
+    "'', 100, 60, nginx:shop",
+    "'', 0.2, 0.6, nginx:shop",
+    "'', 0, 0.3, cpu",
+    "'', 0, 5, http:shop",
+    "'', NaN, 5, http:shop",
+    "'', 5, NaN, nginx:shop",
+    "'', NaN, NaN, cpu",
+    "http:shop, 100, 105, nginx:shop",
+    "http:shop, 100, 130, http:shop",
+    "http:shop, 0.2, 0.6, http:shop",
+    "http:shop, 0, 0, http:shop",
+    "nginx:shop, 100, 130, nginx:shop",
+    "nginx:shop, 0, 0.3, nginx:shop",
+    "nginx:shop, NaN, 100, nginx:shop",
+    "nginx:shop, 100, 250, http:shop"
+  })
+  void aProxyWithAllTheTrafficWinsAndOnlyAClearDifferenceChangesAChoice(
+      String before, double atProxy, double inside, String expected) {
+    FoundLoad[] loads = {
+      load("nginx:shop", "prod", atProxy), load("http:shop", "prod", inside, POD)
+    };
+
+    assertThat(chosen(before, loads)).isEqualTo(expected);
+    assertThat(chosen(expected, loads)).as("the next time").isEqualTo(expected);
+  }
+
+  @Test
+  void aNightlyJobThatPassesNoProxyChangesTheLoadOnce() {
+    WorkloadLoads loads = new WorkloadLoads();
+    String chosen = "nginx:shop";
+    int lastJob = 3 * 24;
+    for (int hour = 0; hour < 14 * 24; hour++) {
+      double inside = hour % 24 == 0 && hour <= lastJob ? 300 : 100;
+      List<FoundLoad> found =
+          List.of(load("nginx:shop", "prod", 100), load("http:shop", "prod", inside, POD));
+      chosen =
+          loads
+              .choose(SHOP, found, chosen, Instant.EPOCH.plus(Duration.ofHours(hour)))
+              .orElseThrow()
+              .load()
+              .text();
+
+      assertThat(chosen)
+          .as("hour %d", hour)
+          .isEqualTo(hour <= lastJob + 8 * 24 ? "http:shop" : "nginx:shop");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "traefik:store@nomad, '', true",
+    "traefik:prod-shop-80@kubernetes, '', true",
+    "nginx:shop-svc, prod, true",
+    "nginx:shop, staging, false",
+    "nginx:shop-admin, prod, false",
+    "nginx:shop-web, prod, false"
+  })
+  void withoutAWorkloadAProxyIsFoundByTheNameOfTheLoadOrOfItsPods(
+      String name, String namespace, boolean found) {
+    FoundLoad inside = load("micrometer:store", "prod", 5, POD);
+    FoundLoad proxy = load(name, namespace, 5);
+    ServiceLoads all = new ServiceLoads(List.of(inside, proxy, load("http:shop-web", "prod", 5)));
+
+    assertThat(all.around(inside).best()).contains(found ? proxy : inside);
   }
 }

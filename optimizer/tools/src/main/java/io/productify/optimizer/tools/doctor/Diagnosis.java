@@ -107,6 +107,9 @@ record Diagnosis(
               TimeGrid.endingAt(now, step, 1 + LatencyCapacity.STEP_SECONDS / step));
       findings.add(histogram(newest));
       findings.add(pastCounts(newest));
+      findings.addAll(
+          new SightDiagnosis(target.identity(), settings.series().sources(), platform)
+              .findings(loads));
     }
     if (rate.isPresent()) {
       reading

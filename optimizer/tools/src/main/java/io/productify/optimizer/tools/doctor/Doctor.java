@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.doctor;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.fleet.ServiceLoads;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.tools.Tool;
@@ -125,14 +126,15 @@ public final class Doctor extends Tool {
                   offerOfCpu(platform)));
     }
     print(table(loads, platform));
+    FoundLoad offered = new ServiceLoads(loads).around(loads.get(0)).best().orElse(loads.get(0));
 
     print(
         "\n%s.\n\n%s %s. optimizer doctor --load LOAD checks one load, and prints the same for it.\n\n%s"
             .formatted(
                 offerOfCpu(platform),
                 platform.instruction(),
-                Excerpt.line(loads.get(0).load().text()),
-                platform.configuration(loads.get(0))));
+                Excerpt.line(offered.load().text()),
+                platform.configuration(offered)));
     return 0;
   }
 

@@ -48,6 +48,12 @@ class RealDoctorTest {
     new RemoteWrite(NOW)
         .counter("traefik_router_requests_total{service=shop@nomad}", 250)
         .histogram("traefik_router_request_duration_seconds{service=shop@nomad}", 250, 0.04)
+        .counter("http_server_requests_seconds_count{application=shop}", 255)
+        .counter("traefik_router_requests_total{service=billing@nomad}", 10)
+        .counter("http_server_requests_seconds_count{application=billing}", 30)
+        .counter("traefik_router_requests_total{service=quiet@nomad}", 1)
+        .counter("http_server_requests_seconds_count{application=quiet,instance=a}", 0.9)
+        .counter("http_server_requests_seconds_count{application=quiet,instance=b}", 0.9)
         .counter("http_requests_total{app=cart,namespace=prod}", 40)
         .counter("http_requests_total{app=cart,namespace=staging}", 1)
         .counter("http_requests_total{app='${evil}\"\u001b'}", 0.5)
@@ -89,6 +95,7 @@ class RealDoctorTest {
     assertThat(outcome.code()).isZero();
     assertThat(outcome.out().replaceAll(" +", " "))
         .containsSubsequence(
+            "micrometer:shop 255.0 15 s\n",
             "traefik:shop@nomad 250.0 15 s\n",
             "http:cart namespace=prod 40.0 15 s\n",
             "otel:pushed 7.0 60 s\n",
@@ -244,5 +251,31 @@ class RealDoctorTest {
     assertThat(doctor("--platform kubernetes cpu --namespace prod --app other").out())
         .containsPattern("fault +load .*/metrics/cadvisor");
     assertThat(doctor("cpu").err()).contains("--load cpu needs --job JOB --group GROUP");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "micrometer:shop;note better load .* set load = \"traefik:shop@nomad\"",
+        "micrometer:quiet;note better load .* set load = \"traefik:quiet@nomad\"",
+        "micrometer:billing;ok proxy traefik:billing@nomad counts only 10.0 requests/s",
+        "traefik:billing@nomad;note better load .* set load = \"micrometer:billing\""
+      })
+  void itNamesTheBetterLoadAndPrintsTheNamedOne(String load, String finding) {
+    assertThat(doctor(load).out().replaceAll(" +", " "))
+        .containsPattern(finding)
+        .contains("\n load = \"" + load + "\"\n");
+  }
+
+  @Test
+  void aCounterInsideTheReplicasSaysWhatItCannotSee() {
+    assertThat(doctor("micrometer:billing").out())
+        .contains(
+            "counted inside the replicas",
+            "cannot see waiting, refusals or clients that leave",
+            "no probes",
+            "sees_overload to true");
+    assertThat(doctor("traefik:shop@nomad").out()).doesNotContain("no probes", "better load");
   }
 }

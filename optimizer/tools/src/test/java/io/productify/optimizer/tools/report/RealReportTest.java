@@ -93,7 +93,7 @@ class RealReportTest {
     load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=200}", 149);
     load("traefik_router_requests_total{service=prod-shop-9090@kubernetes,code=200}", 50);
     load("traefik_router_requests_total{service=prod-shop-80@kubernetes,code=500}", 1);
-    load("http_server_requests_seconds_count{application=shop,namespace=prod,status=200}", 190);
+    load("http_server_requests_seconds_count{application=shop,namespace=prod,status=200}", 205);
     for (String copy :
         List.of(
             "instance=a,namespace=prod,",

@@ -48,8 +48,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .stream()
             .filter(same -> same.stream().anyMatch(options.selection()::includes))
             .map(FleetSurvey::summedBySource)
-            .<Supplier<ServiceReport>>map(
-                same -> () -> survey.ofOne(same, !workloads.isEmpty()).among(same))
+            .<Supplier<ServiceReport>>map(same -> () -> survey.row(same, !workloads.isEmpty()))
             .toList();
     if (tasks.isEmpty()) {
       throw new IllegalArgumentException(
@@ -75,10 +74,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     return Instant.ofEpochSecond(options.period().endEpochSecond());
   }
 
-  /**
-   * The loads that one source has for a workload are different requests. Those of options come
-   * first, then requests, queues and CPU, and the highest of each.
-   */
+  /** The loads that one source has for a workload are different requests. */
   private static List<Match> summedBySource(List<Match> same) {
     return same.stream()
         .collect(
@@ -94,11 +90,12 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
                 LinkedHashMap::new))
         .values()
         .stream()
-        .sorted(
-            Comparator.comparing((Match each) -> !each.typed())
-                .thenComparing(each -> LoadUnit.of(each.load()))
-                .thenComparingDouble(each -> -each.load().requestsPerSecond()))
         .toList();
+  }
+
+  private ServiceReport row(List<Match> matches, boolean orchestrated) {
+    SameReplicas same = SameReplicas.of(matches, source, options.period());
+    return ofOne(same.ranked(), orchestrated).among(same.ranked());
   }
 
   /**

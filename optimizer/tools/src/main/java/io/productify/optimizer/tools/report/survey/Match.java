@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
-import io.productify.optimizer.load.source.NamedLoad;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -29,16 +29,7 @@ record Match(
    * Returns the match of the sum of two loads of one source, such as the routes of one workload.
    */
   Match plus(Match other) {
-    FoundLoad both =
-        new FoundLoad(
-            new NamedLoad(
-                load.load().source(), load.load().name() + "," + other.load.load().name()),
-            load.namespace(),
-            load.matchers(),
-            load.requestsPerSecond() + other.load.requestsPerSecond(),
-            load.scrapeIntervalSeconds(),
-            load.isQueue());
-    return new Match(both, workloads, how, typed || other.typed, count);
+    return new Match(load.plus(other.load), workloads, how, typed || other.typed, count);
   }
 
   /** Returns the workload, if exactly one fits. */
@@ -66,12 +57,8 @@ record Match(
                     known.group().isEmpty() || known.group().equals(known.name())
                         ? known.name()
                         : known.name() + "/" + known.group())
-            .orElseGet(() -> withoutProvider(load));
+            .orElseGet(() -> LoadNames.withoutProvider(load));
     return namespace().isEmpty() ? own : namespace() + "/" + own;
-  }
-
-  static String withoutProvider(FoundLoad load) {
-    return load.load().name().replaceFirst("(?<=.)@.*", "");
   }
 
   /** Returns the option that matches this load, as a shell takes it. */

@@ -1,16 +1,15 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.plan.engine.policy.NearestName;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,11 +19,6 @@ import java.util.stream.Collectors;
  */
 final class WorkloadMatcher {
 
-  /** A part that proxies append to a name: a port, or the hash of a route. */
-  private static final Pattern SUFFIX =
-      Pattern.compile("-(\\d+|[0-9a-f]{20}|https?|grpc|web|svc|service)$");
-
-  private static final Pattern SEPARATOR = Pattern.compile("[_./]");
   private static final Pattern COUNT = Pattern.compile("[1-9]\\d{0,3}");
 
   private static final String WITH_NAMESPACE = "by its namespace and name";
@@ -61,12 +55,7 @@ final class WorkloadMatcher {
   private Rule rule(String how, Function<Workload, String> name) {
     return new Rule(
         how,
-        workloads.stream()
-            .collect(Collectors.groupingBy(name.andThen(WorkloadMatcher::normalized))));
-  }
-
-  private static String normalized(String name) {
-    return SEPARATOR.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("-");
+        workloads.stream().collect(Collectors.groupingBy(name.andThen(LoadNames::normalized))));
   }
 
   /**
@@ -83,7 +72,7 @@ final class WorkloadMatcher {
                 Optional.ofNullable(typed.get(load.id()))
                     .map(target -> byOption(load, target))
                     .or(() -> byOwners(load))
-                    .orElseGet(() -> byName(load, normalized(Match.withoutProvider(load)), "")))
+                    .orElseGet(() -> byName(load)))
         .toList();
   }
 
@@ -126,10 +115,20 @@ final class WorkloadMatcher {
                 new Match(load, found, "by the owner of its pods", false, OptionalInt.empty()));
   }
 
+  private Match byName(FoundLoad load) {
+    List<String> names = LoadNames.of(load);
+    return names.stream()
+        .flatMap(name -> byName(load, name, names.get(0).substring(name.length())).stream())
+        .findFirst()
+        .orElseGet(
+            () ->
+                new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty()));
+  }
+
   /**
    * @param dropped the end of the load's name that is left out
    */
-  private Match byName(FoundLoad load, String name, String dropped) {
+  private Optional<Match> byName(FoundLoad load, String name, String dropped) {
     for (Rule rule : rules) {
       List<Workload> found =
           rule.byName().getOrDefault(name, List.of()).stream()
@@ -137,24 +136,22 @@ final class WorkloadMatcher {
               .toList();
       if (!found.isEmpty()
           && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {
-        return new Match(
-            load,
-            found,
-            rule.how() + (dropped.isEmpty() ? "" : ", without " + dropped),
-            false,
-            OptionalInt.empty());
+        return Optional.of(
+            new Match(
+                load,
+                found,
+                rule.how() + (dropped.isEmpty() ? "" : ", without " + dropped),
+                false,
+                OptionalInt.empty()));
       }
     }
-    Matcher suffix = SUFFIX.matcher(name);
-    return suffix.find() && suffix.start() > 0 && !load.load().isOfAMesh()
-        ? byName(load, name.substring(0, suffix.start()), suffix.group() + dropped)
-        : new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty());
+    return Optional.empty();
   }
 
   /** A namespace, and the provider in a name of Traefik, rule out the workloads of others. */
   static boolean mayServe(Workload workload, FoundLoad load) {
     boolean ofProvider =
-        switch (load.load().name().substring(Match.withoutProvider(load).length())) {
+        switch (load.load().name().substring(LoadNames.withoutProvider(load).length())) {
           case "@nomad" -> workload.kind() == Workload.Kind.NOMAD;
           case "@swarm", "@docker" -> workload.kind() == Workload.Kind.SWARM;
           case "@kubernetes", "@kubernetescrd", "@kubernetesgateway" ->

@@ -52,12 +52,13 @@ class FleetSurveyTest {
           .mapToObj(
               i ->
                   new FoundLoad(
-                      new NamedLoad("traefik", "" + i),
-                      "",
-                      List.of(),
-                      1,
-                      OptionalInt.empty(),
-                      false))
+                          new NamedLoad("traefik", "" + i),
+                          "",
+                          List.of(),
+                          1,
+                          OptionalInt.empty(),
+                          false)
+                      .with(FoundLoad.Counter.PROXY))
           .toList();
     }
 

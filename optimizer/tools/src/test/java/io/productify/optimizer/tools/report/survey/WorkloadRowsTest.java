@@ -100,7 +100,14 @@ class WorkloadRowsTest {
 
   private static FoundLoad load(String name, boolean queue, String... pods) {
     return new FoundLoad(
-        NamedLoad.parse(name, ""), "prod", List.of(), 1, OptionalInt.empty(), queue, Set.of(pods));
+        NamedLoad.parse(name, ""),
+        "prod",
+        List.of(),
+        1,
+        OptionalInt.empty(),
+        queue,
+        Set.of(pods),
+        new FoundLoad.Counter(name.startsWith("nginx"), pods.length));
   }
 
   private static Map<String, ServiceReport> rows(Written fleet) {

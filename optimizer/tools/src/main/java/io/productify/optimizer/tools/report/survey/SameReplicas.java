@@ -1,0 +1,76 @@
+package io.productify.optimizer.tools.report.survey;
+
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.FleetSource;
+import io.productify.optimizer.load.fleet.LoadChoice;
+import io.productify.optimizer.load.source.FoundLoad;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The loads of the same replicas, and the choice among them. */
+record SameReplicas(List<Match> matches, LoadChoice choice) {
+
+  /**
+   * Compares a proxy with the replicas over the last day, since a report may end in a quiet minute.
+   */
+  static SameReplicas of(List<Match> matches, FleetSource source, TimeGrid period) {
+    List<Match> counted =
+        matches.stream().filter(each -> LoadUnit.of(each.load()) == LoadUnit.REQUESTS).toList();
+    List<FoundLoad> newest = counted.stream().map(Match::load).toList();
+    boolean rivals =
+        newest.stream().anyMatch(FoundLoad::isCountedByProxy)
+            && newest.stream().anyMatch(FoundLoad::isCountedInside);
+    TimeGrid day = period.part(Math.max(0, period.length() - ServiceHistory.DAY), period.length());
+    try {
+      return new SameReplicas(
+          matches, new LoadChoice(rivals ? means(counted, source, day) : newest));
+    } catch (MetricsUnavailableException e) {
+      // The replay reads the same series, and its row has the cause.
+      return new SameReplicas(matches, new LoadChoice(newest));
+    }
+  }
+
+  /** Returns the loads with their mean rates in the steps that all of them have. */
+  private static List<FoundLoad> means(List<Match> counted, FleetSource source, TimeGrid day) {
+    List<double[]> rates =
+        counted.stream()
+            .map(
+                each ->
+                    source.history(each.load(), each.workload(), day).points(Usage.REQUEST_RATE))
+            .toList();
+    int[] steps =
+        IntStream.range(0, day.length())
+            .filter(step -> rates.stream().allMatch(rate -> rate[step] >= 0))
+            .toArray();
+    return IntStream.range(0, counted.size())
+        .mapToObj(
+            i -> {
+              FoundLoad load = counted.get(i).load();
+              return load.withRate(
+                  Arrays.stream(steps)
+                      .mapToDouble(step -> rates.get(i)[step])
+                      .average()
+                      .orElse(load.requestsPerSecond()));
+            })
+        .toList();
+  }
+
+  /**
+   * Returns the loads of options first, then the best one, then requests, queues and CPU by their
+   * rates.
+   */
+  List<Match> ranked() {
+    String best = choice.best().map(FoundLoad::id).orElse("");
+    return matches.stream()
+        .sorted(
+            Comparator.comparing((Match each) -> !each.typed())
+                .thenComparing(each -> !each.load().id().equals(best))
+                .thenComparing(each -> LoadUnit.of(each.load()))
+                .thenComparingDouble(each -> -each.load().requestsPerSecond()))
+        .toList();
+  }
+}
