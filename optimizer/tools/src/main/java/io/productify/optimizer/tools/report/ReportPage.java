@@ -39,7 +39,7 @@ record ReportPage(FleetReport report) {
                             "<p>%s %s</p>"
                                 .formatted(tag("strong", line.figure()), text(line.text()))))
             + table(words)
-            + tag("p class=\"dim\"", ReportWords.legend());
+            + each(words.legend(), line -> tag("p class=\"dim\"", line));
     // Text cannot hold these marks, since its angle brackets are escaped.
     return template()
         .replace("<!--overview-->", overview)
@@ -84,7 +84,7 @@ record ReportPage(FleetReport report) {
     html.append(
         past == null || planned == null
             ? ""
-            : tag("p", words.finding(service.verdict(), past, planned))
+            : tag("p", words.finding(service, past, planned))
                 + new ReportChart(planned.chart(), ZoneId.of(report.timeZone()))
                     .figure(100 - planned.serviceLevel()));
     if (past != null) {

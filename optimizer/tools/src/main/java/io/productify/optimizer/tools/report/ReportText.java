@@ -23,6 +23,7 @@ record ReportText(FleetReport report) {
             lines(Stream.of(words.origin())),
             matches(),
             overview(words),
+            lines(words.waysToProbes()),
             lines(
                 report.services().stream()
                     .filter(each -> !each.cause().isEmpty())
@@ -74,6 +75,6 @@ record ReportText(FleetReport report) {
                 row.accept(
                     List.of(each.name(), ReportWords.finding(each), ReportWords.counts(each)),
                     column -> column.cell().apply(each)));
-    return table + ReportWords.legend() + "\n";
+    return table + lines(words.legend().stream());
   }
 }

@@ -1,7 +1,9 @@
 package io.productify.optimizer.tools.report;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.load.source.Sight;
 import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.tools.report.survey.CountedInside;
 import io.productify.optimizer.tools.report.survey.FleetReport;
 import io.productify.optimizer.tools.report.survey.ReportOptions;
 import io.productify.optimizer.tools.report.survey.ServiceReport;
@@ -19,12 +21,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The sentences and figures of a fleet's report, for both the terminal and the page. Savings and
  * good shares are rounded down.
  */
 record ReportWords(FleetReport report) {
+
+  private static final double LEAST_SHOWN_PERCENT = 0.0005;
 
   static String services(long count) {
     return count + (count == 1 ? " service" : " services");
@@ -158,9 +163,34 @@ record ReportWords(FleetReport report) {
                         name,
                         "a month",
                         each -> down(each.replayed(Planned::savedMoneyPerMonth)))));
-    columns.add(new Column("good", "as it ran", each -> good(each.ran(Past::goodPercent))));
-    columns.add(new Column("lacked", "replicas", each -> percent(each.ran(Past::lostPercent))));
+    columns.add(
+        new Column("good", "as it ran", each -> mark(each) + good(each.ran(Past::goodPercent))));
+    columns.add(new Column("lacked", "replicas", each -> percent(lostPercent(each))));
     return columns;
+  }
+
+  private static String mark(ServiceReport service) {
+    return inside(service).isPresent() ? "* " : "";
+  }
+
+  private static Optional<CountedInside> inside(ServiceReport service) {
+    return Optional.ofNullable(service.countedInside()).filter(any -> service.past() != null);
+  }
+
+  /** A counter inside the replicas cannot tell that no request was lost. */
+  private static double lostPercent(ServiceReport service) {
+    double lost = service.ran(Past::lostPercent);
+    return inside(service).isPresent() && lost < LEAST_SHOWN_PERCENT ? Double.NaN : lost;
+  }
+
+  /** Returns a line for each service whose requests are counted inside its replicas. */
+  Stream<String> waysToProbes() {
+    return report.services().stream()
+        .flatMap(
+            each ->
+                inside(each)
+                    .map(one -> "%s: %s. %s".formatted(each.name(), Sight.INSIDE, one.advice()))
+                    .stream());
   }
 
   private static String share(double percent) {
@@ -211,8 +241,15 @@ record ReportWords(FleetReport report) {
         : service.verdict().label();
   }
 
-  static String legend() {
-    return "Hours are replica-hours a week. The history proves the first saving; the likely one is an estimate from CPU.";
+  List<String> legend() {
+    String hours =
+        "Hours are replica-hours a week. The history proves the first saving; the likely one is an estimate from CPU.";
+    return report.services().stream().anyMatch(each -> inside(each).isPresent())
+        ? List.of(
+            hours,
+            "* This share is %s, which see no waiting, refusals or clients that leave. Such a service gets no probes."
+                .formatted(Sight.INSIDE))
+        : List.of(hours);
   }
 
   static String match(ServiceReport service) {
@@ -220,7 +257,7 @@ record ReportWords(FleetReport report) {
   }
 
   /** Returns the result of a replay in a few sentences. */
-  String finding(Verdict verdict, Past past, Planned planned) {
+  String finding(ServiceReport service, Past past, Planned planned) {
     double saved = planned.savedHoursPerWeek();
     String cost =
         "It ran %s replica-hours a week, and the optimizer would have planned %s: %s%s."
@@ -232,14 +269,14 @@ record ReportWords(FleetReport report) {
                     : "up to %s more".formatted(whole(Math.ceil(-saved))),
                 money(planned.savedMoneyPerMonth()));
     return cost
-        + switch (verdict) {
+        + switch (service.verdict()) {
           case TOO_FEW ->
               " It had too few replicas for %s of its requests."
                   .formatted(percent(past.lostPercent()));
           case SERVES_LESS ->
               " But the plan would have missed the service level, and lost more requests than today's replicas. Keep them, or try a higher --min.";
           case MAY_COST_MORE, NO_SAVING ->
-              past.capacityReached()
+              past.capacityReached() || inside(service).isPresent()
                   ? ""
                   : " Its replicas were never near a limit, so only the running optimizer can find out whether fewer are enough.";
           default -> "";
@@ -254,7 +291,8 @@ record ReportWords(FleetReport report) {
         Double.isNaN(past.goodPercent())
             ? "unknown: no requests with their errors were counted"
             : good(past.goodPercent())
-                + (past.lostPercent() >= 0
+                + inside(service).map(any -> ", " + Sight.INSIDE).orElse("")
+                + (lostPercent(service) >= 0
                     ? "; %s lacked replicas".formatted(percent(past.lostPercent()))
                     : "")
                 + (past.unansweredPercent() > 0
@@ -263,17 +301,12 @@ record ReportWords(FleetReport report) {
                     : ""));
     Optional.ofNullable(service.planned())
         .ifPresent(planned -> facts.put("Service level", planned.serviceLevel() + " %"));
-    facts.put(
-        "Capacity",
-        Double.isNaN(past.provenRate())
-            ? "unknown"
-            : "a replica is known to serve %s %s well; %s"
-                .formatted(
-                    rate(past.provenRate()),
-                    service.unit().label(),
-                    past.capacityReached()
-                        ? "higher rates overloaded a replica"
-                        : "its limit was never approached"));
+    facts.put("Capacity", capacity(service, past));
+    inside(service)
+        .ifPresent(
+            one ->
+                facts.put(
+                    "Probes", "none, because this load cannot see an overload. " + one.advice()));
     Optional.ofNullable(service.planned())
         .ifPresent(
             planned ->
@@ -311,5 +344,22 @@ record ReportWords(FleetReport report) {
     facts.put("Replicas", match(service));
     facts.put("Measured", TextTable.decimal(past.days(), 1) + " days with data");
     return facts;
+  }
+
+  private static String capacity(ServiceReport service, Past past) {
+    if (Double.isNaN(past.provenRate())) {
+      return "unknown";
+    }
+    String rate = rate(past.provenRate()) + " " + service.unit().label();
+    if (inside(service).isPresent() && !past.capacityReached()) {
+      return "a replica is planned with %s, which leaves room where it may have been full"
+          .formatted(rate);
+    }
+    return "a replica is known to serve %s well; %s"
+        .formatted(
+            rate,
+            past.capacityReached()
+                ? "higher rates overloaded a replica"
+                : "its limit was never approached");
   }
 }

@@ -215,7 +215,6 @@ class RealReportTest {
       prod/shop       | 10 | 20 | deployment/prod/shop, by its namespace and name, without -80
       prod/cart       | 6  | 10 | deployment/prod/cart, by its name
       staging/cart    | 4  | 2  | deployment/staging/cart, by its name
-      billing         | 3  | 7  | by the load's own series
       default/api/web | 3  | 10 | nomad/default/api/web, by its name
       stack_blog      | 3  | 10 | swarm/stack_blog, by its name in the stack
       """)
@@ -335,5 +334,26 @@ class RealReportTest {
   void requestsThatOnlyTheirCallersCountHaveFailed() throws IOException {
     assertThat(service("staging/cart").at("/past/good_percent").asDouble())
         .isCloseTo(95, within(0.001));
+  }
+
+  @Test
+  void aShareThatTheReplicasCountIsCalledSoInTextPageAndJson() throws IOException {
+    JsonNode billing = service("billing");
+
+    assertThat(billing.get("matched").asText()).isEqualTo("by the load's own series");
+    assertThat(billing.at("/past/proven_rate").asDouble())
+        .as("below the peak of 7")
+        .isBetween(5.0, 6.9);
+    assertThat(billing.at("/counted_inside/advice").asText())
+        .contains("a proxy", "sees_overload", "every request at once");
+    assertThat(service("prod/shop").get("counted_inside").isNull()).isTrue();
+    assertThat(all.out())
+        .contains(
+            "* This share is counted inside the replicas", "billing: counted inside the replicas")
+        .containsPattern("billing .*\\* 100.000 % +-\n");
+    assertThat(directory.resolve("all/fleet-report.html"))
+        .content()
+        .containsOnlyOnce("%, counted inside the replicas")
+        .containsOnlyOnce("sees_overload");
   }
 }

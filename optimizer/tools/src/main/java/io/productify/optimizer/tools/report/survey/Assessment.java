@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.fleet.Workload;
@@ -84,8 +85,22 @@ final class Assessment {
     this.unit = LoadUnit.of(match.load());
     this.terms = new ReplayTerms(whole, judged, spec, options);
     this.serviceLevel = terms.serviceLevel(unit);
-    this.capacity = unit.proven(judged, serviceLevel);
+    this.capacity =
+        unit.proven(judged, serviceLevel)
+            .flatMap(
+                proven -> match.load().isCountedInside() ? withRoom(proven) : Optional.of(proven));
     this.outcomes = new PastOutcomes(judged, unit.proven(judged, terms.levelForLosses(unit)));
+  }
+
+  /** Full replicas count only good requests, so these prove no rate. Errors still set a limit. */
+  private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
+    return ShownCapacity.of(judged.usage(), serviceLevel, Optional.empty()).usualRate().stream()
+        .mapToObj(
+            rate ->
+                proven.isLimit() && BELOW_LIMIT * proven.requestsPerSecond() < rate
+                    ? proven
+                    : new LatencyCapacity(rate, false))
+        .findAny();
   }
 
   ServiceReport report() {
@@ -147,7 +162,12 @@ final class Assessment {
     int[] proven = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
     Savings savings =
         new Savings(
-            judged, replay, proven, CpuEstimate.of(judged, spec.cores(), past.capacityReached()));
+            judged,
+            replay,
+            proven,
+            match.load().isCountedInside()
+                ? CpuEstimate.WITHOUT_PROBES
+                : CpuEstimate.of(judged, spec.cores(), past.capacityReached()));
     boolean keptUp = !(past.lostPercent() > 100 - serviceLevel);
     Savings.Saving atLeast = savings.atLeast(keptUp);
     Optional<Savings.Saving> likely = savings.likely(atLeast);
@@ -191,7 +211,7 @@ final class Assessment {
 
   /** The arrivals of a queue are spread over the time that its items have waited. */
   private double[] offeredLoad() {
-    PastOutcomes all = new PastOutcomes(whole, capacity);
+    PastOutcomes all = new PastOutcomes(whole, unit.proven(judged, serviceLevel));
     int spread =
         unit == LoadUnit.ITEMS ? (int) (terms.keptWaitSeconds() / ServiceHistory.STEP_SECONDS) : 0;
     return IntStream.range(0, whole.length())

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.load.source.Sight;
 
 /**
  * The load that a replica could likely serve, by the CPU that its load takes. It is an estimate: a
@@ -10,6 +11,10 @@ import io.productify.optimizer.learn.cpu.Ceiling;
  * @param withheld why no saving may be estimated from it; else empty
  */
 record CpuEstimate(double rate, String withheld) {
+
+  /** Only probes would reach an estimated rate. */
+  static final CpuEstimate WITHOUT_PROBES =
+      new CpuEstimate(Double.NaN, "its requests are " + Sight.INSIDE + ", so there are no probes");
 
   /**
    * Responses that take this much longer at the busiest steps have begun to wait. It is twice the

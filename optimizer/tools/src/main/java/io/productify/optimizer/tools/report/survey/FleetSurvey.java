@@ -95,7 +95,17 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
 
   private ServiceReport row(List<Match> matches, boolean orchestrated) {
     SameReplicas same = SameReplicas.of(matches, source, options.period());
-    return ofOne(same.ranked(), orchestrated).among(same.ranked());
+    ServiceReport report = ofOne(same.ranked(), orchestrated);
+    return report.among(
+        same.ranked(),
+        matches.stream()
+            .filter(each -> each.load().isCountedInside() && each.load().id().equals(report.load()))
+            .findFirst()
+            .map(
+                each ->
+                    CountedInside.of(
+                        each.load().load(), same.choice(), options.on(each.workloads()).platform()))
+            .orElse(null));
   }
 
   /**

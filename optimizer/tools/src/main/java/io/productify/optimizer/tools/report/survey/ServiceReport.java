@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param matched how its replicas were found
  * @param cause why it is left out of the sums, and what mends that; else empty
  * @param unit that of its load, and of its capacity
+ * @param countedInside null unless its load is one of requests whose source sees no overload
  */
 public record ServiceReport(
     String name,
@@ -29,6 +30,7 @@ public record ServiceReport(
     Verdict verdict,
     String cause,
     LoadUnit unit,
+    @Nullable CountedInside countedInside,
     Use use,
     @Nullable Past past,
     @Nullable Planned planned) {
@@ -175,6 +177,7 @@ public record ServiceReport(
         verdict,
         cause,
         LoadUnit.of(match.load()),
+        null,
         Use.UNKNOWN,
         null,
         null);
@@ -182,12 +185,34 @@ public record ServiceReport(
 
   ServiceReport with(Use ran) {
     return new ServiceReport(
-        name, load, otherLoads, workload, matched, verdict, cause, unit, ran, past, planned);
+        name,
+        load,
+        otherLoads,
+        workload,
+        matched,
+        verdict,
+        cause,
+        unit,
+        countedInside,
+        ran,
+        past,
+        planned);
   }
 
   ServiceReport with(Past measured, @Nullable Planned replayed) {
     return new ServiceReport(
-        name, load, otherLoads, workload, matched, verdict, cause, unit, use, measured, replayed);
+        name,
+        load,
+        otherLoads,
+        workload,
+        matched,
+        verdict,
+        cause,
+        unit,
+        countedInside,
+        use,
+        measured,
+        replayed);
   }
 
   ServiceReport unconfirmed(String why) {
@@ -200,12 +225,13 @@ public record ServiceReport(
         Verdict.UNCONFIRMED,
         why,
         unit,
+        countedInside,
         use,
         past,
         planned);
   }
 
-  ServiceReport among(List<Match> all) {
+  ServiceReport among(List<Match> all, @Nullable CountedInside inside) {
     List<String> others =
         all.stream()
             .filter(match -> !match.load().load().isCpu())
@@ -213,7 +239,7 @@ public record ServiceReport(
             .filter(id -> !id.equals(load))
             .toList();
     return new ServiceReport(
-        name, load, others, workload, matched, verdict, cause, unit, use, past, planned);
+        name, load, others, workload, matched, verdict, cause, unit, inside, use, past, planned);
   }
 
   /** Returns a figure of the past. */

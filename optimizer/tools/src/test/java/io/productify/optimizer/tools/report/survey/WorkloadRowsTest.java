@@ -92,6 +92,12 @@ class WorkloadRowsTest {
 
     /** All share the day, and each has its own noise. */
     private static double rate(String name, long epochSecond) {
+      if (name.equals("full")) {
+        return Math.min(150, rate("api", epochSecond));
+      }
+      if (name.equals("half")) {
+        return rate("api", epochSecond) / 2;
+      }
       double noise = new SplittableRandom(31L * name.hashCode() + epochSecond).nextGaussian();
       return (120 + 80 * StrictMath.sin(2 * Math.PI * (double) epochSecond / 86_400))
           * (1 + 0.03 * noise);
@@ -140,7 +146,7 @@ class WorkloadRowsTest {
                 rate -> 0.1));
 
     assertThat(rows).containsOnlyKeys("prod/api", "prod/shop", "prod/worker", "prod/unscraped");
-    assertThat(row(rows, "prod/api").otherLoads()).hasSize(1);
+    assertThat(row(rows, "prod/api").otherLoads()).containsExactly("prod/micrometer:shop");
     assertThat(row(rows, "prod/shop").load()).isEqualTo("cpu");
     assertThat(row(rows, "prod/shop").verdict()).isEqualTo(Verdict.SAVES);
     assertThat(row(rows, "prod/shop").use().cpuPercent()).isBetween(5.5, 6.5);
@@ -168,5 +174,36 @@ class WorkloadRowsTest {
   @Test
   void aReplicaIsKnownToServeTheRateAtWhichNoRequestWaits() {
     assertThat(api(rate -> 0.005).ran(ServiceReport.Past::provenRate)).isEqualTo(100);
+  }
+
+  private static ServiceReport apiWith(Map<FoundLoad, String> loads) {
+    return row(rows(new Written(List.of("api"), loads, rate -> 0.4)), "prod/api");
+  }
+
+  /** Both loads have the same rate in the last minute. */
+  @Test
+  void replicasThatCountClearlyMoreOverADayStayTheLoadAndGetNoSavingFromProbes() {
+    ServiceReport api =
+        apiWith(Map.of(load("http:api", false), "api", load("nginx:api", false), "half"));
+
+    assertThat(api.load()).isEqualTo("prod/http:api");
+    assertThat(Objects.requireNonNull(api.countedInside()).advice())
+        .contains("If all requests passed nginx:api", "sees_overload");
+    assertThat(api.replayed(Planned::likelySavedHoursPerWeek)).isNaN();
+    assertThat(api.verdict()).isEqualTo(Verdict.SAVES);
+  }
+
+  /** Each pod has six workers, and so counts at most 15 requests a second. */
+  @Test
+  void aRateAtWhichReplicasMayHaveBeenFullIsAdvisedOnlyBehindAProxy() {
+    ServiceReport inside = apiWith(Map.of(load("default:api", false), "full"));
+    ServiceReport proxied = apiWith(Map.of(load("nginx:api", false), "full"));
+
+    assertThat(inside.ran(ServiceReport.Past::provenRate)).isBetween(10.0, 0.8 * 15);
+    assertThat(inside.replayed(planned -> planned.replicas().most())).isGreaterThan(12);
+    assertThat(Objects.requireNonNull(inside.planned()).configuration())
+        .containsPattern("requests_per_second_per_replica: 1[012]}");
+    assertThat(proxied.ran(ServiceReport.Past::provenRate)).isEqualTo(15);
+    assertThat(proxied.countedInside()).isNull();
   }
 }
