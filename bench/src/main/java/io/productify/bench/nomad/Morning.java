@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.util.Iterator;
-import java.util.Random;
 import java.util.function.LongToDoubleFunction;
-import java.util.stream.Stream;
 
 /**
  * The minutes from 07:52 to 08:17 of the simulation's shop, which opens at 08:00, for a real job
@@ -57,16 +55,9 @@ record Morning(double burst) {
 
   /** Draws the arrivals of a Poisson process, from a time before the beginning. */
   Iterator<Instant> arrivals(Instant from, Instant begin) {
-    Random random = new Random(1);
-    return Stream.iterate(
-            from,
-            due -> due.isBefore(begin.plus(LENGTH)),
-            due ->
-                due.plusNanos(
-                    (long)
-                        (1e9
-                            * random.nextExponential()
-                            / requestsPerSecond(Duration.between(begin, due).toSeconds()))))
-        .iterator();
+    return Arrivals.poisson(
+        from,
+        begin.plus(LENGTH),
+        due -> requestsPerSecond(Duration.between(begin, due).toSeconds()));
   }
 }

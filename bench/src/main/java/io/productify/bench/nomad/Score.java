@@ -25,6 +25,19 @@ record Score(long sent, long good, double replicaSeconds) {
     return sent - good;
   }
 
+  /**
+   * Returns the most minutes in a row that each lost over 1 % of the requests, and more than one.
+   */
+  static int longestHarm(List<Score> minutes) {
+    int longest = 0;
+    int current = 0;
+    for (Score minute : minutes) {
+      current = minute.bad() > 1 && 100 * minute.bad() > minute.sent() ? current + 1 : 0;
+      longest = Math.max(longest, current);
+    }
+    return longest;
+  }
+
   double goodPercent() {
     return 100.0 * good / sent;
   }

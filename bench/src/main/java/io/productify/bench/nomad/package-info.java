@@ -1,4 +1,4 @@
-/** Plays a shop's morning on a real Nomad and in the simulation. */
+/** Plays loads to jobs on a real Nomad. */
 @NullMarked
 package io.productify.bench.nomad;
 

@@ -33,6 +33,16 @@ class ScoreTest {
   }
 
   @Test
+  void aHarmEndsWithAMinuteThatLosesOnePercentOrOneRequest() {
+    Score harm = new Score(1000, 989, 0);
+    Score onePercent = new Score(1000, 990, 0);
+    Score oneRequest = new Score(10, 9, 0);
+
+    assertThat(Score.longestHarm(List.of(harm, onePercent, harm, harm, oneRequest, harm)))
+        .isEqualTo(2);
+  }
+
+  @Test
   void aReplicaCostsThePartOfItsLifeThatLiesInTheTime() {
     List<Life> lives =
         List.of(new Life(at(0), at(5)), new Life(at(5), at(13)), new Life(at(16), Instant.MAX));

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -42,13 +43,13 @@ public final class PrometheusServer {
   private final int port = FreePorts.next();
   private ChildProcess process;
 
-  private PrometheusServer(Scene scene, String name, Map<String, Integer> jobs, Duration interval) {
+  private PrometheusServer(Scene scene, String name, Map<String, String> jobs, Duration interval) {
     this.scene = scene;
     this.name = name;
     String jobList = jobs.keySet().stream().map(JOB::formatted).collect(Collectors.joining());
     String global = CONFIGURATION.formatted(interval.toSeconds());
     scene.write(name + "/prometheus.yml", global + jobList);
-    jobs.forEach((job, jobPort) -> targets(job, target(jobPort)));
+    jobs.forEach(this::targets);
     this.process = launch();
   }
 
@@ -61,14 +62,21 @@ public final class PrometheusServer {
   public static PrometheusServer start(
       Scene scene, String name, int scrapedPort, Duration interval) {
     PrometheusServer server =
-        new PrometheusServer(scene, name, Map.of(FIRST_JOB, scrapedPort), interval);
+        new PrometheusServer(scene, name, Map.of(FIRST_JOB, target(scrapedPort)), interval);
     server.scraped.add(target(scrapedPort));
     return server;
   }
 
   /** Starts a Prometheus with several jobs, each with a port that it scrapes every second. */
   public static PrometheusServer start(Scene scene, String name, Map<String, Integer> jobs) {
-    return new PrometheusServer(scene, name, jobs, EACH_SECOND);
+    Map<String, String> lists = new LinkedHashMap<>();
+    jobs.forEach((job, jobPort) -> lists.put(job, target(jobPort)));
+    return new PrometheusServer(scene, name, lists, EACH_SECOND);
+  }
+
+  /** Starts a Prometheus that scrapes only what {@link #discover} tells it. */
+  public static PrometheusServer discovering(Scene scene, String name, Duration interval) {
+    return new PrometheusServer(scene, name, Map.of(FIRST_JOB, "[]"), interval);
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** An open-loop client: it sends each request when it is due, however slow the answers are. */
 public final class Client implements AutoCloseable {
@@ -19,21 +20,24 @@ public final class Client implements AutoCloseable {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  private final HttpRequest request;
+  private final Supplier<String> addresses;
+  private final Duration timeout;
   private final Queue<CompletableFuture<Answer>> sent = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-  private Client(String address, Duration timeout) {
-    this.request = HttpRequest.newBuilder(URI.create(address)).timeout(timeout).build();
+  private Client(Supplier<String> addresses, Duration timeout) {
+    this.addresses = addresses;
+    this.timeout = timeout;
   }
 
   /** Starts to send a request at each of these times, which ascend. */
   public static Client start(String address, Iterator<Instant> arrivals) {
-    return start(address, arrivals, TIMEOUT);
+    return start(address, arrivals, TIMEOUT, () -> "");
   }
 
-  static Client start(String address, Iterator<Instant> arrivals, Duration timeout) {
-    Client client = new Client(address, timeout);
+  static Client start(
+      String address, Iterator<Instant> arrivals, Duration timeout, Supplier<String> queries) {
+    Client client = new Client(() -> address + queries.get(), timeout);
     Thread thread = new Thread(() -> client.send(arrivals), "client of " + address);
     thread.setDaemon(true);
     thread.start();
@@ -44,6 +48,8 @@ public final class Client implements AutoCloseable {
     try {
       while (arrivals.hasNext() && !ended.isDone()) {
         Instant due = arrivals.next();
+        HttpRequest request =
+            HttpRequest.newBuilder(URI.create(addresses.get())).timeout(timeout).build();
         while (Instant.now().isBefore(due)) {
           LockSupport.parkNanos(Duration.between(Instant.now(), due).toNanos());
         }

@@ -7,6 +7,7 @@ import io.productify.e2e.parts.AutoscalerAgent.Additions;
 import io.productify.e2e.parts.AutoscalerAgent.Addresses;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
@@ -21,7 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Nomad, Traefik, Prometheus, the optimizer, and the agent with the plugin and the shipped
@@ -35,6 +37,7 @@ public final class NomadStand {
   private final NomadAgent nomad;
   private final Traefik traefik;
   private final PrometheusServer prometheus;
+  private final Map<String, String> optimizerSettings;
   private final OptimizerService optimizer;
   private final Discovery discovery;
   private final AutoscalerAgent agent;
@@ -54,24 +57,30 @@ public final class NomadStand {
    */
   public NomadStand(
       Scene scene, Duration step, Map<String, String> settings, Map<String, Integer> scraped) {
+    this(scene, step, settings, traefik -> withTraefik(scraped, traefik));
+  }
+
+  /** Starts a stand whose Traefik only balances: Prometheus does not scrape it. */
+  public static NomadStand withoutProxyMetrics(
+      Scene scene, Duration step, Map<String, String> settings) {
+    return new NomadStand(scene, step, settings, traefik -> Map.of());
+  }
+
+  private NomadStand(
+      Scene scene,
+      Duration step,
+      Map<String, String> settings,
+      Function<Traefik, Map<String, Integer>> ports) {
     this.scene = scene;
     this.nomad = NomadAgent.start(scene);
     this.traefik = Traefik.start(scene, nomad);
-    this.prometheus = PrometheusServer.start(scene, "prometheus", traefik.metricsPort(), step);
-    Map<String, String> all = new TreeMap<>(settings);
-    all.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
-    all.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
-    this.optimizer = OptimizerService.start(scene, TOKEN, all);
+    this.prometheus = PrometheusServer.discovering(scene, "prometheus", step);
+    this.optimizerSettings = new TreeMap<>(settings);
+    optimizerSettings.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
+    optimizerSettings.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
+    this.optimizer = OptimizerService.start(scene, TOKEN, optimizerSettings);
     this.discovery =
-        scene.own(
-            new Discovery(
-                nomad,
-                prometheus,
-                Stream.concat(
-                        fixedTargets().stream(),
-                        scraped.entrySet().stream()
-                            .map(one -> Discovery.target(one.getKey(), one.getValue())))
-                    .toList()));
+        scene.own(new Discovery(nomad, prometheus, fixedTargets(ports.apply(traefik))));
     Addresses to = new Addresses(nomad.address(), prometheus.address(), optimizer.address(), TOKEN);
     scene.emptyDirectory("agent/policies");
     // By default the agent reads only the policies of the default namespace.
@@ -79,13 +88,19 @@ public final class NomadStand {
     this.agent = AutoscalerAgent.start(scene, to, List.of(), everywhere);
   }
 
-  private List<Map<String, String>> fixedTargets() {
+  private static Map<String, Integer> withTraefik(Map<String, Integer> ports, Traefik traefik) {
+    Map<String, Integer> all = new TreeMap<>(ports);
+    all.put("traefik", traefik.metricsPort());
+    return all;
+  }
+
+  private List<Map<String, String>> fixedTargets(Map<String, Integer> ports) {
     Map<String, String> ofNomad = new TreeMap<>(Discovery.target("nomad", nomad.port()));
     ofNomad.putAll(Map.of("__metrics_path__", "/v1/metrics", "__param_format", "prometheus"));
-    return List.of(
-        ofNomad,
-        Discovery.target("traefik", traefik.metricsPort()),
-        Discovery.target("optimizer", optimizer.port()));
+    List<Map<String, String>> targets =
+        new ArrayList<>(List.of(ofNomad, Discovery.target("optimizer", optimizer.port())));
+    ports.forEach((job, port) -> targets.add(Discovery.target(job, port)));
+    return targets;
   }
 
   public NomadAgent nomad() {
@@ -103,6 +118,16 @@ public final class NomadStand {
 
   public OptimizerService optimizer() {
     return optimizer;
+  }
+
+  /**
+   * Starts the optimizer of another built checkout with the same settings and token, and its files
+   * in the scene's directory {@code other}. A check chooses it by {@code optimizer_url}.
+   */
+  public OptimizerService startOtherOptimizer(Path checkout) {
+    Parts parts = new Parts(checkout, scene.directory());
+    Scene other = scene.isAsShipped() ? Scene.asShipped(parts, "other") : new Scene(parts, "other");
+    return OptimizerService.start(scene.own(other), TOKEN, optimizerSettings);
   }
 
   public AutoscalerAgent agent() {
@@ -150,7 +175,13 @@ public final class NomadStand {
 
   /** Starts such a client that gives a request up after a time. */
   public Client client(Job job, Iterator<Instant> arrivals, Duration timeout) {
-    return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, timeout));
+    return client(job, arrivals, timeout, () -> "");
+  }
+
+  /** Starts such a client whose requests differ: each has the next query, such as {@code ?a=1}. */
+  public Client client(
+      Job job, Iterator<Instant> arrivals, Duration timeout, Supplier<String> queries) {
+    return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, timeout, queries));
   }
 
   /** Returns the rows of {@code GET /applications}. */
@@ -162,6 +193,11 @@ public final class NomadStand {
 
   /** Reads a path of the optimizer's API. */
   public JsonNode askOptimizer(String path) {
+    return ask(optimizer, path);
+  }
+
+  /** Reads a path of the API of an optimizer that a stand has started. */
+  public static JsonNode ask(OptimizerService optimizer, String path) {
     try {
       return JSON.readTree(Http.get(optimizer.address() + path, TOKEN));
     } catch (IOException e) {

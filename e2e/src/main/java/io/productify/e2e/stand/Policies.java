@@ -43,13 +43,13 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
         min, max, step.toSeconds(), cooldown.toSeconds(), String.join("\n", checks).indent(4));
   }
 
-  /** Returns a check with the README's block of two lines. */
-  public String twoLines(String load) {
+  /** Returns a check with the README's block of two lines, and further lines. */
+  public String twoLines(String load, String... more) {
     return check(
         "predictive",
         "vector(0)",
         "productify-scaler",
-        "load = \"%s\"\nservice_level = 99.9\n".formatted(load));
+        "load = \"%s\"\nservice_level = 99.9\n".formatted(load) + String.join("\n", more));
   }
 
   /**

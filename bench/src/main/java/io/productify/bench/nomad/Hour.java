@@ -1,0 +1,77 @@
+package io.productify.bench.nomad;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+
+/**
+ * The load of {@link SpringBench}.
+ *
+ * @param minutes its real length, to which the phases are scaled
+ */
+record Hour(Instant begin, int minutes) {
+  static final List<Phase> PHASES =
+      List.of(
+          new Phase("steady", 0, 25, 14, 14),
+          new Phase("rising", 25, 30, 14, 28),
+          new Phase("high", 30, 42, 28, 28),
+          new Phase("falling", 42, 47, 28, 9.8),
+          new Phase("low", 47, 60, 9.8, 9.8));
+
+  /** A part of the 60 minutes, in which the rate follows a straight line. */
+  record Phase(
+      String name, int fromMinute, int toMinute, double fromPerSecond, double toPerSecond) {}
+
+  Hour {
+    if (minutes < 1) {
+      throw new IllegalArgumentException("minutes must be at least 1, was " + minutes);
+    }
+  }
+
+  /** Draws the queries of the requests, always from the same seed. Their mean work is 290 ms. */
+  static Supplier<String> mix() {
+    Random random = new Random(2);
+    return () -> {
+      int percentile = random.nextInt(100);
+      return "?millis=" + (percentile < 70 ? 80 : percentile < 98 ? 550 : 4000);
+    };
+  }
+
+  Instant after(int realMinutes) {
+    return begin.plusSeconds(60L * realMinutes);
+  }
+
+  Instant end() {
+    return after(minutes);
+  }
+
+  Instant startOf(Phase phase) {
+    return begin.plusSeconds((long) minutes * phase.fromMinute());
+  }
+
+  Instant endOf(Phase phase) {
+    return begin.plusSeconds((long) minutes * phase.toMinute());
+  }
+
+  /** Returns the phase of a time, or the nearest one. */
+  Phase phaseAt(Instant time) {
+    return PHASES.stream()
+        .filter(phase -> !time.isAfter(endOf(phase)))
+        .findFirst()
+        .orElse(PHASES.get(PHASES.size() - 1));
+  }
+
+  double minuteOf(Instant time) {
+    return Duration.between(begin, time).toMillis() / 60_000.0;
+  }
+
+  double requestsPerSecond(Instant time) {
+    Phase phase = phaseAt(time);
+    double passed =
+        (minuteOf(time) * 60 / minutes - phase.fromMinute())
+            / (phase.toMinute() - phase.fromMinute());
+    return phase.fromPerSecond() + passed * (phase.toPerSecond() - phase.fromPerSecond());
+  }
+}

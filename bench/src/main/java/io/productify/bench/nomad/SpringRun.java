@@ -1,0 +1,121 @@
+package io.productify.bench.nomad;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.productify.e2e.stand.Client;
+import io.productify.e2e.stand.Job;
+import io.productify.e2e.stand.NomadStand;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What a job's client, Nomad and the optimizer have seen of an {@link Hour}. */
+final class SpringRun {
+  private final SpringJob spring;
+  private final Job job;
+  private final Client client;
+  private final Hour hour;
+  private final NavigableMap<Instant, Job.Order> orders = new TreeMap<>();
+  private final Map<Instant, Job.Life> lives = new HashMap<>();
+
+  SpringRun(SpringJob spring, Job job, Client client, Hour hour) {
+    this.spring = spring;
+    this.job = job;
+    this.client = client;
+    this.hour = hour;
+  }
+
+  String name() {
+    return spring.name();
+  }
+
+  /** Returns whether all requests that were due before a time have ended. */
+  boolean isAnsweredUntil(Instant time) {
+    return client.answers().stream().anyMatch(answer -> !answer.due().isBefore(time));
+  }
+
+  /** Reads orders and replicas before Nomad forgets them. */
+  void readNomad() {
+    job.orders().forEach(order -> orders.put(order.time(), order));
+    job.lives().forEach(life -> lives.put(life.start(), life));
+  }
+
+  /** Returns the score of a minute, the first of which is 1. */
+  Score minute(int minute) {
+    return between(hour.after(minute - 1), hour.after(minute));
+  }
+
+  private Score between(Instant from, Instant to) {
+    return Score.between(client.answers(), List.copyOf(lives.values()), from, to);
+  }
+
+  int countAt(Instant time) {
+    Map.Entry<Instant, Job.Order> last = orders.lowerEntry(time);
+    return last == null ? SpringJob.FIRST_COUNT : last.getValue().to();
+  }
+
+  /** Returns a line for each change of the count. */
+  String changes() {
+    return orders.values().stream()
+        .map(
+            order ->
+                String.format(
+                    Locale.ROOT,
+                    "minute %4.1f  %2d to %2d  %s%n",
+                    hour.minuteOf(order.time()),
+                    order.from(),
+                    order.to(),
+                    order.reason()))
+        .collect(Collectors.joining());
+  }
+
+  void printResult() {
+    Score whole = between(hour.begin(), hour.end());
+    System.out.printf(
+        Locale.ROOT,
+        "%n%s%n  client         %.3f %% good of %d requests, %d lost%n  optimizer      %s%n",
+        name(),
+        whole.goodPercent(),
+        whole.sent(),
+        whole.bad(),
+        claim());
+    System.out.printf(
+        Locale.ROOT,
+        "  replica-hours  %.2f%n  longest harm   %d minutes%n",
+        whole.replicaSeconds() / 3600,
+        Score.longestHarm(
+            IntStream.rangeClosed(1, hour.minutes()).mapToObj(this::minute).toList()));
+    Hour.PHASES.forEach(this::printPhase);
+  }
+
+  private void printPhase(Hour.Phase phase) {
+    Instant from = hour.startOf(phase);
+    Instant to = hour.endOf(phase);
+    List<Integer> counts = new ArrayList<>(List.of(countAt(from)));
+    orders.subMap(from, to).values().forEach(order -> counts.add(order.to()));
+    System.out.printf(
+        "  %-14s counts %s, %d lost%n", phase.name(), counts, between(from, to).bad());
+  }
+
+  private String claim() {
+    JsonNode level;
+    try {
+      level =
+          NomadStand.ask(spring.optimizer(), "/applications").at("/applications/0/service_level");
+    } catch (UncheckedIOException e) {
+      // The client's result is worth printing without it.
+      return "did not answer: " + e.getCause();
+    }
+    JsonNode served = level.path("served");
+    return served.isNumber()
+        ? String.format(Locale.ROOT, "%.3f %% good  %s", served.asDouble(), level)
+        : "claims no share  " + level;
+  }
+}
