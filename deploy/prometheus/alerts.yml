@@ -41,6 +41,16 @@ groups:
           summary: 'planning requests fail, because Prometheus does not answer or a required series is empty'
           runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
+      # One round of more replicas ends sooner. A share of the time counts, because each round has a pause.
+      - alert: ProductifyReplicasLookFull
+        expr: max by (group, app) (avg_over_time(pfy_replicas_look_full[5m])) > 0.6
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: 'the replicas of {{ $labels.app }} look full: clients may wait or give up, which its own counters do not show'
+          runbook: docs/how-to/runbook.md#productifyreplicaslookfull
+
       - alert: ProductifyLoadInDoubt
         expr: sum(rate(pfy_safety_corrections_total{kind="doubt"}[5m])) > 0
         for: 15m

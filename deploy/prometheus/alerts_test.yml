@@ -512,3 +512,20 @@ tests:
             exp_annotations:
               summary: 'the optimizer productify-optimizer cannot be scraped; if it is down, replica counts are kept, not planned'
               runbook: docs/how-to/runbook.md#productifyoptimizerdown
+
+  - name: replicas that stay full page, and one short trial does not
+    interval: 1m
+    input_series:
+      - series: 'pfy_replicas_look_full{app="shop", group="web"}'
+        values: '0x9 1 1 0x9 1x9'
+    alert_rule_test:
+      - eval_time: 13m
+        alertname: ProductifyReplicasLookFull
+        exp_alerts: []
+      - eval_time: 27m
+        alertname: ProductifyReplicasLookFull
+        exp_alerts:
+          - exp_labels: {severity: page, app: shop, group: web}
+            exp_annotations:
+              summary: 'the replicas of shop look full: clients may wait or give up, which its own counters do not show'
+              runbook: docs/how-to/runbook.md#productifyreplicaslookfull

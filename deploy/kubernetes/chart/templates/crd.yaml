@@ -190,6 +190,7 @@ spec:
                 cpuPercent: {type: integer, description: 'That of a warm pod, in percent of its request.'}
                 servedPercent: {type: number, description: Good requests in the window of the service level.}
                 measured: {type: boolean, description: False if servedPercent is an estimate.}
+                countedInside: {type: boolean, description: "True if servedPercent is counted inside the replicas, which see no request that waits or is dropped."}
                 errorBudgetLeftPercent: {type: number, description: Below 0 if it is overspent.}
                 lastHeartbeatTime: {type: string, format: date-time, description: A controller that runs renews it every five minutes.}
                 recommendedReplicas: {type: integer, description: 'In observe mode the count that it would run, and in assist mode the one that the load needs.'}

@@ -70,12 +70,14 @@ record Status(
    * The load, and the promise. Each is empty while it is unknown.
    *
    * @param measured whether requests are counted; else the served share is an estimate
+   * @param inside whether they are counted inside the replicas
    */
   record Figures(
       OptionalDouble load,
       OptionalDouble served,
       OptionalDouble budget,
       boolean measured,
+      boolean inside,
       OptionalDouble backlog,
       OptionalDouble waitSeconds,
       OptionalDouble cores,
@@ -96,6 +98,7 @@ record Status(
               .map(left -> Math.floor(100 * left + 1e-6))
               .findAny(),
           answer.is("service_level/measured"),
+          answer.is("service_level/counted_inside"),
           answer.decimal("queue/backlog"),
           answer.decimal("queue/wait_seconds"),
           answer.decimal("cpu/used").stream().map(used -> Math.rint(1000 * used) / 1000).findAny(),
@@ -225,6 +228,9 @@ record Status(
         .served()
         .ifPresent(
             share -> body.putAll(Map.of("servedPercent", share, "measured", figures.measured())));
+    if (figures.inside()) {
+      body.put("countedInside", true);
+    }
     figures.budget().ifPresent(left -> body.put("errorBudgetLeftPercent", left));
     figures.backlog().ifPresent(items -> body.put("backlog", Math.round(items)));
     figures.waitSeconds().ifPresent(seconds -> body.put("waitSeconds", Math.round(seconds)));
@@ -292,6 +298,7 @@ record Status(
             written.decimal("servedPercent"),
             written.decimal("errorBudgetLeftPercent"),
             written.is("measured"),
+            written.is("countedInside"),
             written.decimal("backlog"),
             written.decimal("waitSeconds"),
             written.decimal("cpuCores"),

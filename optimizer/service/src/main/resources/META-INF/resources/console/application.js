@@ -63,6 +63,9 @@ function replicaCard(shown) {
   if (shown.cpu) {
     return cpu.card(shown.cpu);
   }
+  if (shown.summary.service_level?.counted_inside) {
+    return capacity.withoutProbes(shown.capacity);
+  }
   return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised, shown.timed);
 }
 
@@ -86,7 +89,7 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
     return html`<p class="value">No promise</p><p>With <code>service_level = 99.9</code> in the policy, the fewest replicas run that serve 99.9 % of the load.</p>`;
   }
   if (promise.served === undefined) {
-    return html`<p class="value">Not known</p><p>${words.whyUnknown()}</p>`;
+    return html`<p class="value">Not known</p><p>${promise.replicas_look_full ? words.LOOKS_FULL : words.whyUnknown()}</p>`;
   }
   const left = promise.error_budget_left;
   const allowed = 1 - promise.promised / 100;

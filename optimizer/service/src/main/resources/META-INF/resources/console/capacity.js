@@ -71,3 +71,18 @@ export function card(capacity, promised, timed) {
     ${plot(capacity, 'Bad requests, by requests/s of one replica',
       ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [[height(allowed), `promise: ${percent(allowed)}`]])}</div>`;
 }
+
+/**
+ * The card of a load that is counted inside the replicas.
+ * @param {Capacity | undefined} capacity
+ */
+export function withoutProbes(capacity) {
+  if (!capacity) {
+    return '';
+  }
+  return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
+    <p>${capacity.basis === 'typed' ? 'As typed.' : 'This is what its history or a typed capacity has shown, with room to spare.'}
+      The requests are counted inside the replicas, where no overload shows, so no probe tries fewer replicas.</p>
+    <p>The load of a proxy in front of them would save more: <code>optimizer doctor</code> names it.
+      If the server takes every request at once, set <code>sees_overload = true</code>.</p>`;
+}

@@ -106,7 +106,7 @@ function budget(promise) {
   }
   const left = promise.error_budget_left;
   return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
-    <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'} in ${covered(promise)}</small>`;
+    <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'} in ${covered(promise)}${promise.counted_inside ? ', counted inside the replicas' : ''}</small>`;
 }
 
 function counts({ replicas, mode }) {

@@ -81,7 +81,7 @@ export function headline({ summary, observing, queue, measured_at: measured, sho
     return `${next === now ? `${running} now` : change}: the backlog is ${counted(queue.backlog, 'item')}, and the oldest has waited ${duration(queue.wait_seconds)}.`;
   }
   const held = status === 'holding' ? `Holding ${running}` : `${running} running`;
-  return `${next === now ? held : change}: ${TROUBLE[trouble][1]}.`;
+  return `${next === now ? held : change}: ${trouble === 'overloaded' && summary.service_level?.replicas_look_full ? 'they look full, and may hide waiting requests' : TROUBLE[trouble][1]}.`;
 }
 
 /** The recent error at each judged horizon; its share is that of the mean load of the last hour. */
@@ -137,8 +137,12 @@ export const whyUnknown = () => (unit === 'items'
   ? 'The series of the queue cannot tell which items are late. The reason of the plan says why.'
   : 'The capacity of a replica is a guess from its size. Set requests_per_second_per_replica.');
 
+export const INSIDE = 'counted inside the replicas';
+
+export const LOOKS_FULL = `The replicas look full. Requests are ${INSIDE}, so those that wait or are dropped do not show.`;
+
 /** The served share, and whether it is measured. */
-export function served({ served: share, measured, lost, latency }) {
+export function served({ served: share, measured, lost, latency, counted_inside: inside }) {
   if (!measured) {
     return `${level(share)} ${unit === 'cpu' ? 'of the work below the ceiling' : 'served'} (estimated)`;
   }
@@ -146,7 +150,7 @@ export function served({ served: share, measured, lost, latency }) {
     return `${level(share)} in time, ${percent(lost / 100)} late for lack of workers`;
   }
   const timely = latency ? `, ${level(latency.kept)} within ${number(latency.ms)} ms` : '';
-  return `${level(share)} good${timely}, ${percent(lost / 100)} lost for lack of replicas`;
+  return `${level(share)} good${timely}, ${inside ? INSIDE : `${percent(lost / 100)} lost for lack of replicas`}`;
 }
 
 /** The time that a served share is known for. */
@@ -162,7 +166,7 @@ function kept(promise, week) {
     return ['There is none', 'Set service_level in the policy.', 'calm'];
   }
   if (promise.served === undefined) {
-    return ['Not known', whyUnknown(), 'warn'];
+    return ['Not known', promise.replicas_look_full ? LOOKS_FULL : whyUnknown(), 'warn'];
   }
   const promised = `promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}`;
   if (brokenLastWeek(promise, week)) {
@@ -174,6 +178,9 @@ function kept(promise, week) {
   }
   if (promise.covered_seconds < DAY_SECONDS) {
     return ['Too early to say', detail, 'calm'];
+  }
+  if (promise.counted_inside) {
+    return ['As far as the replicas see', detail, 'calm'];
   }
   return isWhole(promise) ? ['Yes', detail, 'good'] : ['So far', detail, 'calm'];
 }

@@ -261,6 +261,13 @@ public final class Scenario {
     while (simulation.epochSecond() < origin()) {
       simulation.step(earlier);
     }
+    return takeOver(new Run(simulation, earlier, installation));
+  }
+
+  /** Goes on with a run under the present policy. */
+  public Run takeOver(Run before) {
+    Simulation simulation = before.simulation();
+    Installation installation = before.installation();
     PlanRequest.Options options =
         new PlanRequest.Options(
             queueSetup().isPresent() ? STEP_SECONDS : PLAN_SECONDS,

@@ -18,6 +18,11 @@ import io.productify.optimizer.learn.outcomes.Interval;
 public record BadRequests(Cap usual, double share, int seconds, double lost, double refused) {
   public static final BadRequests NONE = new BadRequests(Cap.NONE, 0, 0, 0, 0);
 
+  /**
+   * Fewer errors than this share are those of bugs. Refusals and late answers have no such excuse.
+   */
+  private static final double FEW_ERRORS = 0.01;
+
   /** A shorter harm is a hiccup. */
   private static final int LASTING_SECONDS = 45;
 
@@ -32,9 +37,10 @@ public record BadRequests(Cap usual, double share, int seconds, double lost, dou
     }
     double bad = seen.badShare() + (cold ? 0 : objective.slowWeight() * seen.slowShare());
     double known = hasUsual(seen.endEpochSecond()) ? usual.rate() : 0;
+    double tolerated =
+        Math.max(objective.allowed(), 2 * seen.bad() > bad * seen.requests() ? FEW_ERRORS : 0);
     // Errors that come at any load vary, so only twice their odds are unusual.
-    boolean unusual =
-        bad - noise(bad, seen) > Math.max(objective.allowed(), 2 * known / (1 + known));
+    boolean unusual = bad - noise(bad, seen) > Math.max(tolerated, 2 * known / (1 + known));
     Cap kept = bad + noise(known, seen) < known / 2 ? Cap.NONE : usual;
     return unusual
         ? new BadRequests(

@@ -26,6 +26,9 @@ public record FullPool(
   private static final int GROWTH = 2;
   private static final int FIRST_HOLD_SECONDS = 600;
 
+  /** Errors vary by themselves, so they count as relieved only below this share. */
+  private static final double RELIEVED = 0.25;
+
   /** Busy workers within this share of each other are the same. */
   private static final double SAME_WORKERS = 0.05;
 
@@ -37,7 +40,11 @@ public record FullPool(
     /** Their busy workers rest. */
     RESTING,
     /** They count more bad requests than usual. */
-    FAILING
+    FAILING;
+
+    public boolean hidesRequests() {
+      return this == BUSY || this == RESTING;
+    }
   }
 
   /**
@@ -75,7 +82,9 @@ public record FullPool(
       return with(trial.ended(Trial.Result.PASSED, trial.to(), now.epochSecond));
     }
     double left =
-        sign == Sign.FAILING ? now.badShare / badShare : now.each.workers() / before.workers();
+        sign == Sign.FAILING
+            ? (now.badShare < RELIEVED * badShare ? 0 : 1)
+            : now.each.workers() / before.workers();
     boolean lacksMore = now.sign != Sign.NONE && hasGrown(now);
     int settling = lacksMore ? 0 : now.grows ? now.patienceSeconds : Conditions.SETTLING_SECONDS;
     Trial next =

@@ -24,6 +24,7 @@ public record LearnedPool(
    * <pre>
    * more replicas                                consequence
    * count more than resting workers did          the pool has only those workers
+   * count more than busy workers did             the usual work is forgotten
    * end bad requests, or far slower answers      a cap
    * do not lessen bad requests                   these are the usual ones
    * </pre>
@@ -39,14 +40,22 @@ public record LearnedPool(
     boolean waited =
         before.workers() * now.each().rate()
             > Slowness.FACTOR * now.each().workers() * before.rate();
-    boolean pooled = helped && full.sign() == FullPool.Sign.RESTING && full.hasGrown(now);
+    boolean hid = helped && full.sign().hidesRequests() && full.hasGrown(now);
+    ShownCapacity left =
+        full.sign() == FullPool.Sign.RESTING ? shown.fullAt(before) : shown.withUsual(Served.NONE);
+    // Replicas that answered no more than each does now were not short.
+    boolean lacked =
+        helped
+            && (failed || waited)
+            && (PoolWindow.exceeds(before.rate() * now.replicas(), now.load())
+                || now.sign() != FullPool.Sign.NONE);
     return new LearnedPool(
-        pooled ? shown.fullAt(before) : shown,
+        hid ? left : shown,
         begun,
         recalled,
         judged.begun(now),
         bad,
-        helped && (failed || waited) ? cap.lowered(safeRate(now.each()), now.epochSecond()) : cap);
+        lacked ? cap.lowered(safeRate(now.each()), now.epochSecond()) : cap);
   }
 
   /** A dependency may have recovered by chance, so a cap takes at most half of the capacity. */

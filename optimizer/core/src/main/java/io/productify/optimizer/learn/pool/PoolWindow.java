@@ -115,10 +115,45 @@ public final class PoolWindow {
     return load > other + Math.max(0.03 * other, 3 * Math.sqrt(other / 60));
   }
 
-  /** Tells whether there are enough samples for {@link #restingWorkers}. */
-  public boolean canTellRest() {
+  /** Tells whether there are enough samples for {@link #areHeldBack}. */
+  public boolean isLongEnough() {
     return Arrays.stream(scraped).filter(Double::isFinite).count()
-        >= Math.min(scraped.length, SPANS * points(Math.max(sampleSeconds, SPAN_SECONDS.get(0))));
+        >= Math.min(
+            scraped.length,
+            points(Math.max(SPANS * SPAN_SECONDS.get(0), SPANS / 2 * sampleSeconds)));
+  }
+
+  /** Tells whether the busy workers follow the rate only in part, as when pools are often full. */
+  public boolean areHeldBack() {
+    double expected =
+        Math.min(change(rates, sampleSeconds), 2 / Math.sqrt(load(60) * sampleSeconds));
+    return isLongEnough() && change(scraped, sampleSeconds) < 2 * RESTING * expected;
+  }
+
+  /** Returns the share by which the busy workers usually change from one minute to the next. */
+  public double noise() {
+    double share = change(busy, 60);
+    return share > 0 ? share : 0;
+  }
+
+  /**
+   * Returns the mean change between two spans, as a share. The largest quarter may be new counts.
+   */
+  private double change(double[] values, int seconds) {
+    int length = points(seconds);
+    double[] changes =
+        IntStream.range(Math.max(2 * length, values.length - points(SPANS * 60)), values.length)
+            .filter(end -> scraped[end - 2 * length] > 0)
+            .mapToDouble(
+                end ->
+                    Math.abs(
+                        StatUtils.mean(values, end - length, length)
+                                / StatUtils.mean(values, end - 2 * length, length)
+                            - 1))
+            .filter(Double::isFinite)
+            .sorted()
+            .toArray();
+    return StatUtils.mean(changes, 0, 3 * changes.length / 4);
   }
 
   /** Returns the busy workers of all replicas if these have rested for minutes; else 0. */

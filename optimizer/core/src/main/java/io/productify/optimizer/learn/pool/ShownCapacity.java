@@ -67,12 +67,14 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
     if (descending.size() < MIN_POINTS || !(seconds > 0)) {
       return NONE;
     }
-    List<Integer> busiest = descending.subList(0, Math.max(MIN_POINTS, descending.size() / 10));
+
     double peak = servedAt(history, descending.get(OUTLIERS)).rateAt(seconds);
     double usual =
-        wereFull(history, busiest)
+        wereFull(history, descending.subList(0, Math.max(MIN_POINTS, descending.size() / 100)))
             ? 0
-            : servedAt(history, busiest.get(busiest.size() - 1)).rateAt(seconds);
+            : Math.min(
+                BUSIEST_SHARE * peak,
+                servedAt(history, descending.get(descending.size() / 10)).rateAt(seconds));
     return new ShownCapacity(
         List.of(new Served(peak, peak * seconds)),
         new Served(usual, usual * seconds),
@@ -250,11 +252,16 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
     return peaks.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(rate(seconds, 1, 0));
   }
 
-  /** Returns the busy workers from which a replica looks full: half of its room is then used. */
-  public double fullWorkers(double pool) {
+  /**
+   * Returns the busy workers from which a replica looks full: half of its room is then used, and it
+   * has more than its usual work.
+   *
+   * @param noise the share by which they change from minute to minute
+   */
+  public double fullWorkers(double pool, double noise) {
     double known = Math.max(pool, workers());
     double ofPool = known * (1 + shareOf(known)) / 2;
-    return pool > 0 ? ofPool : Math.max(ofPool, usual.workers() / shareOf(known));
+    return pool > 0 ? ofPool : Math.max(ofPool, usual.workers() * (1 + Math.max(0.05, 5 * noise)));
   }
 
   ShownCapacity exchange(Checkpoint state) {

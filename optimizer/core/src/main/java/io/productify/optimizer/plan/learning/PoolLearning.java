@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 final class PoolLearning {
   private static final int COLD_SECONDS = 180;
 
+  /** A replica that was just ordered stays unless the work is lower by this factor. */
+  private static final double NOISE = 1.1;
+
   private static final DoubleUnaryOperator BEYOND_CAPACITY = load -> Math.max(0, 1 - 1 / load);
 
   /**
@@ -102,7 +105,9 @@ final class PoolLearning {
     LearnedPool measured = measured();
     FullPool.Look look = look(measured);
     LearnedPool next = measured.after(look);
-    boolean full = look.sign() != FullPool.Sign.NONE || next.full().replicas() > fleet.running();
+    boolean full =
+        look.sign().hidesRequests()
+            || (next.full().sign().hidesRequests() && next.full().replicas() > fleet.running());
     boolean undecided =
         next.bad().seconds() > 0
             ? !next.bad().last() || next.full().replicas() > 0
@@ -151,21 +156,20 @@ final class PoolLearning {
     ShownCapacity shown = known.shown().at(seconds()).with(late ? Served.NONE : work.proven());
     Optional<ShownCapacity> history = read.history.filter(past -> !past.peaks().isEmpty());
     boolean begins =
-        !known.begun() && window.canTellRest() && read.reading.window().quality().measuresLoad();
+        !known.begun() && window.isLongEnough() && read.reading.window().quality().measuresLoad();
     if (history.isPresent()) {
       shown = shown.with(history.get());
     } else if (!known.begun()) {
       Served found = work.recent(shown.seconds());
       shown =
           shown.withUsual(
-              work.resting() > 0
-                  ? Served.NONE
-                  : new Served(
-                      Math.max(found.rate(), shown.usual().rate()),
-                      Math.max(found.workers(), shown.usual().workers())));
+              new Served(
+                  Math.max(found.rate(), shown.usual().rate()),
+                  Math.max(found.workers(), shown.usual().workers())));
     }
+    boolean mayBeFull = work.hasABusyWorker() && window.areHeldBack();
     return new LearnedPool(
-        shown,
+        mayBeFull ? shown.withUsual(Served.NONE) : shown,
         known.begun() || begins || history.isPresent(),
         known.recalled() || read.history.isPresent(),
         known.full(),
@@ -208,7 +212,7 @@ final class PoolLearning {
     boolean excused = cold && pool.full().replicas() == 0 && !pool.full().inVain().holds(end);
     double busy =
         work.busy(excused ? Math.min(work.seconds(), pool.shown().seconds()) : work.seconds());
-    if (pool.begun() && busy >= withTyped(pool.shown()).fullWorkers(poolSize)) {
+    if (pool.begun() && busy >= withTyped(pool.shown()).fullWorkers(poolSize, window.noise())) {
       return FullPool.Sign.BUSY;
     }
     return pool.bad().last() ? FullPool.Sign.FAILING : FullPool.Sign.NONE;
@@ -245,6 +249,7 @@ final class PoolLearning {
   /** The counted load falls when a pool shrinks, so no count follows it before that would show. */
   private List<Floor> floors(LearnedPool pool, boolean full) {
     int standing = context.standing(fleet);
+    double slack = cold || fleet.pending() > 0 ? NOISE : 1;
     int needed =
         IntStream.range(0, parameters.learnsCapacity() ? PoolWindow.MINUTES + 1 : 0)
             .filter(ago -> window.loadOfMinute(ago) > 0)
@@ -252,14 +257,19 @@ final class PoolLearning {
                 ago ->
                     (int)
                         Math.ceil(
-                            window.loadOfMinute(ago) / rate(pool, window.secondsOfMinute(ago))))
+                            slack
+                                * window.loadOfMinute(ago)
+                                / rate(pool, window.secondsOfMinute(ago))))
             .max()
             .orElse(0);
     int held = pool.full().inVain().holds(end) ? pool.full().trial().from() : full ? standing : 0;
+    int tried = Math.max(held, context.inOneOrder(pool.full().replicas(), fleet));
     boolean unjudged =
         !pool.begun() && Double.isInfinite(objective.ceiling()) && parameters.learnsCapacity();
     return List.of(
-        Floor.ofFullReplicas(Math.max(held, context.inOneOrder(pool.full().replicas(), fleet))),
+        full || pool.full().sign().hidesRequests()
+            ? Floor.ofFullReplicas(tried)
+            : Floor.ofATrial(tried),
         Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
         Floor.ofTheProvenRate(unjudged ? standing : 0),
         Floor.ofRecentWork(Math.min(standing, needed)));
@@ -311,7 +321,7 @@ final class PoolLearning {
 
   private Optional<Plan.Note> note(LearnedPool pool, boolean full) {
     String symptom =
-        pool.bad().last() || !work.isTimed()
+        (!full && pool.full().sign() == FullPool.Sign.FAILING) || !work.isTimed()
             ? new Symptoms(objective, read.times).of(newest.requests())
             : "a replica has %s busy workers"
                 .formatted(

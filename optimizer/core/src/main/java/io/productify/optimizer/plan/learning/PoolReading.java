@@ -118,6 +118,10 @@ final class PoolReading {
     return load * seconds / Math.max(1, Math.max(running, serving.since(end - spanSeconds).most()));
   }
 
+  boolean hasABusyWorker() {
+    return window.lastingWorkers() >= ONE_WORKER * fewest();
+  }
+
   /** Returns the busy workers of all replicas if they rest as in a full pool; else 0. */
   double resting() {
     double workers = window.restingWorkers();

@@ -8,6 +8,7 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.plan.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import java.math.BigDecimal;
@@ -51,7 +52,13 @@ public final class RequestReason {
             .map(queue -> queueWork(queue, plan.firstStep(), problem.replica().capacity()))
             .orElse("")
         + replicas(plan.count(), capacity(problem))
-        + capacity.map(learned -> learned(learned, load, plan.timed())).orElse("")
+        + capacity
+            .map(
+                learned ->
+                    problem.terms().slo().filter(SloStatus::isCountedInside).isPresent()
+                        ? shown(learned)
+                        : learned(learned, load, plan.timed()))
+            .orElse("")
         + (problem.replica().guessed() ? GUESS : "")
         + (plan.withinLatency() ? " within latency_ms" : "")
         + problem
@@ -152,6 +159,18 @@ public final class RequestReason {
     return count == 1
         ? ": 1 replica, " + capacity
         : ": %d replicas, %s each".formatted(count, capacity);
+  }
+
+  private static String shown(Capacity capacity) {
+    double peak = capacity.evidence().provenRate();
+    return switch (capacity.basis()) {
+      case TYPED -> "";
+      case LIMIT -> " (replicas have died at a higher rate)";
+      case LOWER_BOUND ->
+          peak > capacity.requestsPerSecond()
+              ? " (with room below the %s that one has shown)".formatted(plain(peak))
+              : " (no more is known to be safe)";
+    };
   }
 
   /** Says what a learned capacity rests on. A release is named only if replicas were replaced. */

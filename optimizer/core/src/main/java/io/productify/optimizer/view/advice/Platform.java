@@ -132,8 +132,7 @@ public enum Platform {
     labels.values().removeIf(String::isEmpty);
     StringBuilder lines = new StringBuilder();
     labels.forEach((key, value) -> lines.append(setting(key, value)).append('\n'));
-    lines.append(
-        needsCapacity(load) ? setting(CAPACITY, Long.toString(terms.capacity())) + REPLACE : "");
+    lines.append(needsCapacity(load) ? setting(CAPACITY, terms.typedCapacity()) + REPLACE : "");
     return "deploy:\n  labels:\n" + lines.toString().indent(4);
   }
 
@@ -150,7 +149,7 @@ public enum Platform {
             + "serviceLevel: %s\n".formatted(terms.serviceLevel())
             + field("maxWait", terms.maxWait())
             + (needsCapacity(load)
-                ? "parameters: {%s: %s}".formatted(CAPACITY, terms.capacity()) + REPLACE
+                ? "parameters: {%s: %s}".formatted(CAPACITY, terms.typedCapacity()) + REPLACE
                 : "");
     return RESOURCE.formatted(
         OBJECT_NAME.matcher(name).matches() ? yaml(name) : "YOUR-WORKLOAD",

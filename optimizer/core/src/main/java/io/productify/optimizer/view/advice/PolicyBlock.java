@@ -66,7 +66,7 @@ public final class PolicyBlock {
         quoted(query),
         lines,
         terms.serviceLevel(),
-        typed ? CAPACITY.formatted(terms.capacity()) : "");
+        typed ? CAPACITY.formatted(terms.typedCapacity()) : "");
   }
 
   /** Returns the keys of a strategy block that name a target, without those that it implies. */

@@ -1,6 +1,9 @@
 package io.productify.optimizer.view.advice;
 
 import io.productify.optimizer.load.fleet.Workload;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Optional;
 
 /**
@@ -14,12 +17,22 @@ public record PolicyTerms(
     int min,
     int max,
     double serviceLevel,
-    long capacity,
+    double capacity,
     Optional<Workload> workload,
     String maxWait) {
 
   /** Returns the values for a service of which only the load is known. */
   static PolicyTerms examples(int min, boolean queue) {
     return new PolicyTerms(min, 20, queue ? 99 : 99.9, 100, Optional.empty(), queue ? "2m" : "");
+  }
+
+  /** Returns the capacity as a policy has it: rounded down, and below 1 with two digits. */
+  String typedCapacity() {
+    return capacity >= 1
+        ? Long.toString((long) capacity)
+        : BigDecimal.valueOf(capacity)
+            .round(new MathContext(2, RoundingMode.DOWN))
+            .stripTrailingZeros()
+            .toPlainString();
   }
 }

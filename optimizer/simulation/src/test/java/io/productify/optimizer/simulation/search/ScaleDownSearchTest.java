@@ -96,6 +96,6 @@ class ScaleDownSearchTest {
             Optional.empty(),
             false);
 
-    assertThat(Result.of(probed).ownSeconds).isGreaterThan(3600);
+    assertThat(Result.of(probed).ownSeconds).isGreaterThan(HarmSearch.LONGEST_HARM_SECONDS);
   }
 }

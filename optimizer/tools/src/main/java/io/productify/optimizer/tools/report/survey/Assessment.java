@@ -1,7 +1,7 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.learn.pool.ShownCapacity;
+import io.productify.optimizer.learn.objectives.PastPool;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.fleet.Workload;
@@ -94,7 +94,7 @@ final class Assessment {
 
   /** Full replicas count only good requests, so these prove no rate. Errors still set a limit. */
   private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
-    return ShownCapacity.of(judged.usage(), serviceLevel, Optional.empty()).usualRate().stream()
+    return PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown().usualRate().stream()
         .mapToObj(
             rate ->
                 proven.isLimit() && BELOW_LIMIT * proven.requestsPerSecond() < rate
@@ -262,7 +262,7 @@ final class Assessment {
             replay.limits().min(),
             replay.limits().max(),
             serviceLevel,
-            Math.max(1, (long) replay.provenRate()),
+            replay.provenRate() > 0 ? replay.provenRate() : 1,
             match.workload(),
             unit == LoadUnit.ITEMS ? terms.maxWait() : ""));
   }

@@ -1,0 +1,47 @@
+package io.productify.optimizer.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.simulation.service.CpuProfile;
+import io.productify.optimizer.simulation.service.MemoryProfile;
+import io.productify.optimizer.simulation.service.ServiceProfile;
+import org.junit.jupiter.api.Test;
+
+/** Sixteen replicas serve 100 requests/s. Their workers would allow seven. */
+class MemoryTest {
+  /** Ten replicas die. */
+  private static final MemoryProfile RISING = new MemoryProfile(0.1, 9.8);
+
+  private static Timeline anHour(ServiceProfile profile) {
+    return new Scenario().service(profile).earlierCount(16).history("20m").start().play("1h");
+  }
+
+  private static ServiceProfile measured(MemoryProfile memory) {
+    return new ServiceProfile().memory(memory).cpu(new CpuProfile());
+  }
+
+  @Test
+  void aDeathUndoesTheProbeAndNoCountReturnsToItsRate() {
+    Timeline hour = anHour(new ServiceProfile().memory(RISING));
+
+    assertThat(hour.total(step -> step.traffic().lost() > 0 ? 1 : 0))
+        .as("%s", hour)
+        .isBetween(15.0, 180.0);
+    assertThat(hour.reasons()).anyMatch(reason -> reason.contains("a replica died"));
+    assertThat(hour.lastCount()).isBetween(11, 16);
+  }
+
+  @Test
+  void memoryThatRisesStopsTheProbesBeforeADeath() {
+    Timeline hour = anHour(measured(RISING));
+
+    assertThat(hour.lost()).as("%s", hour).isZero();
+    assertThat(hour.lastCount()).isBetween(12, 14);
+  }
+
+  @Test
+  void aHeapThatIsAlwaysFullIsNoObstacle() {
+    assertThat(anHour(measured(new MemoryProfile(0.95, Double.POSITIVE_INFINITY))).lastCount())
+        .isLessThanOrEqualTo(9);
+  }
+}
