@@ -7,9 +7,10 @@ RIG := java -XX:TieredStopAtLevel=1 -cp "e2e/target/classes:e2e/target/lib/*"
 NAME :=
 PLATFORM :=
 LOAD := requests
-SEARCH_requests := clients*
-SEARCH_queues := items*
-SEARCH_cpu := withCpu*
+SEARCH_requests := HarmSearchTest\#clients*
+SEARCH_queues := HarmSearchTest\#items*
+SEARCH_cpu := HarmSearchTest\#withCpu*
+SEARCH_unseen := ScaleDownSearchTest
 ALL := $(filter test-all,$(MAKECMDGOALS))
 
 help:
@@ -35,11 +36,11 @@ test-all: scenario-tests test store-tests ## also run the checkers, real servers
 e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, pods, cpu or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
 
-simulate: ## search random worlds for harm (SEED=random SEEDS=10 LOAD=requests, queues or cpu); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone
-	$(if $(SEARCH_$(LOAD)),,$(error LOAD must be requests, queues or cpu, was '$(LOAD)'))
+simulate: ## search random worlds for harm (SEED=random SEEDS=10 LOAD=requests, queues, cpu or unseen); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone
+	$(if $(SEARCH_$(LOAD)),,$(error LOAD must be requests, queues, cpu or unseen, was '$(LOAD)'))
 	@seed=$(or $(SEED),$$(date +%s)); echo "from seed $$seed"; \
 	$(MVN) -q test -pl optimizer/simulation -Dspotless.check.skip=true -Dsimulation.seed=$$seed \
-		$(if $(HOURS),-Dtest=InvariantsTest -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(HOURS),-Dtest=$(if $(ASSIST),AssistSearchTest,'HarmSearchTest#$(SEARCH_$(LOAD))') -Dsimulation.seeds=$(or $(SEEDS),10)) \
+		$(if $(HOURS),-Dtest=InvariantsTest -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(HOURS),-Dtest=$(if $(ASSIST),AssistSearchTest,'$(SEARCH_$(LOAD))') -Dsimulation.seeds=$(or $(SEEDS),10)) \
 		&& echo "$(if $(HOURS),all invariants held,the search has passed)"
 
 soak: ## inject faults into real programs under load, and check that no count is too low (MINUTES=10 SEED=random)

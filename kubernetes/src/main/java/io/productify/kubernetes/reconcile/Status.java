@@ -109,6 +109,7 @@ record Status(
       return served.equals(other.served)
           && budget.equals(other.budget)
           && measured == other.measured
+          && inside == other.inside
           && backlog.isPresent() == other.backlog.isPresent()
           && Math.abs(waitSeconds.orElse(0) - other.waitSeconds.orElse(0))
               <= 1 + LOAD_TOLERANCE * other.waitSeconds.orElse(0)

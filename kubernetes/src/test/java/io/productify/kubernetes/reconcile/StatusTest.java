@@ -65,4 +65,22 @@ class StatusTest {
     assertThat(unknown.body(Json.parse(""), NOW).fields())
         .containsOnlyKeys("observedGeneration", "conditions", "lastHeartbeatTime");
   }
+
+  @Test
+  void aShareOfTheReplicasOwnCountersIsMarked() {
+    Json answer =
+        Json.parse("{service_level: {served: 100, measured: true, counted_inside: true}}");
+    Status inside =
+        new Status(
+            1,
+            OptionalInt.of(3),
+            OptionalInt.of(3),
+            new Status.Reasons("", ""),
+            Status.Figures.of(answer),
+            Optional.empty(),
+            List.of());
+
+    assertThat(inside.body(Json.parse(""), NOW).is("countedInside")).isTrue();
+    assertThat(status(1, 100, "").body(Json.parse(""), NOW).has("countedInside")).isFalse();
+  }
 }

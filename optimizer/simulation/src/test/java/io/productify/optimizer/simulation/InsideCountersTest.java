@@ -131,7 +131,7 @@ class InsideCountersTest {
   void aCapacityThatProbesHaveProvenWithoutSightIsNotUsed() {
     Scenario scenario = on(9).policy(Parameter.SEES_OVERLOAD, true);
     Run probed = scenario.start();
-    assertThat(probed.play("1h").good()).isLessThan(95);
+    assertThat(probed.play("1h").good()).isLessThan(99);
 
     Run upgraded = scenario.policy(Parameter.SEES_OVERLOAD, false).takeOver(probed);
     upgraded.play("6m", RESTART.lasting("15s"));

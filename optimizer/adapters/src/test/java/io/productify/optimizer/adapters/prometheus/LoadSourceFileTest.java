@@ -51,6 +51,23 @@ class LoadSourceFileTest {
   }
 
   @Test
+  void onlyASourceThatSaysSoSeesAnOverload() throws IOException {
+    assertThat(read("own: {conventions: [{name_labels: svc, requests: hits_total}]}"))
+        .filteredOn(LoadSource::seesOverload)
+        .map(LoadSource::name)
+        .containsExactly(
+            "traefik",
+            "envoy",
+            "envoy-gateway",
+            "haproxy",
+            "caddy",
+            "nginx",
+            "kong",
+            "istio",
+            "linkerd");
+  }
+
+  @Test
   void aSourceReplacesTheShippedOneOfItsName() throws IOException {
     assertThat(read("http: {conventions: [{name_labels: svc, requests: hits_total}]}"))
         .hasSameSizeAs(LoadSourceFile.SHIPPED)
@@ -65,6 +82,7 @@ class LoadSourceFileTest {
       value = {
         "a: {requests: x};source a: there is no key requests",
         "a: {conventions: []};at least 1 convention",
+        "a: {sees: [all], conventions: [{name_labels: s, requests: x}]};sees: each entry must be waiting, refusals or abandonment",
         "a: {conventions: [{requests: x}]};name_labels",
         "a: {conventions: [{name_labels: s}]};requests: must begin with the name of a metric",
         "a: {conventions: [{name_labels: s, requests: x, histogram: h, unit: ms}]};seconds or milliseconds",

@@ -86,6 +86,26 @@ class RealCpuTest {
           .gauge(size("init_container_resource_requests", "default", pod, "proxy"), 0.1)
           .gauge(size("init_container_resource_requests", "default", pod, "migration"), 4);
     }
+    series
+        .gauge(
+            "container_memory_working_set_bytes{namespace=default,container=server,pod=shop%sbbbbb}"
+                .formatted(HASH),
+            300)
+        .gauge(
+            "container_memory_working_set_bytes{namespace=default,pod=shop%sbbbbb}".formatted(HASH),
+            390)
+        .gauge(
+            "kube_pod_container_resource_limits{namespace=default,resource=memory,container=server,pod=shop%sbbbbb}"
+                .formatted(HASH),
+            400)
+        .series(
+            "kube_pod_container_status_restarts_total{namespace=default,container=server,pod=shop%sbbbbb}"
+                .formatted(HASH),
+            ago -> ago > 30 ? 4 : 5)
+        .gauge(
+            "kube_pod_container_status_restarts_total{namespace=default,container=server,pod=shop%sccccc}"
+                .formatted(HASH),
+            7);
     writeOtherPlatforms(series);
     series.to(prometheus);
     vertx = Vertx.vertx();
@@ -103,6 +123,17 @@ class RealCpuTest {
         series
             .counter("container_cpu_usage_seconds_total" + task, 0.5)
             .gauge("container_spec_cpu_quota" + task, 200_000)
+            .gauge("container_memory_working_set_bytes" + task, 300)
+            .gauge("container_spec_memory_limit_bytes" + task, 400)
+            .series(
+                "container_oom_events_total" + task, ago -> ago > 30 || id.equals("two") ? 1 : 2)
+            .gauge("nomad_client_allocs_memory_rss" + allocation, 0)
+            .gauge("nomad_client_allocs_memory_usage" + allocation, 300)
+            .gauge("nomad_client_allocs_memory_allocated" + allocation, 200)
+            .gauge("nomad_client_allocs_memory_max_allocated" + allocation, 400)
+            .series(
+                "nomad_client_allocs_restart" + allocation,
+                ago -> ago > 30 && id.equals("one") ? Double.NaN : 1)
             .gauge("container_spec_cpu_period" + task, 100_000)
             .gauge("nomad_client_allocs_cpu_total_ticks" + allocation, 500)
             .gauge("nomad_client_allocs_cpu_allocated" + allocation, 1000)
@@ -203,6 +234,17 @@ class RealCpuTest {
     assertThat(cpu.withLoad().quality().isComplete()).isTrue();
     assertThat(cpu.request()).contains(1.0);
     assertThat(cpu.limit()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KUBERNETES", "SWARM", "NOMAD"})
+  void memoryAndNewRestartsAreReadBesideTheCpu(Orchestrator orchestrator) {
+    try (PrometheusMetricsSource source = source()) {
+      MetricsWindow window = window(source, target(orchestrator, "shop"), NOW);
+
+      assertThat(window.level(Series.MEMORY_SHARE)).contains(0.75);
+      assertThat(window.median(Series.RESTARTS, 1)).contains(1.0);
+    }
   }
 
   @Test

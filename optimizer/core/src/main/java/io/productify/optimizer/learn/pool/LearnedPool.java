@@ -24,7 +24,7 @@ public record LearnedPool(
    * <pre>
    * more replicas                                consequence
    * count more than resting workers did          the pool has only those workers
-   * count more than busy workers did             the usual work is forgotten
+   * count more than busy workers did             the usual work gets room too
    * end bad requests, or far slower answers      a cap
    * do not lessen bad requests                   these are the usual ones
    * </pre>
@@ -42,7 +42,7 @@ public record LearnedPool(
             > Slowness.FACTOR * now.each().workers() * before.rate();
     boolean hid = helped && full.sign().hidesRequests() && full.hasGrown(now);
     ShownCapacity left =
-        full.sign() == FullPool.Sign.RESTING ? shown.fullAt(before) : shown.withUsual(Served.NONE);
+        full.sign() == FullPool.Sign.RESTING ? shown.fullAt(before) : shown.withRoom();
     // Replicas that answered no more than each does now were not short.
     boolean lacked =
         helped

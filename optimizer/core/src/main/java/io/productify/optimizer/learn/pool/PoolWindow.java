@@ -31,7 +31,15 @@ public final class PoolWindow {
   private final MetricsWindow window;
   private final double[] rates;
   private final double[] busy;
+
+  /**
+   * The busy workers and the rate as they were scraped, with their gaps and with the same
+   * smoothing.
+   */
   private final double[] scraped;
+
+  private final double[] answers;
+
   private final int sampleSeconds;
 
   /**
@@ -60,6 +68,9 @@ public final class PoolWindow {
                     IntStream.range(0, known.length)
                         .mapToDouble(i -> counted[i] >= 0 ? work[i] : Double.NaN)
                         .toArray());
+    double[] timed = window.column(Series.RESPONSE_TIME).orElse(new double[known.length]);
+    this.answers = new double[known.length];
+    Arrays.setAll(answers, i -> timed[i] > 0 ? scraped[i] / timed[i] : Double.NaN);
   }
 
   private int points(int seconds) {
@@ -126,7 +137,7 @@ public final class PoolWindow {
   /** Tells whether the busy workers follow the rate only in part, as when pools are often full. */
   public boolean areHeldBack() {
     double expected =
-        Math.min(change(rates, sampleSeconds), 2 / Math.sqrt(load(60) * sampleSeconds));
+        Math.min(change(answers, sampleSeconds), 2 / Math.sqrt(load(60) * sampleSeconds));
     return isLongEnough() && change(scraped, sampleSeconds) < 2 * RESTING * expected;
   }
 
@@ -143,7 +154,7 @@ public final class PoolWindow {
     int length = points(seconds);
     double[] changes =
         IntStream.range(Math.max(2 * length, values.length - points(SPANS * 60)), values.length)
-            .filter(end -> scraped[end - 2 * length] > 0)
+            .filter(end -> answers[end - 2 * length] > 0)
             .mapToDouble(
                 end ->
                     Math.abs(
@@ -169,7 +180,7 @@ public final class PoolWindow {
   /** Requests without work move only the rate, so it counts up to twice the noise of Poisson. */
   private double restingWorkers(int seconds) {
     double[] workers = spans(scraped, seconds);
-    double[] loads = spans(rates, seconds);
+    double[] loads = spans(answers, seconds);
     double expected = Math.min(variation(loads), 2 / Math.sqrt(StatUtils.mean(loads) * seconds));
     return variation(workers) < RESTING * expected ? StatUtils.mean(workers) : 0;
   }

@@ -47,6 +47,11 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
 
   private static final int MIN_POINTS = 12;
 
+  /** Work is more than the usual one from this factor on, plus so many usual changes. */
+  private static final double LEAST_RISE = 1.05;
+
+  private static final double SIGNIFICANT_CHANGES = 5;
+
   /**
    * Returns what the points of a history with fast answers show. Its usual work is the 90th
    * percentile.
@@ -72,9 +77,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
     double usual =
         wereFull(history, descending.subList(0, Math.max(MIN_POINTS, descending.size() / 100)))
             ? 0
-            : Math.min(
-                BUSIEST_SHARE * peak,
-                servedAt(history, descending.get(descending.size() / 10)).rateAt(seconds));
+            : servedAt(history, descending.get(descending.size() / 10)).rateAt(seconds);
     return new ShownCapacity(
         List.of(new Served(peak, peak * seconds)),
         new Served(usual, usual * seconds),
@@ -204,6 +207,11 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
     return new ShownCapacity(cut.peaks, cut.usual, seconds, true);
   }
 
+  /** Leaves room below the highest peak, because that may have hidden requests. */
+  ShownCapacity withRoom() {
+    return withUsual(new Served(usual.rate(), Math.min(usual.workers(), MEAN_SHARE * workers())));
+  }
+
   /** Adds a typed capacity as a peak. */
   public ShownCapacity withTyped(double rate, double usualSeconds) {
     return with(
@@ -261,7 +269,9 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
   public double fullWorkers(double pool, double noise) {
     double known = Math.max(pool, workers());
     double ofPool = known * (1 + shareOf(known)) / 2;
-    return pool > 0 ? ofPool : Math.max(ofPool, usual.workers() * (1 + Math.max(0.05, 5 * noise)));
+    return pool > 0
+        ? ofPool
+        : Math.max(ofPool, usual.workers() * (LEAST_RISE + SIGNIFICANT_CHANGES * noise));
   }
 
   ShownCapacity exchange(Checkpoint state) {

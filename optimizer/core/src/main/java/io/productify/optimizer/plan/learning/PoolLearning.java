@@ -167,7 +167,11 @@ final class PoolLearning {
                   Math.max(found.rate(), shown.usual().rate()),
                   Math.max(found.workers(), shown.usual().workers())));
     }
-    boolean mayBeFull = work.hasABusyWorker() && window.areHeldBack();
+    // Without response times nothing shows that the usual work had room.
+    boolean mayBeFull =
+        work.isTimed()
+            ? work.hasABusyWorker() && window.areHeldBack()
+            : shown.seconds() == ShownCapacity.UNTIMED_SECONDS && !shown.peaks().isEmpty();
     return new LearnedPool(
         mayBeFull ? shown.withUsual(Served.NONE) : shown,
         known.begun() || begins || history.isPresent(),

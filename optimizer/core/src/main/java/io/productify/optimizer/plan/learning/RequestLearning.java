@@ -178,7 +178,7 @@ final class RequestLearning {
     Rollback rollback = rollback(judged, causes, expensive > 0);
     int knownGood = rollback.floor(load, end);
     SlowResponses.Finding slow = slowResponses();
-    int probe = probe(load, Math.max(knownGood, survival.fewestReplicas()));
+    int probe = probe(load, Math.max(knownGood, survival.deaths().floor(load, end)));
     int tried =
         learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
     return new Lesson(

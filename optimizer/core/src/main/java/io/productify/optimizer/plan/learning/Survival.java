@@ -63,8 +63,4 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
             Floor.ofADeath(context.inOneOrder(deaths.floor(load, now), fleet)),
             Floor.ofMemory(Math.min(context.standing(fleet), memory.floor(load, now)))));
   }
-
-  int fewestReplicas() {
-    return floors.stream().mapToInt(Floor::replicas).max().orElse(0);
-  }
 }

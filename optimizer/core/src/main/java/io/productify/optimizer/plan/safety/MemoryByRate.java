@@ -43,10 +43,11 @@ public record MemoryByRate(Reading low, Reading high, int replicas, long changed
       return new MemoryByRate(low, high, running, changed);
     }
     Reading now = new Reading(load / running, share.get(), epochSecond);
+    double lowest = low.holds(epochSecond) ? Math.min(low.rate, now.rate) : now.rate;
     // More memory at a lower rate is that of another release.
     boolean higher = now.rate >= high.rate || now.share > high.share + NOISE;
     return new MemoryByRate(
-        !low.holds(epochSecond) || now.rate <= SAME_RATE * low.rate ? now : low,
+        now.rate <= SAME_RATE * lowest ? new Reading(lowest, now.share, epochSecond) : low,
         higher || !high.holds(epochSecond) ? now : high,
         running,
         changed);

@@ -16,10 +16,12 @@ import io.productify.optimizer.pipeline.RestoredState;
 import io.productify.optimizer.plan.learning.Learned;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
+import io.productify.optimizer.simulation.service.ServiceProfile;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.view.decisions.Decisions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -173,6 +175,21 @@ abstract class ReleasedStoreContract {
     assertThat(slo.measured().orElseThrow().lost()).isCloseTo(11.918, within(0.01));
     assertThat(first.reason()).contains("of 22.1 items/s (learned");
     assertThat(savedAgain(document).lines()).containsAll(unmigrated(document));
+  }
+
+  /** The release has proven 35.8 requests/s, and these replicas serve 16. */
+  @Test
+  void withoutSightADocumentOpensWholeAndItsCapacityIsNotUsed() {
+    String document =
+        new String(ReleasedStore.bytes("382c7073", "learned.txt"), StandardCharsets.UTF_8);
+    Decision inside =
+        firstDecision(new Scenario().service(new ServiceProfile().countsInside()), document);
+
+    assertThat(firstDecision(new Scenario(), document).capacity().orElseThrow().requestsPerSecond())
+        .isCloseTo(35.76, within(0.01));
+    assertThat(inside.capacity().orElseThrow().requestsPerSecond()).isLessThan(16);
+    assertThat(inside.slo().orElseThrow().served()).isCloseTo(99.9905, within(0.001));
+    assertThat(savedAgain(document).lines()).containsAll(document.lines().toList());
   }
 
   /** {@code CapacityLearnerTest} shows what becomes of the other lines. */

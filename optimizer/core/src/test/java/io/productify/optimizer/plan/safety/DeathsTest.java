@@ -1,0 +1,77 @@
+package io.productify.optimizer.plan.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.learn.Checkpoint;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The load is 100 requests/s, and a plan comes every 30 s. */
+class DeathsTest {
+  private Deaths deaths = Deaths.NONE;
+  private long now = 1_000_000;
+
+  private void look(int running, boolean restarted, boolean excused) {
+    now += 30;
+    deaths = deaths.after(new Deaths.Look(now, running, running, 100, restarted, excused));
+  }
+
+  private void order(int replicas, int minutes) {
+    for (int plan = 0; plan < 2 * minutes; plan++) {
+      deaths = deaths.answered(replicas, now);
+      look(replicas, false, false);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "9, false, false, 16",
+    "10, true, false, 16",
+    "10, false, false, 0",
+    "9, true, true, 0"
+  })
+  void onlyAStopThatNobodyOrderedUndoesAScaleDown(
+      int running, boolean restarted, boolean rollingOut, int floor) {
+    order(16, 15);
+    order(10, 3);
+    look(running, restarted, rollingOut);
+
+    assertThat(deaths.floor(100, now)).isEqualTo(floor);
+  }
+
+  @Test
+  void theCapOutlastsTheRestoredCountAndARestartAndEndsByTheClock() {
+    order(16, 15);
+    order(10, 3);
+    look(9, false, false);
+    Checkpoint saved = new Checkpoint();
+    deaths.exchange(saved);
+    Deaths restored = Deaths.NONE.exchange(Checkpoint.read(saved.text()));
+
+    assertThat(restored.floor(100, now + 1800)).isEqualTo(13);
+    assertThat(restored.floor(100, now + 3600)).isZero();
+  }
+
+  @Test
+  void aCrashAtASteadyCountIsNotOurs() {
+    order(10, 30);
+    look(9, false, false);
+
+    assertThat(deaths.floor(100, now)).isZero();
+  }
+
+  @Test
+  void aRateThatWasSurvivedGetsACapOnlyByASecondDeath() {
+    order(10, 30);
+    order(14, 5);
+    order(10, 3);
+    look(9, false, false);
+    assertThat(deaths.cap().at(now)).isInfinite();
+
+    order(14, 10);
+    order(10, 3);
+    look(9, false, false);
+    assertThat(deaths.cap().at(now)).isEqualTo(8);
+  }
+}
