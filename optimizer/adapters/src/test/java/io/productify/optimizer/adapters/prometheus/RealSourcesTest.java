@@ -114,6 +114,17 @@ class RealSourcesTest {
     libraries(series);
     byStatus(series);
     namesakes(series);
+    series
+        .histogram(
+            "http_server_requests_seconds{application=pooled,instance=a,status=200}", 10, 0.3)
+        .histogram(
+            "http_server_requests_seconds{application=pooled,instance=b,status=200}", 10, 0.1)
+        .gauge(
+            "tomcat_threads_config_max_threads{application=pooled,instance=a,name=http-nio-8080}",
+            8)
+        .gauge(
+            "tomcat_threads_config_max_threads{application=pooled,instance=b,name=http-nio-8080}",
+            -1);
     series.to(prometheus);
     vertx = Vertx.vertx();
     settings =
@@ -649,5 +660,14 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
                 .toCompletableFuture()
                 .join())
         .hasValue(10);
+  }
+
+  @Test
+  void theWorkersOfReplicasThatCountThemselvesAreRead() {
+    MetricsWindow window = read(target("micrometer:pooled")).window();
+
+    assertThat(window.level(Series.BUSY_WORKERS).orElseThrow()).isBetween(3.99, 4.01);
+    assertThat(window.level(Series.IMBALANCE).orElseThrow()).isBetween(1.49, 1.51);
+    assertThat(window.level(Series.POOL_SIZE)).contains(8.0);
   }
 }

@@ -8,15 +8,16 @@ import io.productify.optimizer.learn.outcomes.Interval;
 /**
  * The errors, refusals and late answers that replicas count themselves. Immutable.
  *
- * @param usual the bad share that more replicas have not lessened. Its refusals are a rate
- *     limiter's
+ * @param usual the bad share that more replicas have not lessened
+ * @param limited whether most of that share were refusals, and so a rate limiter's
  * @param share that of the newest requests, in the unit of the error budget
  * @param seconds for how long it has been unusual
  * @param lost the bad requests of that time, whose cause is not known yet
  * @param refused the refusals among them, which are not booked yet
  */
-public record BadRequests(Cap usual, double share, int seconds, double lost, double refused) {
-  public static final BadRequests NONE = new BadRequests(Cap.NONE, 0, 0, 0, 0);
+public record BadRequests(
+    Cap usual, boolean limited, double share, int seconds, double lost, double refused) {
+  public static final BadRequests NONE = new BadRequests(Cap.NONE, false, 0, 0, 0, 0);
 
   /**
    * Fewer errors than this share are those of bugs. Refusals and late answers have no such excuse.
@@ -33,7 +34,7 @@ public record BadRequests(Cap usual, double share, int seconds, double lost, dou
    */
   public BadRequests after(Interval seen, Objective objective, boolean cold) {
     if (seen.counted() == 0) {
-      return new BadRequests(usual, 0, 0, lost, refused);
+      return new BadRequests(usual, limited, 0, 0, lost, refused);
     }
     double bad = seen.badShare() + (cold ? 0 : objective.slowWeight() * seen.slowShare());
     double known = hasUsual(seen.endEpochSecond()) ? usual.rate() : 0;
@@ -45,18 +46,23 @@ public record BadRequests(Cap usual, double share, int seconds, double lost, dou
     return unusual
         ? new BadRequests(
             kept,
+            limited,
             bad,
             seconds + seen.seconds(),
             lost + (bad - known) * seen.counted(),
             refused + seen.refused() * seen.seconds())
-        : new BadRequests(kept, bad, 0, lost, refused);
+        : new BadRequests(kept, limited, bad, 0, lost, refused);
   }
 
   private static double noise(double share, Interval seen) {
     return 2 * Math.sqrt(share / seen.counted());
   }
 
-  public boolean hasUsual(long epochSecond) {
+  public boolean areARateLimiters(long epochSecond) {
+    return limited && hasUsual(epochSecond);
+  }
+
+  private boolean hasUsual(long epochSecond) {
     return Double.isFinite(usual.at(epochSecond));
   }
 
@@ -66,17 +72,24 @@ public record BadRequests(Cap usual, double share, int seconds, double lost, dou
 
   /** Returns them after a trial that has not lessened them. */
   public BadRequests asUsual(long epochSecond) {
-    return new BadRequests(new Cap(0, usual.backoff()).lowered(share, epochSecond), share, 0, 0, 0);
+    return new BadRequests(
+        new Cap(0, usual.backoff()).lowered(share, epochSecond),
+        2 * refused > lost,
+        share,
+        0,
+        0,
+        0);
   }
 
   /** Returns them once their requests are booked. */
   public BadRequests booked() {
-    return new BadRequests(usual, share, seconds, 0, 0);
+    return new BadRequests(usual, limited, share, seconds, 0, 0);
   }
 
   BadRequests exchange(Checkpoint state) {
     return new BadRequests(
         usual.exchange(state.part("usual")),
+        state.flag("limited", limited),
         state.number("share", share),
         (int) state.whole("seconds", seconds),
         state.number("lost", lost),

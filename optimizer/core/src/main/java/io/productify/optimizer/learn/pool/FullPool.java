@@ -87,9 +87,11 @@ public record FullPool(
             : now.each.workers() / before.workers();
     boolean lacksMore = now.sign != Sign.NONE && hasGrown(now);
     int settling = lacksMore ? 0 : now.grows ? now.patienceSeconds : Conditions.SETTLING_SECONDS;
+    // New replicas add to the load before they are known to serve.
+    double load = now.replicas > trial.from() ? now.load() : 0;
     Trial next =
         trial.after(
-            new Trial.Reading(now.epochSecond, now.replicas, now.load(), left),
+            new Trial.Reading(now.epochSecond, now.replicas, load, left),
             settling,
             now.patienceSeconds);
     boolean useless = next.result() == Trial.Result.IN_VAIN && sign != Sign.FAILING;

@@ -116,9 +116,10 @@ public final class PoolWindow {
     return Math.min(mean(rates, 30, 0), mean(rates, 30, 1));
   }
 
-  /** Returns the busy workers that both halves of the last minute had. */
+  /** Returns the busy workers that both halves of the last minute had; 0 with a gap. */
   public double lastingWorkers() {
-    return Math.min(mean(busy, 30, 0), mean(busy, 30, 1));
+    double workers = Math.min(mean(scraped, 30, 0), mean(scraped, 30, 1));
+    return workers > 0 ? workers : 0;
   }
 
   /** Tells whether a load of a minute is above another by more than chance. */

@@ -33,6 +33,11 @@ import java.util.stream.Stream;
 final class PoolLearning {
   private static final int COLD_SECONDS = 180;
 
+  /** A new replica may take this multiple of the usual time. */
+  private static final double COLD_FACTOR = 7;
+
+  private static final double TELLING_REQUESTS = 100;
+
   /** A replica that was just ordered stays unless the work is lower by this factor. */
   private static final double NOISE = 1.1;
 
@@ -64,7 +69,7 @@ final class PoolLearning {
   private final CpuWitness witness;
   private final Survival survival;
   private final double poolSize;
-  private final boolean cold;
+  private final double started;
   private final long end;
 
   PoolLearning(CpuWitness.Asked asked, Learned learned, Read read) {
@@ -85,7 +90,7 @@ final class PoolLearning {
     this.work = new PoolReading(read, newest, fleet.running(), known.shown().seconds());
     this.window = work.window();
     this.poolSize = work.isTimed() ? window.poolSize(fleet.running()) : 0;
-    this.cold = work.mayBeCold(COLD_SECONDS);
+    this.started = work.startedShare(COLD_SECONDS);
     this.objective =
         new Objective(
             parameters.serviceLevel(),
@@ -130,13 +135,22 @@ final class PoolLearning {
   }
 
   /** Cold replicas are slow by themselves, and more of them would be too. */
+  private double whenWarm(double seconds) {
+    return Math.max(
+        Math.min(known.shown().seconds(), seconds), seconds / (1 + (COLD_FACTOR - 1) * started));
+  }
+
+  /** Returns the response time to plan with. A few requests move it only a little. */
   private double seconds() {
     double last = known.shown().seconds();
     double now = window.seconds();
     if (!work.isTimed() || !(now > 0)) {
       return last > 0 ? last : ShownCapacity.UNTIMED_SECONDS;
     }
-    return cold && last > 0 ? Math.min(last, now) : now;
+    double weight = Math.min(1, 60 * window.load(60) / TELLING_REQUESTS);
+    return last > 0 && last != ShownCapacity.UNTIMED_SECONDS
+        ? last + weight * (whenWarm(now) - last)
+        : now;
   }
 
   /** Returns the state with the newest requests, and with the history. */
@@ -146,7 +160,7 @@ final class PoolLearning {
             .requests()
             .map(seen -> parameters.refusalsAreOverload().orElse(true) ? seen : seen.withRefused(0))
             .filter(any -> newest.isPromised())
-            .map(seen -> known.bad().after(seen, objective, cold))
+            .map(seen -> known.bad().after(seen, objective, started > 0))
             .orElse(known.bad());
     boolean late =
         newest
@@ -213,9 +227,8 @@ final class PoolLearning {
     if (resting > 0 && poolSize == 0 && !pool.full().isSteadyAt(resting, end)) {
       return FullPool.Sign.RESTING;
     }
-    boolean excused = cold && pool.full().replicas() == 0 && !pool.full().inVain().holds(end);
-    double busy =
-        work.busy(excused ? Math.min(work.seconds(), pool.shown().seconds()) : work.seconds());
+    boolean excused = pool.full().replicas() == 0 && !pool.full().inVain().holds(end);
+    double busy = work.busy(excused ? whenWarm(work.seconds()) : work.seconds());
     if (pool.begun() && busy >= withTyped(pool.shown()).fullWorkers(poolSize, window.noise())) {
       return FullPool.Sign.BUSY;
     }
@@ -253,7 +266,7 @@ final class PoolLearning {
   /** The counted load falls when a pool shrinks, so no count follows it before that would show. */
   private List<Floor> floors(LearnedPool pool, boolean full) {
     int standing = context.standing(fleet);
-    double slack = cold || fleet.pending() > 0 ? NOISE : 1;
+    double slack = started > 0 || fleet.pending() > 0 ? NOISE : 1;
     int needed =
         IntStream.range(0, parameters.learnsCapacity() ? PoolWindow.MINUTES + 1 : 0)
             .filter(ago -> window.loadOfMinute(ago) > 0)
@@ -280,7 +293,7 @@ final class PoolLearning {
   }
 
   private boolean isRateLimited(LearnedPool pool) {
-    return !parameters.refusalsAreOverload().orElse(!pool.bad().hasUsual(end));
+    return !parameters.refusalsAreOverload().orElse(!pool.bad().areARateLimiters(end));
   }
 
   /** Unusual refusals wait for the end of their trial. */

@@ -76,8 +76,8 @@ final class PoolReading {
         Math.max(running, serving.since(end - seconds - spanSeconds).most()));
   }
 
-  boolean mayBeCold(int coldSeconds) {
-    return serving.startedShare(running, end, coldSeconds) > 0;
+  double startedShare(int seconds) {
+    return serving.startedShare(running, end, seconds);
   }
 
   /** Returns the work of the last half minute. */
