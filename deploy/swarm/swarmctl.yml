@@ -84,7 +84,7 @@ services:
           - job_name: cadvisor
             dns_sd_configs: [{names: [tasks.cadvisor], type: A, port: 8080}]
             metric_relabel_configs:
-              - {source_labels: [__name__], regex: 'container_cpu_usage_seconds_total|container_spec_cpu_(quota|period)', action: keep}
+              - {source_labels: [__name__], regex: 'container_cpu_usage_seconds_total|container_spec_cpu_(quota|period)|container_memory_working_set_bytes|container_spec_memory_limit_bytes|container_oom_events_total', action: keep}
               - {regex: '__name__|job|instance|id|cpu|container_label_com_docker_swarm_(service_name|task_id)', action: labelkeep}
           - job_name: optimizer
             static_configs: [{targets: ['optimizer:8080']}]

@@ -119,6 +119,16 @@ class InsideCountersTest {
         .allMatch(count -> count <= 30);
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {0.02, 0.5, 0.99, 1})
+  void aFailingDependencyGetsOneTrialAndLeavesNoReplica(double share) {
+    Timeline played =
+        on(9).start().play("30m", Fault.FAILING_DEPENDENCY.of(share).at("2m").lasting("20m"));
+
+    assertThat(played.counts()).allMatch(count -> count >= 9 && count <= 20);
+    assertThat(played.lastCount()).isLessThanOrEqualTo(10);
+  }
+
   @Test
   void theRefusalsOfARateLimiterSpendNoBudgetAndKeepNoReplica() {
     Timeline played = on(9).start().play("30m", RATE_LIMITED.of(50).at("5m"));

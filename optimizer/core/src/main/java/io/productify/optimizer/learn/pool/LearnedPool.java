@@ -47,8 +47,8 @@ public record LearnedPool(
     boolean lacked =
         helped
             && (failed || waited)
-            && (PoolWindow.exceeds(before.rate() * now.replicas(), now.load())
-                || now.sign() != FullPool.Sign.NONE);
+            && now.sign() == FullPool.Sign.NONE
+            && PoolWindow.exceeds(before.rate() * now.replicas(), now.load());
     return new LearnedPool(
         hid ? left : shown,
         begun,
@@ -60,7 +60,11 @@ public record LearnedPool(
 
   /** A dependency may have recovered by chance, so a cap takes at most half of the capacity. */
   private double safeRate(Served relief) {
-    double half = relief.rate() > 0 ? shown.rate(relief.workers() / relief.rate(), 1, 0) / 2 : 0;
+    double seconds =
+        relief.rate() > 0
+            ? Math.min(shown.seconds(), relief.workers() / relief.rate())
+            : shown.seconds();
+    double half = shown.rate(seconds, 1, 0) / 2;
     return Math.max(
         half,
         Math.max(relief.rate(), ShownCapacity.shareOf(shown.workers()) * full.before().rate()));

@@ -172,11 +172,16 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
 
   /** Adds the peaks of a history, and takes its usual work. */
   public ShownCapacity with(ShownCapacity history) {
-    ShownCapacity all = withUsual(history.usual);
+    ShownCapacity all =
+        (seconds == UNTIMED_SECONDS ? at(history.seconds) : this).withUsual(history.usual);
     for (Served peak : history.peaks) {
       all = all.with(peak);
     }
     return all;
+  }
+
+  public boolean isTimed() {
+    return seconds > 0 && seconds != UNTIMED_SECONDS;
   }
 
   public ShownCapacity withUsual(Served work) {

@@ -15,6 +15,7 @@ import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.PlanningContext;
@@ -148,9 +149,7 @@ final class PoolLearning {
       return last > 0 ? last : ShownCapacity.UNTIMED_SECONDS;
     }
     double weight = Math.min(1, 60 * window.load(60) / TELLING_REQUESTS);
-    return last > 0 && last != ShownCapacity.UNTIMED_SECONDS
-        ? last + weight * (whenWarm(now) - last)
-        : now;
+    return known.shown().isTimed() ? last + weight * (whenWarm(now) - last) : now;
   }
 
   /** Returns the state with the newest requests, and with the history. */
@@ -168,7 +167,8 @@ final class PoolLearning {
             .filter(seen -> objective.slowWeight() * seen.slowShare() > objective.allowed())
             .isPresent();
     ShownCapacity shown = known.shown().at(seconds()).with(late ? Served.NONE : work.proven());
-    Optional<ShownCapacity> history = read.history.filter(past -> !past.peaks().isEmpty());
+    Optional<ShownCapacity> history =
+        read.history.filter(past -> !past.peaks().isEmpty() && (past.isTimed() || !work.isTimed()));
     boolean begins =
         !known.begun() && window.isLongEnough() && read.reading.window().quality().measuresLoad();
     if (history.isPresent()) {
@@ -185,7 +185,7 @@ final class PoolLearning {
     boolean mayBeFull =
         work.isTimed()
             ? work.hasABusyWorker() && window.areHeldBack()
-            : shown.seconds() == ShownCapacity.UNTIMED_SECONDS && !shown.peaks().isEmpty();
+            : !shown.isTimed() && !shown.peaks().isEmpty();
     return new LearnedPool(
         mayBeFull ? shown.withUsual(Served.NONE) : shown,
         known.begun() || begins || history.isPresent(),
@@ -241,10 +241,17 @@ final class PoolLearning {
    */
   private double rate(LearnedPool pool, double seconds) {
     double shown = withTyped(pool.shown()).rate(seconds, window.imbalance(), poolSize);
+    // The assumed response time may spare replicas, and never removes one.
+    double guessed =
+        pool.shown().isTimed()
+            ? 0
+            : Math.min(
+                Slowness.MIN_IN_PROGRESS / read.times.baselineSeconds(),
+                window.highestLoad() / Math.max(1, fleet.running()));
     double keeping =
         pool.full().inVain().holds(end) ? window.highestLoad() / pool.full().trial().from() : 0;
     return Math.min(
-        Math.min(objective.ceiling(), Math.max(shown, keeping)),
+        Math.min(objective.ceiling(), Math.max(shown, Math.max(keeping, guessed))),
         Math.min(pool.cap().at(end), survival.deaths().cap().at(end)));
   }
 

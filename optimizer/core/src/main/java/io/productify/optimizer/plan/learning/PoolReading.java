@@ -17,6 +17,9 @@ final class PoolReading {
   /** The lowest use of a pool that may be full: one worker. */
   private static final double ONE_WORKER = 0.9;
 
+  /** Fewer good answers than this share double by chance, which would look like help. */
+  private static final double NO_ANSWERS = 0.1;
+
   private final MetricsReading reading;
   private final ResponseTimes times;
   private final PoolWindow window;
@@ -83,7 +86,8 @@ final class PoolReading {
   /** Returns the work of the last half minute. */
   Served newest() {
     double rate = window.load(MINUTE / 2) / Math.max(1, fewest());
-    return new Served(goodShare * rate, rate > 0 ? rate * window.secondsOfMinute(0) : 0);
+    return new Served(
+        Math.max(NO_ANSWERS, goodShare) * rate, rate > 0 ? rate * window.secondsOfMinute(0) : 0);
   }
 
   /** Returns the work of the busiest of the last minutes. */

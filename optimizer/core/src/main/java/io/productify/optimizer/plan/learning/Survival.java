@@ -43,6 +43,7 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
                     now,
                     fleet.running(),
                     fleet.withPending(),
+                    fleet.limits().min(),
                     load,
                     restarted,
                     reported.rollingOut() || reported.observed()));

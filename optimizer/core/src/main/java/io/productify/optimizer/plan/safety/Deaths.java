@@ -46,11 +46,18 @@ public record Deaths(
    * A look at the replicas.
    *
    * @param asked those that run or start
+   * @param min the lowest count of the limits. At it, the rate is no choice of a plan
    * @param restarted whether the platform has just restarted one in its place
    * @param excused whether somebody else may be stopping replicas, as in a rollout
    */
   public record Look(
-      long epochSecond, int running, int asked, double load, boolean restarted, boolean excused) {}
+      long epochSecond,
+      int running,
+      int asked,
+      int min,
+      double load,
+      boolean restarted,
+      boolean excused) {}
 
   public Deaths after(Look now) {
     long at = now.epochSecond;
@@ -69,7 +76,7 @@ public record Deaths(
         at - last.epochSecond() <= ORDER_SECONDS
             && now.running < Math.min(last.replicas(), Math.max(ordered.replicas(), now.asked));
     if (vanished || now.restarted) {
-      return next.died(recent, at);
+      return next.died(recent, at, now.min);
     }
     boolean watched =
         recent.size() < seen.size() && recent.size() > 1 && !isRecent(diedEpochSecond, at);
@@ -98,7 +105,7 @@ public record Deaths(
   }
 
   /** Only the first death of a cascade tells the rate. The counts after it are no scale-downs. */
-  private Deaths died(List<Count> recent, long at) {
+  private Deaths died(List<Count> recent, long at, int min) {
     Count last = recent.get(recent.size() - 1);
     List<Count> since =
         recent.stream()
@@ -110,7 +117,7 @@ public record Deaths(
     boolean untried =
         !since.isEmpty()
             && deadly > KnownGoodCounts.SAME_LOAD * survived
-            && (removed || survived > 0);
+            && (removed || (survived > 0 && last.replicas() > min));
     double safe = Math.max(survived, last.load() / Math.max(1, before));
     double limit = Math.max(survived, Math.min(SAFE_SHARE * deadly, (safe + deadly) / 2));
     // A second death at a rate that was survived is no chance, so that rate must be earned again.

@@ -14,7 +14,7 @@ class DeathsTest {
 
   private void look(int running, boolean restarted, boolean excused) {
     now += 30;
-    deaths = deaths.after(new Deaths.Look(now, running, running, 100, restarted, excused));
+    deaths = deaths.after(new Deaths.Look(now, running, running, 2, 100, restarted, excused));
   }
 
   private void order(int replicas, int minutes) {
