@@ -126,7 +126,7 @@ final class PoolLearning {
             new PoolNeed(
                 Optional.of(capacity(next.shown(), each))
                     .filter(any -> parameters.learnsCapacity()),
-                full),
+                look.sign().hidesRequests()),
             floors(next, full),
             (full ? DataQuality.SATURATED : DataQuality.COMPLETE)
                 .and(newest.staleness(read.reading.window())),
@@ -209,6 +209,7 @@ final class PoolLearning {
     return poolSize > 0 ? all.within(poolSize) : all;
   }
 
+  /** Nobody would start the replicas of a trial in observe mode. */
   private FullPool.Look look(LearnedPool pool) {
     return new FullPool.Look(
         end,
@@ -218,7 +219,7 @@ final class PoolLearning {
         work.newest(),
         pool.bad().share(),
         PoolWindow.exceeds(window.loadOfMinute(0), window.loadOfMinute(1)),
-        fleet.limits().ceiling(),
+        context.request().reported().observed() ? fleet.running() : fleet.limits().ceiling(),
         COLD_SECONDS);
   }
 
