@@ -32,6 +32,8 @@ public record MemoryByRate(Reading low, Reading high, int replicas, long changed
   }
 
   /**
+   * Adds the reading of a plan, if its count has settled.
+   *
    * @param load the mean of the settling time
    * @param share empty if memory or its limit is not measured
    */
