@@ -47,7 +47,10 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
 
   private static final int MIN_POINTS = 12;
 
-  /** Work is more than the usual one from this factor on, plus so many usual changes. */
+  /**
+   * Work is more than the usual one from this factor on, plus so many usual changes. A wild load
+   * gets no more than the knee.
+   */
   private static final double LEAST_RISE = 1.05;
 
   private static final double SIGNIFICANT_CHANGES = 5;
@@ -276,7 +279,9 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
     double ofPool = known * (1 + shareOf(known)) / 2;
     return pool > 0
         ? ofPool
-        : Math.max(ofPool, usual.workers() * (LEAST_RISE + SIGNIFICANT_CHANGES * noise));
+        : Math.max(
+            ofPool,
+            usual.workers() * Math.min(Slowness.KNEE, LEAST_RISE + SIGNIFICANT_CHANGES * noise));
   }
 
   ShownCapacity exchange(Checkpoint state) {

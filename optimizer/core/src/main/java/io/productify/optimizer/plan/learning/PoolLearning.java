@@ -187,7 +187,9 @@ final class PoolLearning {
             ? work.hasABusyWorker() && window.areHeldBack()
             : !shown.isTimed() && !shown.peaks().isEmpty();
     return new LearnedPool(
-        mayBeFull ? shown.withUsual(Served.NONE) : shown,
+        mayBeFull || survival.deaths().goOnSince(learned.safety().deaths())
+            ? shown.withUsual(Served.NONE)
+            : shown,
         known.begun() || begins || history.isPresent(),
         known.recalled() || read.history.isPresent(),
         known.full(),

@@ -130,6 +130,14 @@ public record Deaths(
         untried ? cap.lowered(limit, at) : cap);
   }
 
+  /**
+   * Tells whether another replica has died since an earlier state, and none has outlived a watch.
+   */
+  public boolean goOnSince(Deaths earlier) {
+    long gap = diedEpochSecond - earlier.diedEpochSecond;
+    return earlier.survived == 0 && gap > ORDER_SECONDS / 2 && gap <= WATCH_SECONDS;
+  }
+
   /** Notes the lowest count of an answer. */
   public Deaths answered(int replicas, long epochSecond) {
     boolean open =

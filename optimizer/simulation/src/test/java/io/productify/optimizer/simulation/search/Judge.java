@@ -67,7 +67,7 @@ final class Judge {
 
   /**
    * Returns the long harms, as far as scale-downs have caused them: one came in the harm or in the
-   * ten minutes before it, and the count before it would have served well.
+   * ten minutes before it, and the same run without them would have served well.
    */
   List<OwnHarm> harmsOfScaleDowns() {
     return run.harms().stream()
@@ -89,15 +89,12 @@ final class Judge {
         run.between(first - 600, harm.get(harm.size() - 1).second()).stream()
             .filter(moment -> moment.step().change() < 0)
             .toList();
-    int before =
-        removals.stream()
-            .mapToInt(moment -> moment.step().desired() - moment.step().change())
-            .max()
-            .orElse(0);
-    if (before == 0) {
+    if (removals.isEmpty()) {
       return new OwnHarm(first, 0, 0);
     }
-    Played kept = Played.on(before, world.scenario(), harm.get(harm.size() - 1).second() + 60);
+    Played kept =
+        run.withoutScaleDowns(
+            world.scenario(), removals.get(0).second(), harm.get(harm.size() - 1).second() + 60);
     List<Moment> own =
         harm.stream()
             .filter(moment -> moment.second() >= removals.get(0).second())

@@ -1,12 +1,15 @@
 package io.productify.optimizer.simulation.search;
 
 import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.simulation.Agent;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Step;
 import io.productify.optimizer.simulation.Timeline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 
 /**
@@ -62,6 +65,32 @@ record Played(List<Moment> moments, Timeline timeline) {
               run.simulation().cores() - Math.max(1, step.ready()) * ceiling));
     }
     return new Played(moments, timeline);
+  }
+
+  /** Plays the scenario of this run again, without its scale-downs from a second on. */
+  Played withoutScaleDowns(Scenario scenario, long from, long until) {
+    Run run = scenario.start();
+    Agent.Policy policy =
+        new Agent.Policy(new Limits(0, 10_000), moments.get(0).step().seconds(), 0, 0, true);
+    List<Moment> again = new ArrayList<>();
+    int highest = 0;
+    for (Moment moment : between(0, until)) {
+      highest =
+          Math.max(
+              moment.second() < from
+                  ? 0
+                  : Math.max(highest, moment.step().desired() - moment.step().change()),
+              moment.step().desired());
+      OptionalInt count = OptionalInt.of(highest);
+      again.add(
+          new Moment(
+              moment.second(),
+              run.simulation().step(new Agent(snapshot -> count, policy)),
+              false,
+              "",
+              0));
+    }
+    return new Played(again, new Timeline());
   }
 
   /** Plays a scenario on a fixed count. */
