@@ -46,6 +46,15 @@ class InsideCountersTest {
   }
 
   @Test
+  void noiseDoesNotMoveTheCountBackAndForth() {
+    Timeline rising = on(9).load(second -> 100 + Math.max(0, second) / 360.0).start().play("2h");
+
+    assertThat(rising.total(step -> step.change() < 0 ? 1.0 / step.seconds() : 0))
+        .as("%s", rising)
+        .isLessThanOrEqualTo(1);
+  }
+
+  @Test
   void theSettingAllowsProbes() {
     assertThat(on(14).policy(Parameter.SEES_OVERLOAD, true).start().play("20m").reasons())
         .anyMatch(reason -> reason.contains("to probe whether"));

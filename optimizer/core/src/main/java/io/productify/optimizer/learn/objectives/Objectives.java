@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.objectives;
 
+import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ScalingTarget;
 import java.time.Instant;
@@ -60,11 +61,7 @@ public record Objectives(
      * Reads what replicas have shown in the last week; empty until that is read. The stage never
      * fails.
      */
-    default CompletionStage<Optional<PastPool>> shown(
-        ScalingTarget target,
-        double serviceLevel,
-        Optional<LatencyObjective> latency,
-        Instant now) {
+    default CompletionStage<Optional<ShownCapacity>> shown(PastPool.Query asked, Instant now) {
       return CompletableFuture.completedStage(Optional.empty());
     }
 

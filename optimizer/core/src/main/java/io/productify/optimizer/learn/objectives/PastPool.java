@@ -3,6 +3,7 @@ package io.productify.optimizer.learn.objectives;
 import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.UsageHistory;
 import java.util.Optional;
@@ -14,6 +15,14 @@ import java.util.function.IntPredicate;
  * @param newestReplicas the count at the end of that history
  */
 public record PastPool(ShownCapacity shown, double newestReplicas) {
+  /**
+   * A question for such a history.
+   *
+   * @param running the replicas now. Plans may add others before the answer comes
+   */
+  public record Query(
+      ScalingTarget target, double serviceLevel, Optional<LatencyObjective> latency, int running) {}
+
   public static PastPool of(
       UsageHistory history, double serviceLevel, Optional<LatencyObjective> latency) {
     double[] counts = MetricsWindow.filled(history.points(UsageHistory.Usage.RUNNING));
@@ -28,8 +37,10 @@ public record PastPool(ShownCapacity shown, double newestReplicas) {
    * Returns it, unless more replicas run than the history has counted: it then has counted
    * something else.
    */
-  public ShownCapacity forRunning(int replicas) {
-    return newestReplicas >= PastCapacity.LAGGING * replicas ? shown : ShownCapacity.NONE;
+  Optional<ShownCapacity> forRunning(int replicas) {
+    return Optional.of(shown)
+        .filter(
+            any -> shown.peaks().isEmpty() || newestReplicas >= PastCapacity.LAGGING * replicas);
   }
 
   PastPool refinedBy(UsageHistory fine) {

@@ -19,7 +19,7 @@ public record Served(double rate, double workers) {
     return Math.min(rate, workers / seconds);
   }
 
-  Served exchange(Checkpoint state) {
+  public Served exchange(Checkpoint state) {
     return new Served(state.number("rate", rate), state.number("workers", workers));
   }
 }

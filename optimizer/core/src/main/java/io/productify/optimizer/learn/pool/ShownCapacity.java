@@ -210,13 +210,13 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
   }
 
   /** Learns from replicas that were full at some work. */
-  ShownCapacity fullAt(Served work) {
+  public ShownCapacity fullAt(Served work) {
     ShownCapacity cut = within(work.workers());
     return new ShownCapacity(cut.peaks, cut.usual, seconds, true);
   }
 
   /** Leaves room below the highest peak, because that may have hidden requests. */
-  ShownCapacity withRoom() {
+  public ShownCapacity withRoom() {
     return withUsual(new Served(usual.rate(), Math.min(usual.workers(), MEAN_SHARE * workers())));
   }
 
@@ -228,7 +228,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
   }
 
   /** Returns the workers that a replica has at least. */
-  double workers() {
+  public double workers() {
     return peaks.stream().mapToDouble(Served::workers).reduce(1, Math::max);
   }
 
@@ -242,7 +242,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
   }
 
   /** Square-root staffing: a single worker may be half busy, and of four workers three. */
-  static double shareOf(double workers) {
+  public static double shareOf(double workers) {
     return Math.min(MEAN_SHARE, 1 - Slowness.MIN_IN_PROGRESS / Math.sqrt(Math.max(1, workers)));
   }
 
@@ -284,7 +284,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
             usual.workers() * Math.min(Slowness.KNEE, LEAST_RISE + SIGNIFICANT_CHANGES * noise));
   }
 
-  ShownCapacity exchange(Checkpoint state) {
+  public ShownCapacity exchange(Checkpoint state) {
     return new ShownCapacity(
         state
             .rows(

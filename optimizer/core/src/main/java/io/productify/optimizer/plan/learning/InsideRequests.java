@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.objectives.PastPool;
 import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.Outcomes;
@@ -61,11 +62,11 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
         : sources
             .histories()
             .shown(
-                asked.target(),
-                asked.parameters().serviceLevel(),
-                asked.parameters().latency(),
-                asked.now())
-            .thenApply(
-                past -> past.map(known -> known.forRunning(asked.request().counts().current())));
+                new PastPool.Query(
+                    asked.target(),
+                    asked.parameters().serviceLevel(),
+                    asked.parameters().latency(),
+                    asked.request().counts().current()),
+                asked.now());
   }
 }

@@ -7,7 +7,7 @@ import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
-import io.productify.optimizer.learn.pool.LearnedPool;
+import io.productify.optimizer.learn.pool.trial.LearnedPool;
 import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.plan.safety.Rollback;
 import io.productify.optimizer.plan.safety.SafetyState;

@@ -5,12 +5,12 @@ import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Objective;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.outcomes.Interval;
-import io.productify.optimizer.learn.pool.BadRequests;
-import io.productify.optimizer.learn.pool.FullPool;
-import io.productify.optimizer.learn.pool.LearnedPool;
 import io.productify.optimizer.learn.pool.PoolWindow;
 import io.productify.optimizer.learn.pool.Served;
 import io.productify.optimizer.learn.pool.ShownCapacity;
+import io.productify.optimizer.learn.pool.trial.BadRequests;
+import io.productify.optimizer.learn.pool.trial.FullPool;
+import io.productify.optimizer.learn.pool.trial.LearnedPool;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsWindow;
@@ -41,8 +41,6 @@ final class PoolLearning {
 
   /** A replica that was just ordered stays unless the work is lower by this factor. */
   private static final double NOISE = 1.1;
-
-  private static final DoubleUnaryOperator BEYOND_CAPACITY = load -> Math.max(0, 1 - 1 / load);
 
   /**
    * All that was read.
@@ -126,7 +124,9 @@ final class PoolLearning {
             new PoolNeed(
                 Optional.of(capacity(next.shown(), each))
                     .filter(any -> parameters.learnsCapacity()),
-                look.sign().hidesRequests()),
+                look.sign().hidesRequests(),
+                window.load(60 * PoolWindow.MINUTES),
+                parameters.spareReplicas()),
             floors(next, full),
             (full ? DataQuality.SATURATED : DataQuality.COMPLETE)
                 .and(newest.staleness(read.reading.window())),
@@ -258,6 +258,11 @@ final class PoolLearning {
         Math.min(pool.cap().at(end), survival.deaths().cap().at(end)));
   }
 
+  /** Returns the share of a load, given as a multiple of the capacity, that is above it. */
+  private static double beyondCapacity(double load) {
+    return Math.max(0, 1 - 1 / load);
+  }
+
   private Capacity capacity(ShownCapacity shown, double each) {
     Capacity.Basis learnedAs =
         each >= survival.deaths().cap().at(end) ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
@@ -269,7 +274,7 @@ final class PoolLearning {
             shown.peakRate(),
             work.isTimed() ? shown.seconds() : read.times.baselineSeconds()),
         Optional.empty(),
-        BEYOND_CAPACITY,
+        PoolLearning::beyondCapacity,
         List::of);
   }
 
@@ -325,7 +330,7 @@ final class PoolLearning {
                 learned.intervals(),
                 fleet.limits().ceiling())
             .of(judged, causes, learns ? each : objective.ceiling(), !isRateLimited(pool)),
-        Optional.of(BEYOND_CAPACITY).filter(any -> learns),
+        Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns),
         learns,
         1,
         parameters.latency());

@@ -1,10 +1,12 @@
-package io.productify.optimizer.learn.pool;
+package io.productify.optimizer.learn.pool.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Cap;
 import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.pool.PoolWindow;
+import io.productify.optimizer.learn.pool.Served;
 
 /**
  * Answers replicas that look full. They hide how much they lack, so a {@link Trial} doubles the
@@ -28,6 +30,8 @@ public record FullPool(
 
   /** Errors vary by themselves, so they count as relieved only below this share. */
   private static final double RELIEVED = 0.25;
+
+  private static final double SAME_LOAD = 0.25;
 
   /** Busy workers within this share of each other are the same. */
   private static final double SAME_WORKERS = 0.05;
@@ -81,17 +85,34 @@ public record FullPool(
     if (sign == Sign.FAILING && now.sign == Sign.NONE && now.running <= trial.from()) {
       return with(trial.ended(Trial.Result.PASSED, trial.to(), now.epochSecond));
     }
+    if (sign == Sign.BUSY
+        && now.sign == Sign.BUSY
+        && now.running == trial.from()
+        && !trial.isOverdue(now.epochSecond, now.patienceSeconds)) {
+      // The first look may have covered only a part of the harm.
+      Trial.Reading reading = new Trial.Reading(now.epochSecond, now.replicas, now.load(), 1);
+      return new FullPool(
+          trial.since(reading).after(reading, 0, now.patienceSeconds),
+          sign,
+          now.each,
+          badShare,
+          inVain,
+          steady);
+    }
     double left =
         sign == Sign.FAILING
             ? (now.badShare < RELIEVED * badShare ? 0 : 1)
             : now.each.workers() / before.workers();
+    // A harm that has grown meanwhile hides the help, so only an unchanged load shows that there is
+    // none.
+    boolean moved = sign.hidesRequests() && Math.abs(now.load() - load()) > SAME_LOAD * load();
     boolean lacksMore = now.sign != Sign.NONE && hasGrown(now);
     int settling = lacksMore ? 0 : now.grows ? now.patienceSeconds : Conditions.SETTLING_SECONDS;
     // New replicas add to the load before they are known to serve.
     double load = now.replicas > trial.from() ? now.load() : 0;
     Trial next =
         trial.after(
-            new Trial.Reading(now.epochSecond, now.replicas, load, left),
+            new Trial.Reading(now.epochSecond, now.replicas, load, moved ? 0 : left),
             settling,
             now.patienceSeconds);
     boolean useless = next.result() == Trial.Result.IN_VAIN && sign != Sign.FAILING;

@@ -1,8 +1,11 @@
-package io.productify.optimizer.learn.pool;
+package io.productify.optimizer.learn.pool.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Cap;
 import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.pool.PoolWindow;
+import io.productify.optimizer.learn.pool.Served;
+import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.Slowness;
 import java.util.Objects;
 
