@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.pool.trial;
 
-
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Cap;
 import io.productify.optimizer.learn.capacity.Objective;
