@@ -55,6 +55,20 @@ class InsideCountersTest {
   }
 
   @Test
+  void theColdReplicasOfATrialStartNoFurtherRound() {
+    Timeline played =
+        on(9)
+            .service(pool().workers(50, 0.25).warmUp(180))
+            .start()
+            .play("20m", SURGE.of(1.5).at("5m"));
+
+    assertThat(played.counts())
+        .as("%s", played)
+        .anyMatch(count -> count >= 18)
+        .allMatch(count -> count <= 24);
+  }
+
+  @Test
   void theSettingAllowsProbes() {
     assertThat(on(14).policy(Parameter.SEES_OVERLOAD, true).start().play("20m").reasons())
         .anyMatch(reason -> reason.contains("to probe whether"));

@@ -137,8 +137,12 @@ final class PoolLearning {
 
   /** Cold replicas are slow by themselves, and more of them would be too. */
   private double whenWarm(double seconds) {
+    Served before = known.full().before();
+    double warm =
+        known.full().replicas() > 0 && before.rate() > 0 ? before.workers() / before.rate() : 0;
     return Math.max(
-        Math.min(known.shown().seconds(), seconds), seconds / (1 + (COLD_FACTOR - 1) * started));
+        Math.min(Math.max(warm, known.shown().seconds()), seconds),
+        seconds / (1 + (COLD_FACTOR - 1) * started));
   }
 
   /** Returns the response time to plan with. A few requests move it only a little. */
@@ -230,7 +234,7 @@ final class PoolLearning {
     if (resting > 0 && poolSize == 0 && !pool.full().isSteadyAt(resting, end)) {
       return FullPool.Sign.RESTING;
     }
-    boolean excused = pool.full().replicas() == 0 && !pool.full().inVain().holds(end);
+    boolean excused = !pool.full().inVain().holds(end);
     double busy = work.busy(excused ? whenWarm(work.seconds()) : work.seconds());
     if (pool.begun() && busy >= withTyped(pool.shown()).fullWorkers(poolSize, window.noise())) {
       return FullPool.Sign.BUSY;
