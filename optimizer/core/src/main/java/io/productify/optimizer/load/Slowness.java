@@ -15,5 +15,8 @@ public final class Slowness {
   /** With fewer requests in progress even a single worker has room, so none of them waits. */
   public static final double MIN_IN_PROGRESS = 0.5;
 
+  /** Up to this share of the rate at the knee no request waits. */
+  public static final double LIGHT_LOAD = 0.65;
+
   private Slowness() {}
 }

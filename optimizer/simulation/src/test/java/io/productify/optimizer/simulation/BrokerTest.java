@@ -181,11 +181,11 @@ class BrokerTest {
   }
 
   @Test
-  void aTopicThatTheGroupHasLeftIsNeitherLateNorLoad() {
+  void aTopicThatNobodyReadsIsNoLoadAndLeavesTheLateShareUnknown() {
     Run run = settled(queue("2m", kafka()).load(second -> 70));
     Timeline left = run.play("20m", LEFT_TOPIC.of(50).lasting("20m"));
 
-    assertThat(left.slo().served()).isEqualTo(100);
+    assertThat(left.slo().isKnown()).isFalse();
     assertThat(left.lastCount()).as("%s", left).isLessThanOrEqualTo(6);
     assertThat(left.lastDecision().reason()).contains("the group does not read earlier");
   }

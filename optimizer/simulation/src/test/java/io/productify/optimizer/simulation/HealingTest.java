@@ -98,9 +98,23 @@ class HealingTest {
                 seed, same -> scenario.start().play(COMPARED_SECONDS + "s").counts()),
             seconds);
 
-    assertThat(countAfter(scenario.with(passing.at("1h")).start(), seconds))
+    Run run = scenario.with(passing.at("1h")).start();
+    double count = countAfter(run, seconds);
+    // The margin after one incident is up to a quarter, and drains more slowly.
+    boolean hasMargin =
+        run.play("1m")
+                .lastDecision()
+                .problem()
+                .orElseThrow()
+                .terms()
+                .headroom()
+                .orElseThrow()
+                .leastRoom()
+            > 0;
+
+    assertThat(count)
         .as("%s", scenario)
-        .isCloseTo(without, within(Math.max(1, 0.15 * without)));
+        .isCloseTo(without, within(Math.max(1, (hasMargin ? 0.25 : 0.15) * without)));
   }
 
   /**
@@ -137,16 +151,11 @@ class HealingTest {
   void soTheyDoForASingleServiceWheneverTheyBegin(double share, boolean later) {
     ServiceProfile service = new ServiceProfile().workers(4, 1).timeout(20);
     Scenario scenario = new Scenario().service(service);
-    double without = scenario.start().play("8h").replicaHours();
+    double without = ofTwoRuns(scenario);
 
     service.alwaysFails(later ? 0 : share);
 
-    assertThat(
-            scenario
-                .with(FAILING_DEPENDENCY.of(later ? share : 0).at("1h"))
-                .start()
-                .play("8h")
-                .replicaHours())
+    assertThat(ofTwoRuns(scenario.with(FAILING_DEPENDENCY.of(later ? share : 0).at("1h"))))
         .isCloseTo(without, withinPercentage(5));
   }
 
@@ -179,6 +188,13 @@ class HealingTest {
     assertThat(countAfter(run, 7200))
         .as("%s", drawn.scenario)
         .isCloseTo(need, within(Math.ceil(0.3 * need)));
+  }
+
+  /** The last probe of a single run moves its count by 3 % by chance. */
+  private static double ofTwoRuns(Scenario scenario) {
+    return LongStream.of(1, 2)
+        .mapToDouble(seed -> scenario.seed(seed).start().play("8h").replicaHours())
+        .sum();
   }
 
   static Stream<Arguments> errors() {

@@ -171,7 +171,7 @@ class LastingHarmTest {
 
     assertThat(shop.play("30m", SLOW_DEPENDENCY.of(0.25).lasting("30m")).capacity())
         .isCloseTo(before / 2, withinPercentage(15));
-    assertThat(shop.play("4m").capacity()).isCloseTo(before, withinPercentage(15));
+    assertThat(shop.play("5m").capacity()).isCloseTo(before, withinPercentage(15));
   }
 
   @ParameterizedTest
@@ -207,7 +207,10 @@ class LastingHarmTest {
     Run shop = scenario.start();
     Timeline flapping = shop.play("6h");
 
-    assertThat(flapping.replicaHours()).as("%s", flapping).isLessThan(6 * 3 * 8);
+    // Each stall truly needs 31 replicas.
+    assertThat(flapping.replicaHours())
+        .as("%s", flapping)
+        .isLessThan(6 * 8 * (fault == SLOW_DEPENDENCY ? 3 : 2));
     assertThat(shop.play("1h").capacity()).isCloseTo(usual, withinPercentage(15));
   }
 

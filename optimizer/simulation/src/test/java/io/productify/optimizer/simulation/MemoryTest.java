@@ -36,7 +36,7 @@ class MemoryTest {
     Timeline hour = anHour(measured(RISING));
 
     assertThat(hour.lost()).as("%s", hour).isZero();
-    assertThat(hour.lastCount()).isBetween(12, 14);
+    assertThat(hour.lastCount()).as("%s", hour).isBetween(12, 14);
   }
 
   @Test

@@ -79,15 +79,13 @@ class PrinciplesTest {
   }
 
   @Test
-  void aHarmThatEndsBeforeTheReplicasComeIsNotRiskedAgainForAnHour() {
+  void aHarmThatEndsBeforeTheReplicasComeTakesNoCapacity() {
     service.queue(4);
     Run shop = scenario.startup(180).start();
-    shop.play("3h");
-    int failed = shop.play("30s", SMALLER_POOL.of(0.5).lasting("30s")).lastCount();
-    shop.play("10m");
+    double before = shop.play("3h").capacity();
 
-    assertThat(shop.play("45m").counts()).allMatch(count -> count > failed);
-    assertThat(shop.play("1h").counts()).anyMatch(count -> count <= failed + 1);
+    assertThat(shop.play("10m", SMALLER_POOL.of(0.5).lasting("30s")).capacity())
+        .isCloseTo(before, withinPercentage(5));
   }
 
   /** 30 % of the requests fail in five of the 30 minutes. */

@@ -3,7 +3,7 @@ package io.productify.optimizer.learn.capacity;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
 import io.productify.optimizer.learn.headroom.Measurement;
-import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
 import java.time.Duration;
@@ -11,12 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Sorts samples into evidence for the {@link CapacityModel}, and runs its experiments.
+ * Sorts samples into evidence for the {@link LearnedReplica}, and runs its experiments.
  *
  * <pre>
  * a sample shows                                consequence
  * harm that a {@link Verdict} explains          nothing
  * harm that starts or stops may explain         nothing
+ * a short harm within the service's noise       nothing
  * other harm                                    a {@link Shortage}: more replicas are tried
  * work that these replicas may not have done    nothing
  * anything else                                 it joins a window of two minutes, which teaches
@@ -36,7 +37,7 @@ public final class CapacityLearner {
   /** A fall of the capacity to this share is named in the reason. */
   private static final double LARGE_FALL = 0.8;
 
-  private CapacityModel model = new CapacityModel();
+  private LearnedReplica model = LearnedReplica.NONE;
   private LoadCurve curve = new LoadCurve();
   private Shortage shortage = Shortage.NONE;
   private Verdict verdict = Verdict.NONE;
@@ -66,7 +67,7 @@ public final class CapacityLearner {
 
   public CapacityLearner copy() {
     CapacityLearner copy = new CapacityLearner();
-    copy.model = model.copy();
+    copy.model = model;
     copy.curve = curve.copy();
     copy.shortage = shortage;
     copy.verdict = verdict;
@@ -83,7 +84,7 @@ public final class CapacityLearner {
   }
 
   public void exchange(Checkpoint state) {
-    model.exchange(state);
+    model = model.exchange(state);
     curve.exchange(state.part("histogram"));
     shortage = shortage.exchange(state.part("shortage"));
     verdict = verdict.exchange(state.part("verdict"));
@@ -106,14 +107,15 @@ public final class CapacityLearner {
     verdict = first.verdict();
     limited = verdict.limited();
     shortage = first.withWaitingRefusals(shortage);
-    first.confirmDoubt(model);
+    model = first.confirmDoubt(model);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
     return Objects.hash(
-        Math.round(Math.log1p(model.capacity()) / Math.log(CapacityModel.SAME_RATE)),
+        Math.round(Math.log1p(model.capacity()) / Math.log(ProvenRate.SAME_RATE)),
         model.limit(),
+        model.cap(),
         shortage.trial().newestEpochSecond(),
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
@@ -141,27 +143,29 @@ public final class CapacityLearner {
       shortage = Shortage.NONE;
       window = Sample.NONE;
       cost = RequestCost.NONE;
-      model = new CapacityModel();
-      model.begin(
-          known ? given : rate, known ? given : keeping, conditions.usualSeconds(), epochSecond);
+      model =
+          LearnedReplica.of(
+              known ? given : rate,
+              known ? given : keeping,
+              conditions.usualSeconds(),
+              epochSecond);
     }
     latencySeconds = latency;
     slowWeight = weight;
   }
 
   /** Begins anew with what a history has shown, unless harm was seen since. */
-  public void recall(LatencyCapacity earlier, Conditions conditions, long epochSecond) {
-    double rate = earlier.requestsPerSecond();
-    begin(rate, conditions, epochSecond);
-    if (!shortage.isOpen()
-        && !model.limit().isKnown()
-        && (earlier.isLimit() || rate > model.proven())) {
-      model.begin(
-          rate,
-          earlier.isLimit() ? rate : model.capacity(),
-          conditions.usualSeconds(),
-          epochSecond);
-    }
+  public void recall(PastCapacity earlier, Conditions conditions, long epochSecond) {
+    begin(earlier.capacity().requestsPerSecond(), conditions, epochSecond);
+    model =
+        shortage.isOpen() || model.limit().isKnown() || model.isCapped()
+            ? model.with(model.baseline().with(earlier.hours()))
+            : model.recalling(earlier, conditions.usualSeconds());
+  }
+
+  /** Lets the baseline and the cap follow the clock. */
+  public void advanceTo(long epochSecond) {
+    model = model.at(epochSecond);
   }
 
   /**
@@ -180,8 +184,7 @@ public final class CapacityLearner {
     free = model.hasFreeRequests(sample);
     failing =
         model.knee(conditions.objective()).excess(sample) > Unloaded.OUTAGE
-            && (1 - sample.failedShare()) * sample.load()
-                < CapacityModel.SAME_RATE * model.lastLoad();
+            && (1 - sample.failedShare()) * sample.load() < ProvenRate.SAME_RATE * model.lastLoad();
     double shedShare = counted.refused() > 0 ? sample.refused() / counted.refused() : 0;
     boolean ends =
         forgetEndedErrors(sample, conditions.objective())
@@ -226,10 +229,22 @@ public final class CapacityLearner {
     probe = probe.ended(epochSecond);
   }
 
-  /** Learns that a replica serves no more than a rate. */
-  public void servesAtMost(double rate, long epochSecond) {
+  /** Learns from replicas at their CPU limit, which would have had room at a rate. */
+  public void capAt(double rate) {
     if (model.hasBegun() && rate > 0 && rate < model.capacity()) {
-      model.fallTo(Math.min(rate, model.proven()), epochSecond);
+      model =
+          model.capped(
+              model.limitAt(model.capacity(), model.capacity()),
+              Math.min(rate, model.proven()),
+              true,
+              model.now());
+    }
+  }
+
+  /** Learns that replicas die above a rate, which is too dear to try twice. */
+  public void servesAtMost(double rate) {
+    if (model.hasBegun() && rate > 0 && rate < model.provenRate().capacity(model.seconds())) {
+      model = model.lowered(rate);
     }
   }
 
@@ -245,11 +260,11 @@ public final class CapacityLearner {
     if (free) {
       return false;
     }
-    Unloaded unloaded = model.unloaded();
+    Unloaded unloaded = model.baseline().unloaded();
     Verdict before = verdict;
-    model.see(sample, objective);
+    model = model.with(model.baseline().with(unloaded.at(sample, objective)));
     verdict = verdict.after(sample, objective);
-    return !verdict.equals(before) || !unloaded.equals(model.unloaded());
+    return !verdict.equals(before) || !unloaded.equals(model.baseline().unloaded());
   }
 
   private double limited(Sample counted, Conditions conditions) {
@@ -283,7 +298,7 @@ public final class CapacityLearner {
       curve.fit(sample.rate() / model.capacity(), lost / sample.requests(), conditions.objective());
     }
     if (knee.isDegraded(sure)) {
-      return startTrialUnlessExplained(sample, lost, conditions);
+      return afterHarm(sample, lost, conditions);
     }
     boolean excused =
         (!sure.equals(sample) && !knee.isHealthy(sample))
@@ -291,7 +306,9 @@ public final class CapacityLearner {
     boolean anew = probe.replicas() > 0 && sample.replicas() < window.replicas();
     window = excused ? Sample.NONE : anew ? sample : window.plus(sample);
     if (!excused && !knee.isHealthy(sample) && knee.isDegraded(window)) {
-      return startTrialUnlessExplained(window, lost, conditions);
+      Sample harm = window;
+      window = Sample.NONE;
+      return afterHarm(harm, lost, conditions);
     }
     if (!excused && teaches) {
       curve.add(sample, knee.excess(sample), model.capacity());
@@ -309,18 +326,18 @@ public final class CapacityLearner {
   /** A window that is neither healthy nor explained by its rate grows, until it shows a harm. */
   private void learnFromWindow(Conditions conditions) {
     Objective objective = conditions.objective();
-    boolean proves = window.requests() >= objective.proofRequests() || model.isRegaining();
+    boolean proves = window.requests() >= objective.proofRequests();
     if (window.seconds() < (proves ? 2 * Conditions.SETTLING_SECONDS : LONG_WINDOW_SECONDS)) {
       return;
     }
     forgetEndedErrors(window, objective);
-    CapacityModel taught = model.copy();
-    taught.observe(window, seeing(conditions));
+    LearnedReplica taught = new Proof(window, seeing(conditions)).teach(model);
     Knee knee = taught.knee(objective);
     served = Optional.of(window).filter(knee::isHealthy);
     probe = knee.isPassed(window) ? probe.ended(window.endEpochSecond()) : probe;
     if (served.isPresent()
         || !taught.limit().equals(model.limit())
+        || !taught.cap().equals(model.cap())
         || window.seconds() > Duration.ofHours(1).toSeconds()) {
       model = taught;
       window = Sample.NONE;
@@ -335,9 +352,20 @@ public final class CapacityLearner {
         : conditions;
   }
 
+  /** Noise teaches nothing of the capacity. Its losses count, so that they cannot add up unseen. */
+  private double afterHarm(Sample harm, double lost, Conditions conditions) {
+    Baseline.Signal signal = model.classify(harm, conditions.objective());
+    model = model.with(model.baseline().afterHarm(harm, model.knows(harm), conditions.objective()));
+    if (signal == Baseline.Signal.NOISE) {
+      return model.isLight(harm) ? 0 : lost;
+    }
+    return startTrialUnlessExplained(harm, lost, conditions);
+  }
+
   /** Starts a trial, unless a verdict explains the harm or the plan will end it. */
   private double startTrialUnlessExplained(Sample harm, double lost, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
+    boolean probed = probe.replicas() > 0;
     probe = probe.ended(harm.endEpochSecond());
     window = Sample.NONE;
     verdict = free ? verdict : verdict.after(harm, conditions.objective());
@@ -346,15 +374,15 @@ public final class CapacityLearner {
       return 0;
     }
     boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
+    Proof proof = new Proof(harm, conditions);
     boolean beyondTheKnee =
-        mild
-            && conditions.setsCapacity()
-            && teaches(harm, conditions)
-            && model.exceeded(harm, conditions.objective());
+        mild && conditions.setsCapacity() && teaches(harm, conditions) && proof.isTelling(model);
+    model = beyondTheKnee ? proof.exceeded(model) : model;
     if (beyondTheKnee && harm.rate() > model.capacity()) {
       curve.add(harm, knee.excess(harm), model.capacity());
       return lost;
     }
+    model = probed && !mild ? model.afterAFailedProbe(harm) : model;
     shortage = Shortage.of(harm, knee, conditions);
     return 0;
   }
@@ -383,7 +411,9 @@ public final class CapacityLearner {
     double before = model.capacity();
     long since = shortage.first().endEpochSecond();
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
-    Conclusion.Drawn drawn = new Conclusion(shortage, limited, model, known).draw(verdict);
+    Conclusion conclusion = new Conclusion(shortage, limited, model, known);
+    Conclusion.Drawn drawn = conclusion.draw(verdict);
+    model = conclusion.learned();
     shortage = Shortage.NONE;
     verdict = drawn.verdict();
     limited = drawn.limited();
@@ -421,7 +451,11 @@ public final class CapacityLearner {
 
   /** Returns the count that a probe wants now; 0 without one. */
   public int probe(Probe.Situation now, Conditions conditions) {
-    boolean allowed = seeing(conditions).seesOverload() && model.hasBegun() && !shortage.isOpen();
+    boolean allowed =
+        seeing(conditions).seesOverload()
+            && model.hasBegun()
+            && !shortage.isOpen()
+            && !model.isCapped();
     probe = allowed ? probe.next(now, served, model, conditions) : probe.ended(now.epochSecond());
     return probe.replicas();
   }
@@ -466,9 +500,15 @@ public final class CapacityLearner {
         : 0;
   }
 
-  /** See {@link CapacityModel#shareOfFormerRate}. */
-  public double shareOfFormerRate() {
-    return model.hasBegun() ? model.shareOfFormerRate() : 1;
+  /** Returns the share of the proven rate that a cap leaves. The rest is a margin already. */
+  public double usedShare() {
+    return model.isCapped() ? model.trusted() / model.proven() : 1;
+  }
+
+  /** Returns the cores of work that a replica is known to do well, at any response time; else 0. */
+  public double coresEach(Objective objective) {
+    return Math.min(objective.ceiling(), model.provenRate().capacity(Double.MIN_NORMAL))
+        * cost.presentSeconds();
   }
 
   /** Tells whether a probe would gain nothing by taking the margin after losses. */

@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
+import java.util.Optional;
 
 /**
  * Draws the consequences of a trial that has ended: it teaches the model, gives the next verdict,
@@ -17,7 +18,7 @@ final class Conclusion {
   private static final int UNTRIED_HOLD_SECONDS = 600;
 
   private final Shortage ended;
-  private final CapacityModel model;
+  private LearnedReplica model;
   private final Conditions conditions;
 
   /** The knee before the trial. */
@@ -31,7 +32,7 @@ final class Conclusion {
   private final Sample harm;
   private final Sample relief;
 
-  Conclusion(Shortage ended, double limited, CapacityModel model, Conditions conditions) {
+  Conclusion(Shortage ended, double limited, LearnedReplica model, Conditions conditions) {
     this.ended = ended;
     this.model = model;
     this.conditions = conditions;
@@ -52,6 +53,11 @@ final class Conclusion {
    */
   record Drawn(Verdict verdict, double limited, Causes causes) {}
 
+  /** Returns the replica with all that was drawn. */
+  LearnedReplica learned() {
+    return model;
+  }
+
   Drawn draw(Verdict before) {
     boolean expired = ended.trial().result() == Trial.Result.EXPIRED;
     boolean lacked =
@@ -68,14 +74,14 @@ final class Conclusion {
       return new Drawn(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));
     }
     measure();
-    boolean stalled = ended.trial().hasHelped() && model.wasStalled(harm, relief);
-    boolean corrected = !stalled && teachTheModel();
+
+    boolean corrected = teachTheModel();
     boolean remains = found > 0 || knee.isDegraded(relief) || ended.trial().isIneffective();
     Sample last = found > 0 && ended.newest().refused() == 0 ? ended.harm() : ended.newest();
     return new Drawn(
         remains ? before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS) : before,
         known + found,
-        causes((lacked && !stalled) || corrected, Math.max(0, knee.excess(last)), corrected));
+        causes(lacked || corrected, Math.max(0, knee.excess(last)), corrected));
   }
 
   private boolean hasHelpedOnce() {
@@ -119,9 +125,9 @@ final class Conclusion {
   /** Without room for a trial, a harm at replicas that are not full is left alone for a while. */
   private Verdict afterTheDeadline(Verdict before, boolean full) {
     if (hasHelpedOnce() && conditions.setsCapacity()) {
-      model.staysShort(relief);
+      stayShort();
     } else if (!ended.hasRoom() && found == 0 && isMild(full)) {
-      model.measure(relief, relief, false, conditions);
+      model = new RelievedHarm(model, relief, relief, 0, conditions).measured(false);
     } else if (found > 0 || (!full && !ended.hasRoom())) {
       Sample explained = ended.hasRoom() ? relief.withoutBadRequests() : relief;
       return before.followedBy(explained, explained, limiter(), UNTRIED_HOLD_SECONDS);
@@ -137,32 +143,47 @@ final class Conclusion {
     return !knee.breaksPromise(relief) || (!full && knee.excess(relief) < Unloaded.OUTAGE);
   }
 
+  /** Learns from replicas that are known to be short, and to which none can be added. */
+  private void stayShort() {
+    double good = relief.rate() * (1 - relief.failedShare());
+    if (good < model.proven() && relief.failedShare() < 0.5) {
+      model =
+          model.capped(
+              model.limitAt(relief.rate(), good),
+              ProvenRate.SAFE_UTILIZATION * good,
+              true,
+              model.now());
+    }
+  }
+
   private void measure() {
     if (conditions.measuresRate()) {
       boolean helped = ended.trial().hasHelped();
-      model.measure(
-          helped && hasHelpedOnce() ? ended.relieved() : harm, relief, helped, conditions);
+      model =
+          new RelievedHarm(
+                  model, helped && hasHelpedOnce() ? ended.relieved() : harm, relief, 0, conditions)
+              .measured(helped);
     }
   }
 
   /** Returns whether a lack of replicas explains one of the harms. */
   private boolean teachTheModel() {
     Knee unloaded =
-        new Knee(relief.withResponseSeconds(model.unloaded().seconds()), conditions.objective());
+        new Knee(relief.withResponseSeconds(model.seconds()), conditions.objective(), knee.usual());
     double firstAnswered = (1 - ended.first().failedShare()) * ended.first().load();
-    for (Sample each : ended.relievedHarms()) {
-      Sample relieved = each.withoutRefusals(found);
-      if (relieved.requests() > 0
-          && unloaded.isClearlyPassed(relieved)
-          && !isTheSameAtAnyRate(relieved)
-          && model.wasShort(
-              new CapacityModel.Relieved(relieved, relief, firstAnswered),
-              conditions.measuresRate(),
-              conditions.objective())) {
-        return true;
-      }
-    }
-    return false;
+    Optional<RelievedHarm> shortage =
+        ended.relievedHarms().stream()
+            .map(each -> each.withoutRefusals(found))
+            .filter(
+                each ->
+                    each.requests() > 0
+                        && unloaded.isClearlyPassed(each)
+                        && !isTheSameAtAnyRate(each))
+            .map(each -> new RelievedHarm(model, each, relief, firstAnswered, conditions))
+            .filter(each -> each.cause() != RelievedHarm.Cause.ELSEWHERE)
+            .findFirst();
+    model = shortage.map(RelievedHarm::learned).orElse(model);
+    return shortage.isPresent();
   }
 
   /** Tells whether a harm is like the first one, although each replica then answered far more. */

@@ -74,9 +74,12 @@ record FirstVersion(Checkpoint document) {
   }
 
   /** A shortage that waited for a second one lowers the capacity at once. */
-  void confirmDoubt(CapacityModel model) {
-    if (document.number("replica.doubt.proven_rate", 0) > 0 && model.hasBegun()) {
-      model.fallTo(model.proven(), document.whole("replica.doubt.since", 0));
-    }
+  LearnedReplica confirmDoubt(LearnedReplica model) {
+    return document.number("replica.doubt.proven_rate", 0) > 0 && model.hasBegun()
+        ? model.with(
+            model
+                .provenRate()
+                .lowered(model.proven(), model.seconds(), document.whole("replica.doubt.since", 0)))
+        : model;
   }
 }

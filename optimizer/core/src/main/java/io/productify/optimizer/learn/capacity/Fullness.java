@@ -14,7 +14,7 @@ enum Fullness {
   /**
    * @param limited the refusals per second that are known to be a rate limiter's
    */
-  static Fullness of(Sample sample, double limited, CapacityModel model, Objective objective) {
+  static Fullness of(Sample sample, double limited, LearnedReplica model, Objective objective) {
     if (model.knee(objective).queues(sample)) {
       return FULL;
     }
@@ -24,7 +24,7 @@ enum Fullness {
   }
 
   /** Retries multiply the refusals, so a fall of the answers by a quarter of them is enough. */
-  static boolean refusalsReplaceAnswers(Sample sample, double limited, CapacityModel model) {
+  static boolean refusalsReplaceAnswers(Sample sample, double limited, LearnedReplica model) {
     double unanswered = model.lastLoad() - (sample.load() - sample.refused());
     double refused = sample.refused() - limited;
     return unanswered > Math.max(LOAD_NOISE * model.lastLoad(), refused / 4)

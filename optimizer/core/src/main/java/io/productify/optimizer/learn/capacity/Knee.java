@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.latency.Noise;
+import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -8,13 +10,27 @@ import io.productify.optimizer.load.Slowness;
  *
  * @param unloaded requests that were served without waiting
  */
-record Knee(Sample unloaded, Objective objective) {
+record Knee(Sample unloaded, Objective objective, Noise usual) {
 
   /** Chance exceeds so many standard deviations once in a thousand times. */
   static final double SIGNIFICANT = 3;
 
   /** A response time just beyond the knee needs a remedy once it has lasted so long. */
-  private static final int LASTING_SECONDS = 600;
+  static final int LASTING_SECONDS = 600;
+
+  /** Creates the comparison with a single sample. */
+  Knee(Sample unloaded, Objective objective) {
+    this(unloaded, objective, Noise.NONE);
+  }
+
+  /**
+   * Takes two standard deviations off a response time. They shrink to nothing for the mean of an
+   * hour.
+   */
+  private Sample withoutNoise(Sample sample) {
+    double deviations = 2 * Math.max(0, 1 - (double) sample.seconds() / UsualHours.HOUR_SECONDS);
+    return sample.withResponseSeconds(sample.responseSeconds() / usual.factor(deviations));
+  }
 
   /**
    * Returns the response time of a sample as a multiple of the unloaded one. It is less where the
@@ -85,7 +101,7 @@ record Knee(Sample unloaded, Objective objective) {
 
   /** Tells whether a sample is beyond the knee by more than a dependency's errors vary. */
   boolean isClearlyPassed(Sample sample) {
-    return failsFarMore(sample) || waits(sample, Slowness.KNEE);
+    return failsFarMore(sample) || waits(withoutNoise(sample), Slowness.KNEE);
   }
 
   /** Tells whether a sample is below the knee. */
@@ -95,7 +111,7 @@ record Knee(Sample unloaded, Objective objective) {
 
   /** Tells whether a sample is beyond the knee, though this may pass. */
   boolean isPassed(Sample sample) {
-    return !isHealthy(sample) && (waits(sample, Slowness.KNEE) || fails(sample, 0));
+    return !isHealthy(sample) && (waits(withoutNoise(sample), Slowness.KNEE) || fails(sample, 0));
   }
 
   /** Tells whether a sample is so far or so long beyond the knee that something must be done. */
@@ -108,12 +124,13 @@ record Knee(Sample unloaded, Objective objective) {
   }
 
   boolean isSlow(Sample sample) {
-    return waits(sample, sample.seconds() < LASTING_SECONDS ? Slowness.FACTOR : Slowness.KNEE);
+    return waits(
+        withoutNoise(sample), sample.seconds() < LASTING_SECONDS ? Slowness.FACTOR : Slowness.KNEE);
   }
 
   /** Tells whether requests wait in a queue, also where a latency allows that. */
   boolean queues(Sample sample) {
-    return stretch(sample) > Slowness.KNEE;
+    return stretch(withoutNoise(sample)) > Slowness.KNEE;
   }
 
   /** Returns the requests of the excess, unless chance explains them. */

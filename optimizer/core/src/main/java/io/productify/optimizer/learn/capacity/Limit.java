@@ -59,62 +59,32 @@ record Limit(double rate, double throughput, double unloadedSeconds, Backoff bac
     return isKnown() && Math.abs(epochSecond - backoff.sinceEpochSecond()) < FRESH_SECONDS;
   }
 
-  /**
-   * Tells whether a harm at a clearly lower rate is no milder, so that neither has come from the
-   * rate. The errors of a flapping dependency would otherwise take one limit below the other.
-   */
-  boolean isRefutedBy(Limit lower) {
-    return backoff.holds(lower.backoff.sinceEpochSecond())
-        && SAME_LIMIT * lower.rate < rate
-        && 2 * lower.failedShare() >= failedShare();
+  /** A replica that serves more well than it could at this limit is no longer the same. */
+  Limit served(double healthyRate, long epochSecond) {
+    double margin = isFresh(epochSecond) ? SAME_LIMIT : ProvenRate.SAME_RATE;
+    return healthyRate > margin * throughput ? NONE : this;
   }
 
-  private double failedShare() {
-    return 1 - throughput / rate;
-  }
-
-  /** Tells whether a second harm has found it, after the first hold. */
-  boolean isConfirmed() {
-    return backoff.seconds() > FIRST_HOLD_SECONDS;
+  /** A limit says nothing about replicas that are much faster. */
+  Limit at(double seconds) {
+    return unloadedSeconds / seconds < SAME_SPEED ? this : NONE;
   }
 
   /**
    * Returns the highest rate that may be tried: well below a rate that still holds, and at most a
    * little beyond the throughput.
-   *
-   * @param load if above 0, the first count whose rate exceeds the throughput may be tried in any
-   *     case
    */
-  double reach(double proven, double load, long epochSecond) {
-    if (isFresh(epochSecond)) {
-      return proven;
-    }
+  double reach(double proven, long epochSecond) {
     double held = backoff.holds(epochSecond) ? rate : Double.POSITIVE_INFINITY;
     double below = Math.max((proven + held) / 2, held / SAME_LIMIT);
-    double firstBeyond = load / Math.max(1, Math.floor(load / (SAME_LIMIT * throughput)));
-    return Math.max(
-        proven,
-        Math.min(below, Math.max(SAME_LIMIT * throughput, CapacityModel.SAME_RATE * firstBeyond)));
+    return isFresh(epochSecond)
+        ? proven
+        : Math.max(proven, Math.min(below, SAME_LIMIT * throughput));
   }
 
-  /**
-   * Returns the highest rate that is not the same as this one; infinite once it no longer holds.
-   */
-  double clearlyBelow(long epochSecond) {
-    return backoff.holds(epochSecond) ? rate / SAME_LIMIT : Double.POSITIVE_INFINITY;
-  }
-
-  /** A replica that serves more well than it could at this limit is no longer the same. */
-  Limit served(double healthyRate, long epochSecond) {
-    double margin = isFresh(epochSecond) ? SAME_LIMIT : CapacityModel.SAME_RATE;
-    return healthyRate > margin * throughput ? NONE : this;
-  }
-
-  /** A limit says nothing about replicas that are much faster or slower. */
-  Limit at(double seconds) {
-    return Math.max(seconds / unloadedSeconds, unloadedSeconds / seconds) < SAME_SPEED
-        ? this
-        : NONE;
+  /** Returns it for an hour at which the same replicas usually take a multiple of the time. */
+  Limit slowerBy(double factor) {
+    return new Limit(rate, throughput, factor * unloadedSeconds, backoff);
   }
 
   Limit exchange(Checkpoint state) {

@@ -94,9 +94,7 @@ final class LoadCurve {
 
   /** Moves the power towards a bad share at a load a little above the capacity, which is 1. */
   void fit(double load, double share, Objective objective) {
-    if (load > CapacityModel.SAME_RATE
-        && load < HIGHEST_FITTED_LOAD
-        && share > objective.allowed()) {
+    if (load > ProvenRate.SAME_RATE && load < HIGHEST_FITTED_LOAD && share > objective.allowed()) {
       steepness *= Math.pow(Math.log(loadAt(share, objective)) / Math.log(load), FIT_WEIGHT);
     }
   }

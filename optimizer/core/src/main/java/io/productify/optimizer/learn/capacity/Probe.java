@@ -12,17 +12,16 @@ import java.util.Optional;
  * @param replicas 0 between two probes
  * @param sinceEpochSecond when this step or this pause began
  * @param peak the load that the last step was chosen for
+ * @param repeats the probes in a row that have followed one without a proof
  */
-public record Probe(int replicas, long sinceEpochSecond, double peak) {
+public record Probe(int replicas, long sinceEpochSecond, double peak, int repeats) {
 
-  static final Probe NONE = new Probe(0, 0, 0);
+  static final Probe NONE = new Probe(0, 0, 0, 0);
 
   /** A step that has proven nothing within this time ends. */
   private static final int LONGEST_STEP_SECONDS = 1200;
 
   private static final int SHORTEST_PAUSE_SECONDS = 600;
-
-  private static final int REGAINING_PAUSE_SECONDS = 120;
 
   /** The newest load is the rate of about this time. */
   private static final double RATE_SECONDS = 30;
@@ -47,16 +46,10 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
       double load,
       double newest,
       double peak,
-      boolean held) {
-
-    Situation withPeakAtMost(double most) {
-      return new Situation(
-          epochSecond, running, lowest, spare, load, newest, Math.min(peak, most), held);
-    }
-  }
+      boolean held) {}
 
   Probe ended(long epochSecond) {
-    return replicas > 0 ? new Probe(0, epochSecond, peak) : this;
+    return replicas > 0 ? new Probe(0, epochSecond, peak, repeats) : this;
   }
 
   /**
@@ -64,37 +57,37 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
    *
    * @param served the healthy window that has just ended, if there is one
    */
-  Probe next(Situation now, Optional<Sample> served, CapacityModel model, Conditions conditions) {
+  Probe next(Situation now, Optional<Sample> served, LearnedReplica model, Conditions conditions) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
     if (replicas > 0 && (age > LONGEST_STEP_SECONDS || rises(peak, now.load))) {
       // A step that was prevented was not in vain. Without a peak, the shortest pause follows.
-      return now.held ? new Probe(0, now.epochSecond, 0) : ended(now.epochSecond);
+      return now.held ? new Probe(0, now.epochSecond, 0, 0) : ended(now.epochSecond);
     }
     double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
     boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(now, model);
-    // The peak of a shortage has its retries, which would keep the replicas of its trial.
-    Situation sized = model.isRegaining() ? now.withPeakAtMost(load) : now;
+
     return due && served.isPresent() && !rises(load, now.load, now.newest)
-        ? step(sized, served.get(), model, conditions)
+        ? step(now, served.get(), model, conditions)
         : this;
   }
 
   /** Ends the probe unless the fewest replicas that are safe would prove more than is known. */
-  private Probe step(Situation now, Sample served, CapacityModel model, Conditions conditions) {
+  private Probe step(Situation now, Sample served, LearnedReplica model, Conditions conditions) {
     double load = Math.min(now.peak, served.rate() * served.replicas());
     Reach reach = new Reach(model, conditions);
     double highest = Math.min(conditions.objective().ceiling(), reach.after(served));
     int fewest = Math.max(now.lowest, replicasFor(now, highest));
     double known =
-        Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + CapacityModel.MARGIN) * model.proven());
-    if (fewest >= now.running || load / fewest <= CapacityModel.SAME_RATE * known) {
+        Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + ProvenRate.MARGIN) * model.proven());
+    if (fewest >= now.running || load / fewest <= ProvenRate.SAME_RATE * known) {
       return ended(now.epochSecond);
     }
-    int step = (int) Math.ceil(reach.probeStep() * now.running);
+    int step = reach.probeStep(now.running, served);
     int next =
         Math.min(
             replicasFor(now, Math.max(model.proven(), reach.byCpu(served))), now.running - step);
-    return new Probe(Math.max(fewest, next), now.epochSecond, now.peak);
+    boolean again = replicas == 0 && sinceEpochSecond > model.evidence().sinceEpochSecond();
+    return new Probe(Math.max(fewest, next), now.epochSecond, now.peak, again ? repeats + 1 : 0);
   }
 
   private static int replicasFor(Situation now, double rate) {
@@ -102,14 +95,16 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
   }
 
   /**
-   * The pause is as long as probes had proven nothing before it, so it doubles up to a day. At
-   * twice the load, other counts can be tried.
+   * The pause is as long as probes had proven nothing before it, so it doubles up to a day. Hours
+   * without any probe only triple it. At twice the load, other counts can be tried.
    */
-  private long pauseSeconds(Situation now, CapacityModel model) {
+  private long pauseSeconds(Situation now, LearnedReplica model) {
     long inVain = now.peak > 2 * peak ? 0 : sinceEpochSecond - model.evidence().sinceEpochSecond();
     return Math.max(
-        model.isRegaining() ? REGAINING_PAUSE_SECONDS : SHORTEST_PAUSE_SECONDS,
-        Math.min(Duration.ofDays(1).toSeconds(), inVain));
+        SHORTEST_PAUSE_SECONDS,
+        Math.min(
+            Math.min(Duration.ofDays(1).toSeconds(), inVain),
+            (long) (SHORTEST_PAUSE_SECONDS * Math.pow(3, repeats))));
   }
 
   /** Tells whether a load or a need rises too far for a probe. */
@@ -122,6 +117,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak) {
     return new Probe(
         (int) state.whole("replicas", replicas),
         state.whole("since", sinceEpochSecond),
-        state.number("peak", peak));
+        state.number("peak", peak),
+        (int) state.whole("repeats", repeats));
   }
 }

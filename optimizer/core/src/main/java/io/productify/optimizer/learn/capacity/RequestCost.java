@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param before the model of the old cost; empty while that holds
  */
 public record RequestCost(
-    double cpuSeconds, double factor, long sinceEpochSecond, Optional<CapacityModel> before) {
+    double cpuSeconds, double factor, long sinceEpochSecond, Optional<LearnedReplica> before) {
 
   static final RequestCost NONE = new RequestCost(0, 1, 0, Optional.empty());
 
@@ -39,13 +39,13 @@ public record RequestCost(
   }
 
   /** A cost, and the model to go on with. */
-  record Weighed(RequestCost cost, CapacityModel model) {}
+  record Weighed(RequestCost cost, LearnedReplica model) {}
 
   /**
    * @param harmed whether requests suffer, so that those that get no work make the others look
    *     cheap
    */
-  Weighed after(Optional<Reading> reading, CapacityModel model, boolean harmed, long epochSecond) {
+  Weighed after(Optional<Reading> reading, LearnedReplica model, boolean harmed, long epochSecond) {
     boolean lasts = Math.abs(epochSecond - sinceEpochSecond) > LASTING_SECONDS;
     if (before.filter(old -> lasts || model.proven() > old.proven()).isPresent()) {
       return new Weighed(usual(factor * cpuSeconds), model);
@@ -57,7 +57,7 @@ public record RequestCost(
     if (cpuSeconds == 0) {
       return new Weighed(usual(now.usualSeconds), model);
     }
-    CapacityModel old = before.orElse(model);
+    LearnedReplica old = before.map(kept -> kept.at(epochSecond)).orElse(model);
     double seen = factorOf(now, old);
     double tolerance = SAME_COST + Knee.SIGNIFICANT / Math.sqrt(now.requests);
     double added = (seen - 1) * cpuSeconds;
@@ -70,7 +70,7 @@ public record RequestCost(
       return new Weighed(this, model);
     }
     if (seen < SAME_COST) {
-      return new Weighed(usual(cpuSeconds), old.copy());
+      return new Weighed(usual(cpuSeconds), old);
     }
     return SAME_COST * tolerance * seen < factor
         ? new Weighed(changed, old.atMost(old, seen, added))
@@ -81,8 +81,8 @@ public record RequestCost(
    * CPU that a request uses also makes it longer. More than twice that time is the CPU of something
    * else, which would order the replicas that use more of it.
    */
-  private double factorOf(Reading now, CapacityModel old) {
-    double longer = Math.max(0, now.responseSeconds - old.unloaded().seconds());
+  private double factorOf(Reading now, LearnedReplica old) {
+    double longer = Math.max(0, now.responseSeconds - old.seconds());
     return Math.min(now.cpuSeconds, cpuSeconds + 2 * longer) / cpuSeconds;
   }
 
@@ -104,15 +104,15 @@ public record RequestCost(
 
   RequestCost exchange(Checkpoint state) {
     double saved = state.number("factor", factor);
-    Optional<CapacityModel> old =
+    Optional<LearnedReplica> old =
         saved > 1
-            ? Optional.of(before.map(CapacityModel::copy).orElseGet(CapacityModel::new))
+            ? Optional.of(before.orElse(LearnedReplica.NONE).exchange(state.part("before")))
             : Optional.empty();
-    old.ifPresent(model -> model.exchange(state.part("before")));
+
     return new RequestCost(
         state.number("cpu_seconds", cpuSeconds),
         saved,
         state.whole("since", sinceEpochSecond),
-        old.filter(CapacityModel::hasBegun));
+        old.filter(LearnedReplica::hasBegun));
   }
 }

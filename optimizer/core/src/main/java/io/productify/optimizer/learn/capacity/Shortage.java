@@ -260,9 +260,22 @@ record Shortage(
             reading(pooled, harm, remainder(pooled, knee), knee),
             lasts ? Conditions.SETTLING_SECONDS : patience,
             patience);
+    if (next.isIneffective() && lasts && isOvertaken(pooled)) {
+      return round(sample, relieved, knee, conditions);
+    }
     return next.hasHelped() && lasts
         ? round(sample, harm, knee, conditions)
         : new Shortage(next, first, harm, pooled, relieved, losses);
+  }
+
+  /**
+   * A round has tested nothing if the load has risen with it, so that each replica answers as many
+   * as before.
+   */
+  private boolean isOvertaken(Sample now) {
+    return harm.failedShare() < 0.5
+        && (1 - now.failedShare()) * now.rate()
+            > (1 - ProvenRate.MARGIN) * (1 - harm.failedShare()) * harm.rate();
   }
 
   /** Returns the part of the harm that is left. Errors vary, so they count only once they halve. */

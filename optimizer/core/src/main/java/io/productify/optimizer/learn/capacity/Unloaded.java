@@ -16,13 +16,10 @@ record Unloaded(Sample usual) {
   static final double OUTAGE = 0.05;
 
   /** The weight of a new window in the usual time and errors. */
-  private static final double WEIGHT = 0.1;
-
-  /** A response time that is lower by this share, and by its noise, replaces the usual one. */
-  private static final double FAR_FASTER = 0.1;
+  static final double WEIGHT = 0.1;
 
   /** Errors up to this share may become the usual ones without a trial, while few are known. */
-  private static final double FEW_ERRORS = 0.01;
+  static final double FEW_ERRORS = 0.01;
 
   private static final double LOWER_RATE = 0.9;
 
@@ -39,18 +36,12 @@ record Unloaded(Sample usual) {
   }
 
   /**
-   * Learns from a window. Load never makes a replica better, so a better window counts at any rate,
-   * and a far better one alone.
+   * Learns the errors of a window. Load never makes a replica better, so a better window counts at
+   * any rate, and a far better one alone.
    *
    * @param light whether its rate is too low for a queue
    */
   Unloaded after(Sample window, boolean light, Objective objective) {
-    double noise = FAR_FASTER + Knee.SIGNIFICANT / Math.sqrt(window.requests());
-    double change = window.responseSeconds() - seconds();
-    double seconds =
-        window.responseSeconds() * (1 + noise) < seconds()
-            ? window.responseSeconds()
-            : seconds() + WEIGHT * (light ? change : Math.min(0, change));
     // Until the usual errors are known, a steady bug would look like a knee at any rate.
     boolean unknown =
         WEIGHT * usual.requests() < objective.proofRequests() && window.failedShare() < FEW_ERRORS;
@@ -64,7 +55,7 @@ record Unloaded(Sample usual) {
                 window,
                 usual.badShare(objective)
                     - Knee.SIGNIFICANT * Math.sqrt(usual.variance(objective)));
-    return new Unloaded((better ? window : errors).withResponseSeconds(seconds));
+    return new Unloaded((better ? window : errors).withResponseSeconds(seconds()));
   }
 
   /**

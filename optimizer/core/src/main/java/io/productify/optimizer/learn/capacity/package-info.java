@@ -1,5 +1,5 @@
 /**
- * Learns what one replica serves and how long it takes to start. Start at {@code CapacityModel}.
+ * Learns what one replica serves and how long it takes to start. Start at {@code LearnedReplica}.
  */
 @NullMarked
 package io.productify.optimizer.learn.capacity;

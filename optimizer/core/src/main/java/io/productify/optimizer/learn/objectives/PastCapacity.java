@@ -1,16 +1,20 @@
 package io.productify.optimizer.learn.objectives;
 
+import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.UsageHistory;
 import java.util.Optional;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The capacity that a history shows.
  *
  * @param newestReplicas the count at the end of that history
+ * @param concurrency the requests that a replica has worked on at once; 0 if it is not known
  */
-public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
+public record PastCapacity(
+    LatencyCapacity capacity, double newestReplicas, UsualHours hours, double concurrency) {
 
   /** The mean count of the last minutes may lag so far behind a scale-up. */
   static final double LAGGING = 0.75;
@@ -24,7 +28,20 @@ public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
         .flatMap(
             counts ->
                 shownBy(history, serviceLevel, latency)
-                    .map(capacity -> new PastCapacity(capacity, counts[counts.length - 1])));
+                    .map(
+                        capacity -> {
+                          PastHours past = new PastHours(history, capacity, serviceLevel);
+                          return new PastCapacity(
+                              capacity, newest(counts), past.hours(), past.concurrency());
+                        }));
+  }
+
+  /**
+   * A count that has varied may just have gained a replica, which is a large share of a small
+   * service.
+   */
+  private static double newest(double[] counts) {
+    return counts[counts.length - 1] + (StatUtils.max(counts) - StatUtils.min(counts) > 1 ? 1 : 0);
   }
 
   private static Optional<LatencyCapacity> shownBy(
@@ -41,7 +58,7 @@ public record PastCapacity(LatencyCapacity capacity, double newestReplicas) {
    * Returns the capacity, unless more replicas run than the history has counted: it then has
    * counted something else.
    */
-  public Optional<LatencyCapacity> forRunning(int replicas) {
-    return Optional.of(capacity).filter(any -> newestReplicas >= LAGGING * replicas);
+  public Optional<PastCapacity> forRunning(int replicas) {
+    return Optional.of(this).filter(any -> newestReplicas >= LAGGING * replicas);
   }
 }

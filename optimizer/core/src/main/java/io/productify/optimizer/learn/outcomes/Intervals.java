@@ -148,10 +148,14 @@ public final class Intervals {
 
   /** Returns the intervals after a request that tells of a rollout. */
   public Intervals rollingOut(long epochSecond) {
+    boolean goesOn = serving.wereRolledOut(epochSecond, SLACK_SECONDS + (int) pauseSeconds());
     return new Intervals(
         firstEpochSecond,
         untilEpochSecond,
-        new ServingReplicas(serving.counts(), epochSecond),
+        new ServingReplicas(
+            serving.counts(),
+            new ServingReplicas.Rollout(
+                goesOn ? serving.rollout().sinceEpochSecond() : epochSecond, epochSecond)),
         gaps,
         reads);
   }

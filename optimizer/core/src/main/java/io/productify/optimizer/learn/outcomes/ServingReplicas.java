@@ -7,12 +7,20 @@ import java.util.List;
  * The last counts of serving replicas, to tell the rate of one replica in an interval. Immutable.
  *
  * @param counts the newest last
- * @param rolloutEpochSecond when the caller last told of a rollout, which no count shows; else 0
+ * @param rollout the last one that the caller has told of, which no count shows
  */
-public record ServingReplicas(List<Count> counts, long rolloutEpochSecond) {
+public record ServingReplicas(List<Count> counts, Rollout rollout) {
 
   /** Before the first request. */
-  public static final ServingReplicas UNKNOWN = new ServingReplicas(List.of(), 0);
+  public static final ServingReplicas UNKNOWN = new ServingReplicas(List.of(), new Rollout(0, 0));
+
+  /** The first and the last request of a rollout. */
+  public record Rollout(long sinceEpochSecond, long untilEpochSecond) {
+
+    public long seconds() {
+      return Math.abs(untilEpochSecond - sinceEpochSecond);
+    }
+  }
 
   /** A count, and the first request that told it. */
   public record Count(int replicas, long sinceEpochSecond) {}
@@ -24,12 +32,13 @@ public record ServingReplicas(List<Count> counts, long rolloutEpochSecond) {
     if (all.isEmpty() || all.get(all.size() - 1).replicas() != replicas) {
       all.add(new Count(replicas, epochSecond));
     }
-    return new ServingReplicas(all, rolloutEpochSecond).since(epochSecond - spanSeconds);
+    return new ServingReplicas(all, rollout).since(epochSecond - spanSeconds);
   }
 
   /** Tells whether a rollout may have replaced replicas within some time. */
   public boolean wereRolledOut(long epochSecond, int seconds) {
-    return rolloutEpochSecond > 0 && Math.abs(epochSecond - rolloutEpochSecond) <= seconds;
+    return rollout.untilEpochSecond > 0
+        && Math.abs(epochSecond - rollout.untilEpochSecond) <= seconds;
   }
 
   /**
@@ -54,7 +63,7 @@ public record ServingReplicas(List<Count> counts, long rolloutEpochSecond) {
     int begun =
         (int) counts.stream().filter(count -> count.sinceEpochSecond() <= epochSecond).count();
     return new ServingReplicas(
-        List.copyOf(counts.subList(Math.max(0, begun - 1), counts.size())), rolloutEpochSecond);
+        List.copyOf(counts.subList(Math.max(0, begun - 1), counts.size())), rollout);
   }
 
   public int fewest() {

@@ -18,26 +18,12 @@ public record LearnedQueue(
 
   /** Before the first plan. */
   public static final LearnedQueue NONE =
-      new LearnedQueue(new WorkerCapacity(), 1, Backoff.NONE, new Untold(0, 0), SlopeTrial.NONE);
-
-  /**
-   * The seconds whose late items are not known.
-   *
-   * @param epochSecond the last of them
-   */
-  public record Untold(long seconds, long epochSecond) {
-
-    /** Returns these seconds with further ones. All are forgotten a window after the last. */
-    public Untold plus(int further, long now, long windowSeconds) {
-      Untold kept = Math.abs(now - epochSecond) < windowSeconds ? this : NONE.untold;
-      return further > 0 ? new Untold(kept.seconds + further, now) : kept;
-    }
-  }
+      new LearnedQueue(new WorkerCapacity(), 1, Backoff.NONE, Untold.NONE, SlopeTrial.NONE);
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
     return Objects.hash(
-        workers.revision(), consumersEach, overflow, Long.highestOneBit(untold.seconds));
+        workers.revision(), consumersEach, overflow, Long.highestOneBit(untold.seconds()));
   }
 
   /** Saves the state, or returns the saved one. An application without a queue has none. */
@@ -50,9 +36,7 @@ public record LearnedQueue(
         capacity,
         (int) Math.max(1, state.whole("consumers", consumersEach)),
         overflow.exchange(state.part("overflow")),
-        new Untold(
-            state.whole("untold.seconds", untold.seconds),
-            state.whole("untold.newest", untold.epochSecond)),
+        untold.exchange(state.part("untold")),
         slope);
   }
 }

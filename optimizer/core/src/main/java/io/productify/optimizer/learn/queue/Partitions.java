@@ -286,6 +286,13 @@ public final class Partitions {
     return others > 0 ? 1 - others / (others + total.arrived(-Assignment.SHARE_SECONDS, 0)) : 1;
   }
 
+  /**
+   * Tells whether items still come to a topic that was left. Its consumer may be broken instead.
+   */
+  public boolean hasUnreadArrivals() {
+    return forsaken.stream().anyMatch(line -> line.backlog().arrived(-STUCK_SECONDS, 0) > 0);
+  }
+
   /** Tells whether an offset has jumped in the last seconds. */
   public boolean hasJumped(int seconds) {
     return jumps(-seconds, 0);

@@ -1,8 +1,8 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.capacity.StartupTime;
-import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.Objectives;
+import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
@@ -126,7 +126,7 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
     return learned.mayRecall(asked.now()) && findsCapacity();
   }
 
-  private CompletionStage<Optional<LatencyCapacity>> earlier(Sources sources) {
+  private CompletionStage<Optional<PastCapacity>> earlier(Sources sources) {
     return recalls()
         ? sources.pastCapacity(asked)
         : CompletableFuture.completedStage(Optional.empty());

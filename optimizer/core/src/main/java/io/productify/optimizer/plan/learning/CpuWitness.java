@@ -102,7 +102,7 @@ public final class CpuWitness {
       learner.voidVerdict(now);
     }
     if (open.isOpen() && next.saturation().trial().hasHelped()) {
-      learner.servesAtMost(rateAt(Ceiling.LIMIT_SHARE * next.saturation().limit(cpu), load), now);
+      learner.capAt(rateAt(Ceiling.LIMIT_SHARE * next.saturation().limit(cpu), load));
     }
   }
 

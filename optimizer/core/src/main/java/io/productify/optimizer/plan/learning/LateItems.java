@@ -1,8 +1,8 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.headroom.Booking;
-import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.learn.queue.Partitions;
+import io.productify.optimizer.learn.queue.Untold;
 import io.productify.optimizer.plan.request.PlanningContext;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +28,7 @@ record LateItems(
    * Returns the untold time after some more seconds. A counter that has not begun yet hides nothing
    * until an item's time runs out.
    */
-  LearnedQueue.Untold after(LearnedQueue.Untold past, int seconds) {
+  Untold after(Untold past, int seconds) {
     boolean hides = isCounted ? untoldNow().isPresent() : partitions.deadlines(seconds).late() > 0;
     return past.plus(hides ? seconds : 0, context.now().getEpochSecond(), windowSeconds());
   }
@@ -52,6 +52,11 @@ record LateItems(
     return blindness()
         .or(
             () ->
+                Optional.of(
+                        "items come to a topic that nobody reads: mend its consumer, or delete the group's offsets of it")
+                    .filter(any -> partitions.hasUnreadArrivals()))
+        .or(
+            () ->
                 Optional.of(Math.round(partitions.undecided()))
                     .filter(held -> held > 0)
                     .map("workers hold %d items, which may be due later"::formatted));
@@ -67,7 +72,7 @@ record LateItems(
    *
    * @param promisedSeconds the time since the first plan
    */
-  Optional<String> untold(LearnedQueue.Untold past, long promisedSeconds) {
+  Optional<String> untold(Untold past, long promisedSeconds) {
     double allowed =
         Math.min(promisedSeconds, windowSeconds())
             * (1 - context.parameters().serviceLevel() / 100);

@@ -1,8 +1,8 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.MeasuredLoad;
-import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.Objectives;
+import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.Outcomes;
@@ -87,7 +87,7 @@ public sealed interface LoadKind
       boolean lossMargin) {
 
     /** Reads the capacity that the history shows for the running replicas; empty without one. */
-    CompletionStage<Optional<LatencyCapacity>> pastCapacity(PlanningContext asked) {
+    CompletionStage<Optional<PastCapacity>> pastCapacity(PlanningContext asked) {
       return histories
           .earlier(
               asked.target(),

@@ -1,6 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.QueueReading;
@@ -58,7 +59,11 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
     return learned.intervals().firstEpochSecond() > 0
             && learned.mayRecall(asked.now())
             && asked.parameters().learnsCapacity()
-        ? sources.pastCapacity(asked).toCompletableFuture().getNow(Optional.empty())
+        ? sources
+            .pastCapacity(asked)
+            .toCompletableFuture()
+            .getNow(Optional.empty())
+            .map(PastCapacity::capacity)
         : Optional.empty();
   }
 

@@ -18,6 +18,7 @@ import io.productify.optimizer.learn.queue.Partitions;
 import io.productify.optimizer.learn.queue.QueuePlan;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.learn.queue.SlopeTrial;
+import io.productify.optimizer.learn.queue.Untold;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.QueueReading;
@@ -149,7 +150,7 @@ final class QueueLearning {
     BacklogFloor floor = new BacklogFloor(queue, situation.ordered(), settled, drops(overflow));
     LateItems late =
         new LateItems(context, partitions, isCounted, full.isPresent() && floor.mayBeAtALimit());
-    LearnedQueue.Untold untold = late.after(learned.queue().untold(), seconds);
+    Untold untold = late.after(learned.queue().untold(), seconds);
     long promised = Math.abs(end - next.firstEpochSecond());
     // Items from before the first plan were promised nothing.
     Booking.Requests due =

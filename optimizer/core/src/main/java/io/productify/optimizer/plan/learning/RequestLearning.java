@@ -10,7 +10,7 @@ import io.productify.optimizer.learn.capacity.RequestCost;
 import io.productify.optimizer.learn.capacity.Sample;
 import io.productify.optimizer.learn.capacity.Turnover;
 import io.productify.optimizer.learn.headroom.Measurement;
-import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
@@ -59,7 +59,7 @@ final class RequestLearning {
       Optional<Outcomes> outcomes,
       ResponseTimes times,
       OptionalDouble cpuPercent,
-      Optional<LatencyCapacity> earlier,
+      Optional<PastCapacity> earlier,
       boolean recalls,
       boolean withoutLossMargin,
       List<String> blindSpots) {}
@@ -171,10 +171,7 @@ final class RequestLearning {
                 .orElse(learned.shed());
     double load = read.times.requestsPerSecond() + shed.at(end);
     Optional<Capacity> capacity = capacity(load);
-    int expensive =
-        witness.expensiveReplicas(
-            capacity.map(Capacity::requestsPerSecond).orElse(0.0)
-                * learner.cost().presentSeconds());
+    int expensive = witness.expensiveReplicas(learner.coresEach(conditions.objective()));
     Rollback rollback = rollback(judged, causes, expensive > 0);
     int knownGood = rollback.floor(load, end);
     SlowResponses.Finding slow = slowResponses();
@@ -224,7 +221,7 @@ final class RequestLearning {
                             parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
                     capacity.map(Capacity::badShare),
                     parameters.learnsCapacity() && Double.isInfinite(read.times.capacity()),
-                    parameters.learnsCapacity() ? learner.shareOfFormerRate() : 1,
+                    parameters.learnsCapacity() ? learner.usedShare() : 1,
                     parameters.latency())),
             new Lesson.Remarks(
                 note(tried).or(slow::note), sentences(), read.blindSpots, learner.limited()))
@@ -232,6 +229,7 @@ final class RequestLearning {
   }
 
   private Causes learn() {
+    learner.advanceTo(end);
     Optional<Sample> sample =
         newest
             .requests()
@@ -250,7 +248,7 @@ final class RequestLearning {
     learner.weigh(cost, end);
     witness.tell(learner, read.times.requestsPerSecond());
     if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
-      learner.servesAtMost(survival.deaths().cap().rate(), end);
+      learner.servesAtMost(survival.deaths().cap().rate());
     }
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
     causes =
@@ -275,8 +273,8 @@ final class RequestLearning {
     return new Turnover(
         serving.startedShare(replicas, end, conditions.coldSeconds()),
         serving.stoppedShare(end, Math.max(seconds, Conditions.SETTLING_SECONDS)),
-        context.request().reported().rollingOut()
-            || serving.wereRolledOut(end, conditions.coldSeconds()));
+        serving.wereRolledOut(end, conditions.coldSeconds()),
+        serving.rollout().seconds());
   }
 
   /** Until a sample has begun the learner, each plan makes its own guess. */

@@ -9,6 +9,7 @@ import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.reason.Sized;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import java.util.Optional;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Requests need their headroom, unless a probe tries fewer replicas.
@@ -56,7 +57,10 @@ public record RequestNeed(
         Probe.rises(Math.max(peak, forecast.mean()[0]), forecast.mean())
             ? headroom.leastRoom()
             : needs[Math.min(needs.length - 1, parameters.startupDelaySteps())];
-    if (!probes() || Probe.rises(Math.max(USUAL_HEADROOM * peak, present), needs)) {
+    if (!probes()) {
+      return withinTheCount(headroom, forecast, fleet);
+    }
+    if (Probe.rises(Math.max(USUAL_HEADROOM * peak, present), needs)) {
       return headroom;
     }
     double each = perReplica().orElseThrow();
@@ -68,6 +72,27 @@ public record RequestNeed(
     return headroom.atMost(
         count * each,
         "%s whether %d replicas are enough".formatted(PROBING, Math.max(probe, count + spare)));
+  }
+
+  /**
+   * A capacity that is only the highest rate seen has room above it, so the usual headroom alone
+   * adds no replica.
+   */
+  private Headroom withinTheCount(Headroom headroom, Forecast forecast, Fleet fleet) {
+    int serving = fleet.withPending() - parameters.spareReplicas().within(fleet.withPending());
+    return capacity
+        .filter(
+            known ->
+                known.basis() == Capacity.Basis.LOWER_BOUND
+                    && !keepsMargin
+                    && headroom.leastRoom() == 0)
+        .map(known -> serving * known.requestsPerSecond())
+        .filter(
+            room ->
+                StatUtils.max(forecast.mean()) <= room
+                    && StatUtils.max(headroom.requestsPerSecond()) <= USUAL_HEADROOM * room)
+        .map(room -> headroom.atMost(room, "the expected load, because no request waits"))
+        .orElse(headroom);
   }
 
   @Override

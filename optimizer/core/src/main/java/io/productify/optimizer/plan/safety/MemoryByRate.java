@@ -21,6 +21,9 @@ public record MemoryByRate(Reading low, Reading high, int replicas, long changed
   /** Memory varies by this share of its limit at any rate. */
   private static final double NOISE = 0.02;
 
+  /** A count that has fallen in a dip of the load stays, so it must bear this multiple of it. */
+  private static final double LOAD_NOISE = 1.05;
+
   private static final double SAME_RATE = 1.03;
   private static final int LIFETIME_SECONDS = 86_400;
 
@@ -47,7 +50,9 @@ public record MemoryByRate(Reading low, Reading high, int replicas, long changed
     Reading now = new Reading(load / running, share.get(), epochSecond);
     double lowest = low.holds(epochSecond) ? Math.min(low.rate, now.rate) : now.rate;
     // More memory at a lower rate is that of another release.
-    boolean higher = now.rate >= high.rate || now.share > high.share + NOISE;
+    boolean higher =
+        now.rate >= high.rate
+            || now.share > high.share + (SAME_RATE * now.rate >= high.rate ? 0 : NOISE);
     return new MemoryByRate(
         now.rate <= SAME_RATE * lowest ? new Reading(lowest, now.share, epochSecond) : low,
         higher || !high.holds(epochSecond) ? now : high,
@@ -64,7 +69,11 @@ public record MemoryByRate(Reading low, Reading high, int replicas, long changed
     double range = high.rate / low.rate;
     if (high.share - low.share > NOISE && range > SAME_RATE) {
       double slope = (high.share - low.share) / (high.rate - low.rate);
-      return count(load, Math.max(low.rate, high.rate + (LIMIT_SHARE - high.share) / slope));
+      // While memory may still be rising, a step goes only half of the way.
+      double way = Math.abs(epochSecond - changedEpochSecond) < 3 * SETTLING_SECONDS ? 0.5 : 1;
+      return count(
+          load,
+          Math.max(low.rate, (high.rate + way * (LIMIT_SHARE - high.share) / slope) / LOAD_NOISE));
     }
     // It may not rise at all, as in a heap that is always full. One replica tells, and then steps
     // as long as the range.

@@ -18,7 +18,7 @@ class CapacityLearnerTest {
 
   private static final Objective PROMISE =
       new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY);
-  private static final Turnover STEADY = new Turnover(0, 0, false);
+  private static final Turnover STEADY = new Turnover(0, 0, false, 0);
 
   private CapacityLearner learner = new CapacityLearner();
   private long now = 1_000_000;
@@ -38,6 +38,7 @@ class CapacityLearnerTest {
     double bad = 0;
     for (int step = 0; step < steps; step++) {
       now += 15;
+      learner.advanceTo(now);
       learner.begin((all - refused) / replicas, conditions(), now);
       Causes causes =
           learner.observe(
@@ -113,13 +114,22 @@ class CapacityLearnerTest {
   @CsvSource({"300", "75"})
   void replicasThatServeBeforeTheScrapesShowThemStillTeachTheCapacity(double measuredLoad) {
     play(2, 1, 300, 0);
-    turnover = new Turnover(0.75, 0, false);
+    turnover = new Turnover(0.75, 0, false, 0);
     accepts = 400;
     play(4, 1, measuredLoad, 0);
     accepts = 100;
     play(12, 4, 300, 0);
 
     assertThat(capacity()).isBetween(75.0, 100.0);
+  }
+
+  @Test
+  void aLoadThatRisesWithATrialGetsAnotherRound() {
+    play(12, 6, 550, 0);
+    play(4, 6, 750, 0);
+    play(12, 10, 1250, 0);
+
+    assertThat(learner.trialReplicas(0)).isGreaterThan(10);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.productify.optimizer.learn.objectives;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity.Estimate;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.TimeGrid;
@@ -221,9 +222,9 @@ class LatencyCapacityTest {
 
   @Test
   void aHistoryThatHasCountedTwoCollectorsTellsNothingAboutTenReplicas() {
-    PastCapacity past = new PastCapacity(new LatencyCapacity(500, false), 2);
+    PastCapacity past = new PastCapacity(new LatencyCapacity(500, false), 2, UsualHours.NONE, 0);
 
     assertThat(past.forRunning(10)).isEmpty();
-    assertThat(past.forRunning(2)).contains(past.capacity());
+    assertThat(past.forRunning(2)).contains(past);
   }
 }

@@ -16,7 +16,7 @@ class LearnedQueueTest {
             new WorkerCapacity(),
             3,
             new Backoff(1000, 600),
-            new LearnedQueue.Untold(90, 2000),
+            Untold.NONE.plus(90, 2000, 1000),
             SlopeTrial.NONE);
     Checkpoint document = new Checkpoint();
     learned.exchange(document);
@@ -35,10 +35,20 @@ class LearnedQueueTest {
   }
 
   @Test
-  void untoldTimeIsForgottenAWindowAfterItsEnd() {
-    LearnedQueue.Untold untold = new LearnedQueue.Untold(90, 2000);
+  void untoldTimeThatComesDailyLeavesTheWindow() {
+    Untold untold = Untold.NONE;
+    for (long day = 0; day < 30; day++) {
+      untold = untold.plus(100, day * 86_400, 7 * 86_400).plus(200, day * 86_400 + 200, 7 * 86_400);
+    }
 
-    assertThat(untold.plus(0, 2999, 1000)).isEqualTo(untold);
-    assertThat(untold.plus(15, 3000, 1000)).isEqualTo(new LearnedQueue.Untold(15, 3000));
+    assertThat(untold.seconds()).isEqualTo(7 * 300);
+  }
+
+  @Test
+  void theUntoldSumOfAnEarlierReleaseIsForgottenAWindowAfterItsEnd() {
+    Untold untold = Untold.NONE.exchange(Checkpoint.read("seconds 90\nnewest 2000"));
+
+    assertThat(untold.plus(0, 2999, 1000).seconds()).isEqualTo(90);
+    assertThat(untold.plus(0, 3000, 1000).seconds()).isZero();
   }
 }

@@ -189,14 +189,20 @@ abstract class ReleasedStoreContract {
         .isCloseTo(35.76, within(0.01));
     assertThat(inside.capacity().orElseThrow().requestsPerSecond()).isLessThan(16);
     assertThat(inside.slo().orElseThrow().served()).isCloseTo(99.9905, within(0.001));
-    assertThat(savedAgain(document).lines()).containsAll(document.lines().toList());
+    assertThat(savedAgain(document).lines()).containsAll(unmigrated(document));
   }
 
-  /** {@code CapacityLearnerTest} shows what becomes of the other lines. */
+  /**
+   * {@code CapacityLearnerTest} and {@code LearnedReplicaTest} show what becomes of the other
+   * lines.
+   */
   private static List<String> unmigrated(String document) {
     return document
         .lines()
-        .filter(line -> !line.matches("(replica\\.(outage|doubt)|outcomes\\.refused)[ .].*"))
+        .filter(
+            line ->
+                !line.matches(
+                    "(replica\\.(outage|doubt|former_rate|former_stretch|suspect)|outcomes\\.refused)[ .].*"))
         .toList();
   }
 

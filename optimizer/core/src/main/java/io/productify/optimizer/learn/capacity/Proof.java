@@ -1,0 +1,124 @@
+package io.productify.optimizer.learn.capacity;
+
+import io.productify.optimizer.load.Slowness;
+
+/**
+ * Learns from some minutes without a trial. A healthy window proves its rate, and one beyond the
+ * knee bounds it.
+ */
+record Proof(Sample window, Conditions conditions) {
+
+  /**
+   * The weight of a window in the stretch, if its rate is neither light nor near the proven one.
+   */
+  private static final double DISTANT_WEIGHT = 0.1;
+
+  LearnedReplica teach(LearnedReplica known) {
+    boolean light = known.isLight(window);
+    LearnedReplica replica =
+        known.measured(
+            known.baseline().after(window, known.lastServed(), light, conditions.objective()));
+    return switch (replica.classify(window, conditions.objective())) {
+      case HEALTHY ->
+          served(replica.with(replica.provenRate().withStretch(stretch(replica, light))));
+      case BEYOND_THE_KNEE, HARM -> exceeded(replica);
+      case UNSURE, NOISE -> replica;
+    };
+  }
+
+  private double stretch(LearnedReplica replica, boolean light) {
+    double seen =
+        replica
+            .knee(conditions.objective())
+            .stretch(
+                window.withResponseSeconds(
+                    window.responseSeconds() / replica.baseline().noise().factor(0.5)));
+    double change = replica.baseline().weight(window) * (seen - replica.stretch());
+    // Below a margin or a cap, less waiting is no news about the proven rate.
+    double distant =
+        conditions.withoutLossMargin() && !replica.isCapped() ? change : Math.max(0, change);
+    boolean near = (1 + ProvenRate.MARGIN) * window.rate() >= replica.proven();
+    return isFarFaster(replica)
+        ? seen
+        : replica.stretch()
+            + (near ? Math.max(change, change / 2) : light ? 0 : DISTANT_WEIGHT * distant);
+  }
+
+  /** Waiting that ends while the rate stays has not come from the rate. */
+  private boolean isFarFaster(LearnedReplica replica) {
+    return ProvenRate.SAME_RATE * window.rate() > replica.lastServed().rate()
+        && Limit.SAME_SPEED
+                * replica.baseline().noise().factor(Knee.SIGNIFICANT)
+                * window.responseSeconds()
+            < replica.lastServed().responseSeconds();
+  }
+
+  private LearnedReplica served(LearnedReplica replica) {
+    double surely = window.rate() / replica.baseline().noise().factor(1);
+    boolean outgrown = replica.cap().at(replica.now()) < Slowness.LIGHT_LOAD * surely;
+    LearnedReplica next =
+        new LearnedReplica(
+            replica.baseline(),
+            replica.provenRate().with(replica.limit().served(surely, replica.now())),
+            outgrown ? Cap.NONE : replica.cap(),
+            window);
+    return conditions.seesOverload() ? next.with(proven(next)) : next;
+  }
+
+  /** A window that was faster than usual proves only the concurrency that it had. */
+  private ProvenRate proven(LearnedReplica replica) {
+    long now = replica.now();
+    Limit limit = replica.limit();
+    double seconds = replica.seconds();
+    double most =
+        Math.min(
+            Math.min(
+                Math.max(ProvenRate.MAX_RISE * replica.capacity(), conditions.lightRate()),
+                conditions.objective().ceiling()),
+            limit.backoff().holds(now)
+                ? limit.rate() / ProvenRate.SAME_RATE
+                : Double.POSITIVE_INFINITY);
+    double rate = Math.min(most, window.rate() * Math.min(1, window.responseSeconds() / seconds));
+    double margin = limit.isFresh(now) ? 0 : new Reach(replica, conditions).margin();
+    return replica
+        .provenRate()
+        .proving(rate, seconds, now)
+        .withCapacity(
+            Math.max(replica.provenRate().capacity(seconds), rate * (1 + margin)), seconds);
+  }
+
+  /**
+   * Tells whether the window is surely beyond the knee, because its errors cannot be the usual
+   * ones.
+   */
+  boolean isTelling(LearnedReplica replica) {
+    return replica.baseline().unloaded().knowsErrors(conditions.objective())
+        || replica.knee(conditions.objective()).queues(window);
+  }
+
+  /**
+   * Learns from a window beyond the knee, if its rate is near the capacity and is not proven, or a
+   * cap has just let it through. No trial confirms it, so it takes at most a fifth of the capacity.
+   */
+  LearnedReplica exceeded(LearnedReplica replica) {
+    double rate = window.rate();
+    Limit found = replica.limitAt(rate, rate);
+    if (isTelling(replica)
+        && rate > Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * replica.capacity())) {
+      return replica.with(
+          replica
+              .provenRate()
+              .with(replica.limit().and(found))
+              .withCapacity(replica.provenRate().capacity(replica.seconds()), replica.seconds()));
+    }
+    return isTelling(replica)
+            && replica.cap().isLifting(replica.now())
+            && rate > replica.cap().rate()
+        ? replica.capped(
+            found,
+            Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate),
+            replica.knee(conditions.objective()).queues(window),
+            replica.now())
+        : replica;
+  }
+}
