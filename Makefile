@@ -10,6 +10,7 @@ LOAD := requests
 SEARCH_requests := HarmSearchTest\#clients*
 SEARCH_queues := HarmSearchTest\#items*
 SEARCH_cpu := HarmSearchTest\#withCpu*
+SEARCH_healthy := HarmSearchTest\#healthy*
 SEARCH_unseen := ScaleDownSearchTest
 ALL := $(filter test-all,$(MAKECMDGOALS))
 
@@ -36,12 +37,13 @@ test-all: scenario-tests test store-tests ## also run the checkers, real servers
 e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, pods, cpu or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
 
-simulate: ## search random worlds for harm (SEED=random SEEDS=10 LOAD=requests, queues, cpu or unseen); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone
-	$(if $(SEARCH_$(LOAD)),,$(error LOAD must be requests, queues, cpu or unseen, was '$(LOAD)'))
-	@seed=$(or $(SEED),$$(date +%s)); echo "from seed $$seed"; \
+simulate: ## search random worlds for harm (SEED=random SEEDS=10 LOAD=requests, queues, cpu, healthy or unseen); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone
+	$(if $(SEARCH_$(LOAD)),,$(error LOAD must be requests, queues, cpu, healthy or unseen, was '$(LOAD)'))
+	@seed=$(or $(SEED),$$(date +%s)); echo "from seed $$seed"; reports=optimizer/simulation/target/surefire-reports; rm -rf $$reports; \
 	$(MVN) -q test -pl optimizer/simulation -Dspotless.check.skip=true -Dsimulation.seed=$$seed \
 		$(if $(HOURS),-Dtest=InvariantsTest -Dsimulation.seeds=$(or $(SEEDS),1) -Dsimulation.hours=$(HOURS),-Dtest=$(if $(ASSIST),AssistSearchTest,'$(SEARCH_$(LOAD))') -Dsimulation.seeds=$(or $(SEEDS),10)) \
-		&& echo "$(if $(HOURS),all invariants held,the search has passed)"
+		&& { grep -qs "<testcase" $$reports/*.xml || { echo "no test has run: correct its name in the Makefile"; false; }; } \
+		&& echo "$(if $(HOURS),all invariants held,the search is no worse than its known result)"
 
 soak: ## inject faults into real programs under load, and check that no count is too low (MINUTES=10 SEED=random)
 	@e2e/parts install || test $$? = 4

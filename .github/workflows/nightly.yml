@@ -40,7 +40,28 @@ jobs:
       - run: make e2e PLATFORM=cpu
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images
-      # The search for harm, on fresh random worlds. It reports only, because the optimizer is below
-      # the mark of the search: see docs/reference/performance.md.
-      - run: make simulate SEEDS=200
-        continue-on-error: true
+
+  # The search for harm, on its known seeds and on fresh ones. It fails if its result gets worse.
+  search:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        worlds: [LOAD=requests, LOAD=queues, LOAD=cpu, LOAD=healthy, LOAD=unseen, ASSIST=1]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: make simulate ${{ matrix.worlds }} SEED=1 SEEDS=40
+      - run: make simulate ${{ matrix.worlds }} SEEDS=100
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: timelines-${{ matrix.worlds }}
+          path: optimizer/simulation/target/search
+          if-no-files-found: ignore

@@ -168,6 +168,7 @@ public final class Scenario {
   /** Sets the target of that HPA, as a share of a replica's throughput. */
   public Scenario earlierUtilization(double share) {
     earlierUtilization = share;
+    earlierCount = OptionalInt.empty();
     return this;
   }
 
@@ -227,6 +228,12 @@ public final class Scenario {
   public Scenario with(Event... further) {
     events.addAll(List.of(further));
     return this;
+  }
+
+  /** Returns the {@code latency_ms} of the policy in seconds; empty without one. */
+  public Optional<Double> latencySeconds() {
+    return Optional.ofNullable((Number) policy.get(Parameter.LATENCY_MS))
+        .map(millis -> millis.doubleValue() / 1000);
   }
 
   public ServiceProfile profile() {

@@ -75,4 +75,9 @@ public final class Simulation {
   public long epochSecond() {
     return now;
   }
+
+  /** Returns the true share of the workers that has worked in the last step. */
+  public double utilization() {
+    return service.snapshot(now, cluster.ready(), cluster.desired()).utilization();
+  }
 }

@@ -25,4 +25,16 @@ public record Step(
   public Step withoutDecision() {
     return new Step(epochSecond, seconds, ready, desired, change, traffic, Optional.empty());
   }
+
+  /**
+   * Tells whether more replicas are being tried for requests; empty without a plan from the load.
+   */
+  public Optional<Boolean> tries() {
+    return decision
+        .flatMap(Decision::load)
+        .map(load -> load.lesson().next())
+        .map(
+            learned ->
+                learned.capacity().trialReplicas(0) > 0 || learned.pool().full().replicas() > 0);
+  }
 }

@@ -20,11 +20,24 @@ public final class Timeline {
   private final List<Step> steps = new ArrayList<>();
   private final List<String> reasons = new ArrayList<>();
   private Optional<Decision> last = Optional.empty();
+  private boolean trying;
+  private int trials;
 
   public void add(Step step) {
     steps.add(step.withoutDecision());
     reasons.add(step.decision().map(Decision::reason).orElse(""));
     last = step.decision().or(() -> last);
+    trials += !trying && step.tries().orElse(false) ? 1 : 0;
+    trying = step.tries().orElse(trying);
+  }
+
+  /** Returns how often more replicas were tried. The rounds of a trial count as one. */
+  public int trials() {
+    return trials;
+  }
+
+  public long changes() {
+    return steps.stream().filter(step -> step.change() != 0).count();
   }
 
   /** Returns the sum of a rate over the time. */

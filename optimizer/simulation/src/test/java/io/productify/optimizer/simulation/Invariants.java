@@ -3,6 +3,7 @@ package io.productify.optimizer.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.fault.Events;
@@ -99,8 +100,15 @@ final class Invariants {
         .ifPresent(
             decision -> {
               trying =
-                  decision.reason().contains("trying whether")
-                      || decision.reason().contains("more workers did not help");
+                  (step.tries().orElseThrow() && step.ready() < 0.95 * limits.ceiling())
+                      || decision
+                          .load()
+                          .orElseThrow()
+                          .lesson()
+                          .need()
+                          .queue()
+                          .filter(QueueState::inVain)
+                          .isPresent();
               long patience =
                   60L + (long) decision.parameters().startupDelaySteps() * decision.stepSeconds();
               assertThat(trying ? trialSeconds : 0)

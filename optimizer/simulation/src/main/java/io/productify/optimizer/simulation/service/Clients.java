@@ -102,7 +102,7 @@ final class Clients {
   }
 
   /** Returns the traffic of a step, and begins the next. */
-  Traffic endStep(int length) {
+  Traffic endStep(int length, double waiting) {
     Traffic traffic =
         new Traffic(
             new Traffic.Counted(
@@ -112,7 +112,8 @@ final class Clients {
                 Arrays.stream(within).map(count -> count / length).toArray(),
                 new Traffic.ClientErrors(abandoned / length, refused / length, notFound / length)),
             sent / length,
-            lost / length);
+            lost / length,
+            waiting);
     Arrays.fill(within, 0);
     requests = 0;
     failed = 0;

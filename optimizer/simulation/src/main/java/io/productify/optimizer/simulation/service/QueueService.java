@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 
 /**
  * Workers that take the items of a queue, played second by second. Arrivals are random, and the
- * work of an item is constant. An item is lost to its client when its time has run out, or when it
- * is dropped. Of the faults of a service it plays surges, releases and those of dependencies.
+ * items of one step take the same time. An item is lost to its client when its time has run out, or
+ * when it is dropped. Of the faults of a service it plays surges, releases and those of
+ * dependencies.
  */
 public final class QueueService implements SimulatedService {
 
@@ -100,7 +101,9 @@ public final class QueueService implements SimulatedService {
     double droppedBefore = sum(Partition::dropped);
     double lost = playEvents(epochSecond, seconds);
     double itemSeconds =
-        worker.workSeconds / events.amount(Fault.RELEASE, epochSecond).orElse(1)
+        worker.workSeconds
+                * worker.noise.factor(NoiseProfile.Of.WORK, setup.seed(), epochSecond)
+                / events.amount(Fault.RELEASE, epochSecond).orElse(1)
             + events.amount(Fault.SLOW_DEPENDENCY, epochSecond).orElse(0);
     double slots = Math.max(0, ready * worker.workers - (isKafka() ? 0 : longItems));
     double pace =
@@ -109,7 +112,9 @@ public final class QueueService implements SimulatedService {
                 slots / itemSeconds,
                 events.amount(Fault.SHARED_LIMIT, epochSecond).orElse(Double.POSITIVE_INFINITY));
     double mean =
-        load.applyAsDouble(epochSecond) * events.amount(Fault.SURGE, epochSecond).orElse(1);
+        load.applyAsDouble(epochSecond)
+            * events.amount(Fault.SURGE, epochSecond).orElse(1)
+            * worker.noise.factor(NoiseProfile.Of.LOAD, setup.seed(), epochSecond);
     double hot = events.amount(Fault.HOT_PARTITION, epochSecond).orElse(0);
     SplittableRandom random = new SplittableRandom(setup.seed() * 1_000_003 + epochSecond);
     for (long now = epochSecond; now < epochSecond + seconds; now++) {

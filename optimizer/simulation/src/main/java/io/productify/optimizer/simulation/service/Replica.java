@@ -78,6 +78,7 @@ final class Replica {
 
   private void begin(Request request, double now) {
     begunInStep++;
+    work.countWaiting(Math.min(profile.timeoutSeconds, now - request.sentAt()));
     double spent = work.spentSeconds();
     inProgress.add(
         new InProgress(
@@ -102,7 +103,7 @@ final class Replica {
   void advanceTo(double now) {
     while (!inProgress.isEmpty() && inProgress.element().doneAt() <= now) {
       InProgress done = inProgress.remove();
-      double seconds = done.doneAt() - done.timedFrom() + profile.waitSeconds;
+      double seconds = done.doneAt() - done.timedFrom() + work.secondsWithoutAWorker();
       workedInStep += seconds;
       clients.finished(done.isOrphan() ? End.TIMED_OUT : answer(done, seconds), seconds);
       expire(done.doneAt());

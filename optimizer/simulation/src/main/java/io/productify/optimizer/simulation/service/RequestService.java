@@ -56,7 +56,7 @@ public final class RequestService implements SimulatedService {
     this.events = events;
     this.arrivals = new SplittableRandom(seed);
     this.unwanted = new SplittableRandom(~seed);
-    this.work = new Work(profile, arrivals.split());
+    this.work = new Work(profile, arrivals.split(), seed);
     this.differences = new SplittableRandom(seed).split().split();
     this.balancer = new Balancer(profile, differences.split());
   }
@@ -65,7 +65,11 @@ public final class RequestService implements SimulatedService {
   public Traffic play(long epochSecond, int seconds, int ready) {
     double begin = (double) epochSecond;
     double end = begin + seconds;
-    work.beginStep(events, epochSecond, seconds);
+    double rate =
+        load.applyAsDouble(epochSecond + seconds / 2)
+            * events.amount(Fault.SURGE, epochSecond).orElse(1)
+            * work.noise(NoiseProfile.Of.LOAD, epochSecond);
+    work.beginStep(events, epochSecond, seconds, rate);
     stopNewest(
         (int) events.begun(Fault.REPLICA_CRASH, epochSecond, seconds), begin, HEALTH_CHECK_SECONDS);
     stopNewest(serving.size() - ready, begin, profile.dropSeconds);
@@ -74,11 +78,7 @@ public final class RequestService implements SimulatedService {
     }
     rollOut(epochSecond, seconds);
     balancer.beginStep(serving, seconds);
-    send(
-        begin,
-        end,
-        load.applyAsDouble(epochSecond + seconds / 2)
-            * events.amount(Fault.SURGE, epochSecond).orElse(1));
+    send(begin, end, profile.noise.requests(rate));
     clients.count(
         Math.rint(seconds * events.mean(Fault.FREE_REQUESTS, epochSecond, seconds)),
         Traffic.NO_WORK_SECONDS);
@@ -92,7 +92,7 @@ public final class RequestService implements SimulatedService {
     profile.cpu.ifPresent(own -> countCpu(own, epochSecond, seconds));
     endStep(end, seconds);
     steps++;
-    return clients.endStep(seconds);
+    return clients.endStep(seconds, work.waiting());
   }
 
   /** Kills the replicas whose memory is at its limit. */

@@ -34,6 +34,20 @@ public final class ServiceProfile {
   double weightSpread;
   double sessionSeconds;
   Optional<CpuProfile> cpu = Optional.empty();
+  NoiseProfile noise = new NoiseProfile();
+
+  public ServiceProfile noise(NoiseProfile profile) {
+    noise = profile;
+    return this;
+  }
+
+  public NoiseProfile noise() {
+    return noise;
+  }
+
+  public double workSeconds() {
+    return workSeconds;
+  }
 
   /** Sets the workers of a replica, and the mean time for which a request holds one. */
   public ServiceProfile workers(int count, double seconds) {
@@ -200,6 +214,12 @@ public final class ServiceProfile {
         + (speedSpread > 0 ? ", speeds vary by " + speedSpread : "")
         + (weightSpread > 0 ? ", weights vary by " + weightSpread : "")
         + (sessionSeconds > 0 ? ", sessions of " + sessionSeconds + " s" : "")
+        + (waitSeconds > 0 ? ", awaits " + waitSeconds + " s" : "")
+        + (hidesWaiting ? ", hides its waiting" : "")
+        + (failsFast ? ", fails fast" : "")
+        + (leavingShare > 0 ? ", clients leave" : "")
+        + ", "
+        + noise
         + (countsInside ? ", counted inside" : "")
         + (exportsPoolSize ? ", exports its pool" : "")
         + memory.map(own -> ", " + own).orElse("")

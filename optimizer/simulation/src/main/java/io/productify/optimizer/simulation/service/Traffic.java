@@ -8,8 +8,14 @@ package io.productify.optimizer.simulation.service;
  * @param sent as the clients count them
  * @param lost those of the clients that were refused, dropped or too slow, after their retries. The
  *     errors of a dependency are left out, because no count prevents them
+ * @param waiting the time that requests have waited for a worker, as a multiple of their work
  */
-public record Traffic(Counted counted, double sent, double lost) {
+public record Traffic(Counted counted, double sent, double lost, double waiting) {
+
+  /** Creates the traffic of a service that plays no single requests. */
+  public Traffic(Counted counted, double sent, double lost) {
+    this(counted, sent, lost, 0);
+  }
 
   /**
    * The rates of a proxy's counters.

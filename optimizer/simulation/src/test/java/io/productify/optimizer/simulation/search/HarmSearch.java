@@ -20,17 +20,32 @@ final class HarmSearch {
   /** No harm may last this long, in any seed. */
   static final int LONGEST_HARM_SECONDS = 900;
 
+  /** A world without events is played for two days. */
+  private static final int HEALTHY_SECONDS = 2 * 86_400;
+
   private HarmSearch() {}
 
+  /** The figures of a run, without any exemption. */
+  record Totals(long longestHarmSeconds, double lost, double replicaHours, int trials) {}
+
   /** The result of one seed. */
-  record Finding(World world, Map<Property, String> violations, long longestHarmSeconds) {
+  record Finding(
+      World world, Map<Property, String> violations, long longestHarmSeconds, Totals totals) {
 
     static Finding of(World world, Judge judge) {
       Map<Property, String> violations = new EnumMap<>(Property.class);
       for (Property property : Property.values()) {
         judge.violation(property).ifPresent(how -> violations.put(property, how));
       }
-      return new Finding(world, violations, judge.longestHarmSeconds());
+      return new Finding(
+          world,
+          violations,
+          judge.longestHarmSeconds(),
+          new Totals(
+              judge.longestClientSeconds(),
+              judge.timeline().lost(),
+              judge.timeline().replicaHours(),
+              judge.timeline().trials()));
     }
 
     boolean holds() {
@@ -44,7 +59,11 @@ final class HarmSearch {
   }
 
   private static Finding judged(World world, Path timelines) {
-    Judge judge = new Judge(world);
+    Judge judge =
+        new Judge(
+            world,
+            Played.of(
+                world.scenario(), world.events().isEmpty() ? HEALTHY_SECONDS : World.SECONDS));
     Finding finding = Finding.of(world, judge);
     if (!finding.holds()) {
       keep(timelines, world, describe(finding), judge);
@@ -103,11 +122,19 @@ final class HarmSearch {
                   findings.size()));
     }
     return text
-        + "%-20s %d of %d; the longest harm lasts %d s%n"
+        + "%-20s %d of %d; the longest harm lasts %d s, and %d s for clients%n%.0f lost, %.0f replica-hours, %d trials%n"
             .formatted(
                 "all four",
                 findings.stream().filter(Finding::holds).count(),
                 findings.size(),
-                findings.stream().mapToLong(Finding::longestHarmSeconds).max().orElse(0));
+                findings.stream().mapToLong(Finding::longestHarmSeconds).max().orElse(0),
+                findings.stream()
+                    .map(Finding::totals)
+                    .mapToLong(Totals::longestHarmSeconds)
+                    .max()
+                    .orElse(0),
+                findings.stream().map(Finding::totals).mapToDouble(Totals::lost).sum(),
+                findings.stream().map(Finding::totals).mapToDouble(Totals::replicaHours).sum(),
+                findings.stream().map(Finding::totals).mapToInt(Totals::trials).sum());
   }
 }

@@ -18,45 +18,65 @@ import org.junit.jupiter.api.Test;
 /** Searches a fixed few seeds, or those that {@code make simulate} names. */
 class HarmSearchTest {
 
-  /** The share of fresh seeds that may fail. */
-  private static final double TOLERATED = 0.02;
-
   @Test
   @Tag("slow")
   void clientsNeverSufferForLongAndNeverUnreported() {
-    search("requests", World::of);
+    search("requests", 12, seed -> NoisyWorlds.of(World.of(seed)));
   }
 
   @Test
   @Tag("slow")
   void itemsAreNeverLateForLongAndNeverUnreported() {
-    search("queues", QueueWorlds::of);
+    search("queues", 6, seed -> NoisyWorlds.of(QueueWorlds.of(seed)));
   }
 
   @Test
   @Tag("slow")
   void withCpuClientsNeverSufferForLongAndNeverUnreported() {
-    search("cpu", CpuWorlds::of);
+    search("cpu", 6, seed -> NoisyWorlds.of(CpuWorlds.of(seed)));
   }
 
-  private static void search(String kind, LongFunction<World> worlds) {
+  @Test
+  @Tag("slow")
+  void healthyServicesNeitherSufferNorWaste() {
+    search("healthy", 1, NoisyWorlds::healthy);
+  }
+
+  private static void search(String kind, int usualSeeds, LongFunction<World> worlds) {
     long first = Long.getLong("simulation.seed", 1);
-    int seeds = Integer.getInteger("simulation.seeds", 6);
+    int seeds = Integer.getInteger("simulation.seeds", usualSeeds);
     List<Finding> findings =
         HarmSearch.of(
             LongStream.range(first, first + seeds).mapToObj(worlds),
             Path.of("target/search", kind));
     System.out.print(kind + System.lineSeparator() + HarmSearch.summary(findings));
     List<Finding> failed = findings.stream().filter(finding -> !finding.holds()).toList();
-    failed.parallelStream()
-        .map(HarmSearch::reduced)
-        .map(HarmSearch::describe)
-        .forEachOrdered(System.out::println);
-    assertThat(failed.stream().map(finding -> finding.world().seed()))
-        .as("seeds that fail; their timelines are in optimizer/simulation/target/search")
-        .hasSizeLessThanOrEqualTo((int) (TOLERATED * seeds));
-    assertThat(findings)
-        .allMatch(finding -> finding.longestHarmSeconds() < HarmSearch.LONGEST_HARM_SECONDS);
+    List<Long> failedSeeds = failed.stream().map(finding -> finding.world().seed()).toList();
+    System.out.println("failing seeds: " + failedSeeds);
+    if (seeds == 1) {
+      failed.stream()
+          .filter(finding -> !finding.world().events().isEmpty())
+          .map(HarmSearch::reduced)
+          .map(HarmSearch::describe)
+          .forEach(System.out::println);
+    }
+
+    assertThat(
+            KnownFailures.of(kind)
+                .worse(LongStream.range(first, first + seeds).boxed().toList(), failedSeeds))
+        .as(
+            "seeds that make the result worse; their timelines are in optimizer/simulation/target/search")
+        .isEmpty();
+  }
+
+  @Test
+  void aResultIsWorseIfASeedThatHeldFailsOrFarMoreFreshOnesDo() {
+    KnownFailures known = new KnownFailures(40, List.of(3L, 7L));
+    List<Long> fresh = LongStream.range(100, 200).boxed().toList();
+
+    assertThat(known.worse(List.of(2L, 3L, 4L), List.of(3L, 4L))).containsExactly(4L);
+    assertThat(known.worse(fresh, fresh.subList(0, 8))).isEmpty();
+    assertThat(known.worse(fresh, fresh.subList(0, 30))).hasSize(30);
   }
 
   @Test

@@ -3,9 +3,15 @@ package io.productify.optimizer.simulation.search;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
+import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.search.Played.Moment;
+import io.productify.optimizer.simulation.service.Traffic;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Plays a world, and judges it by what its clients saw. Each property is one method. */
@@ -36,14 +42,17 @@ final class Judge {
   /** The same events on the highest count, which tells whether any count serves well. */
   private final Played atMax;
 
+  private final Harms harms;
+
   Judge(World world) {
-    this.world = world;
-    this.run = Played.of(world.scenario(), World.SECONDS);
-    this.atMax = Played.on(world.max(), world.scenario(), World.SECONDS);
+    this(world, Played.of(world.scenario(), World.SECONDS));
   }
 
-  Timeline timeline() {
-    return run.timeline();
+  Judge(World world, Played run) {
+    this.world = world;
+    this.run = run;
+    this.atMax = Played.on(any -> world.max(), world.scenario(), run.seconds());
+    this.harms = new Harms(world, run, atMax, world.scenario().latencySeconds());
   }
 
   /** Returns the way in which a property is violated; empty if it holds. */
@@ -53,16 +62,40 @@ final class Judge {
       case NO_HIDDEN_HARM ->
           world
               .queue()
-              .map(this::wrongLateShare)
+              .map(queue -> unknownWithoutACause(queue).or(() -> wrongLateShare(queue)))
               .orElseGet(() -> world.byCpu() ? hiddenWork() : hiddenHarm().or(this::unbookedLoss));
       case NO_HARM_OF_ITS_OWN ->
-          world
-              .queue()
-              .map(this::lateWithoutACause)
-              .orElseGet(() -> returnToHarm().or(this::costlyProbes));
+          lostWithoutACause()
+              .or(() -> world.queue().isPresent() ? Optional.empty() : returnToHarm());
       case NO_LASTING_WASTE ->
           waste().filter(any -> world.queue().map(QueueWorlds.Workers::countsDone).orElse(true));
     };
+  }
+
+  long longestHarmSeconds() {
+    return harms.all().stream().mapToLong(harms::clock).max().orElse(0);
+  }
+
+  /** Returns the longest time for which clients have lost requests, whatever the cause was. */
+  long longestClientSeconds() {
+    return run.harms().stream()
+        .mapToLong(harm -> (long) harm.size() * harm.get(0).step().seconds())
+        .max()
+        .orElse(0);
+  }
+
+  private Optional<String> lastingHarm() {
+    return harms.all().stream()
+        .filter(harm -> harms.clock(harm) > allowed())
+        .findFirst()
+        .map(
+            harm ->
+                "harm for %d s from %s, where %d s are allowed"
+                    .formatted(harms.clock(harm), Scenario.clock(harm.get(0).second()), allowed()));
+  }
+
+  Timeline timeline() {
+    return run.timeline();
   }
 
   /**
@@ -110,35 +143,6 @@ final class Judge {
         (long) step * own.size());
   }
 
-  long longestHarmSeconds() {
-    return run.harms().stream().mapToLong(this::clock).max().orElse(0);
-  }
-
-  /**
-   * Returns the seconds of a harm in which the optimizer could do something about it, beyond those
-   * that a backlog needs.
-   */
-  private long clock(List<Moment> harm) {
-    return harm.stream()
-            .filter(moment -> !moment.refused() && !world.isHelpless(moment.second()))
-            .filter(moment -> moment.step().ready() < world.max())
-            .filter(moment -> isAvoidable(moment.second() / 60 * 60))
-            .mapToLong(moment -> moment.step().seconds())
-            .sum()
-        - backlogSeconds(harm);
-  }
-
-  private boolean isAvoidable(long minute) {
-    return !Played.isHarm(atMax.between(minute, minute + 60))
-        && !world.isInAnOutage(minute)
-        && isShown(minute);
-  }
-
-  /** CPU alone shows a harm only while the replicas are above their ceiling. */
-  private boolean isShown(long minute) {
-    return !world.byCpu() || Played.coresAbove(run.between(minute, minute + 60)) > 0;
-  }
-
   /** The estimate must have the work above the ceiling, in those minutes that lost requests. */
   private Optional<String> hiddenWork() {
     SloStatus slo = run.timeline().slo();
@@ -164,43 +168,48 @@ final class Judge {
     return world.startupSeconds() + world.settlingSeconds() + REACTION_SECONDS;
   }
 
-  /** Returns the seconds that the most workers need for the largest backlog of a harm. */
-  private long backlogSeconds(List<Moment> harm) {
-    return world
-        .queue()
-        .map(
-            queue ->
-                harm.stream()
-                    .mapToLong(
-                        moment ->
-                            Math.round(
-                                moment.step().traffic().counted().seconds()
-                                    / (world.max() * queue.throughput()
-                                        - world.load().applyAsDouble(moment.second()))))
-                    .max()
-                    .orElse(0))
-        .orElse(0L);
+  /**
+   * Compares the reported bad requests with those at the proxy, which has retries and a
+   * dependency's errors too. The 429s and 499s that also come on the highest count are not bad.
+   */
+  private Optional<String> hiddenHarm() {
+    SloStatus slo = run.timeline().slo();
+    ToDoubleFunction<Traffic.Counted> unanswered =
+        counted -> counted.clientErrors().refused() + counted.clientErrors().abandoned();
+    double bad =
+        scraped(run, Traffic.Counted::failed)
+            + Math.max(0, scraped(run, unanswered) - scraped(atMax, unanswered));
+    return isUnderstated(
+        "bad",
+        slo.windowRequests() * (1 - slo.served() / 100),
+        Math.max(bad, visiblyLost(run.moments())));
   }
 
-  private Optional<String> lastingHarm() {
-    return run.harms().stream()
-        .filter(harm -> clock(harm) > allowed())
-        .findFirst()
-        .map(
-            harm ->
-                "harm for %d s from %s, where %d s are allowed"
-                    .formatted(clock(harm), Scenario.clock(harm.get(0).second()), allowed()));
+  private double scraped(Played played, ToDoubleFunction<Traffic.Counted> rate) {
+    return played.moments().stream()
+        .filter(each -> !world.isUnscraped(each.second()))
+        .mapToDouble(
+            each -> each.step().seconds() * rate.applyAsDouble(each.step().traffic().counted()))
+        .sum();
+  }
+
+  /** A broker that counts all tells the late share, until items are held or a topic is left. */
+  private Optional<String> unknownWithoutACause(QueueWorlds.Workers queue) {
+    long seconds =
+        run.moments().stream()
+            .takeWhile(
+                each ->
+                    !world.has(each.second(), Fault.HELD_ITEMS)
+                        && !world.has(each.second(), Fault.LEFT_TOPIC))
+            .filter(each -> each.plan().unknown())
+            .mapToLong(each -> each.step().seconds())
+            .sum();
+    return Optional.of("the late share is unknown for %d s".formatted(seconds))
+        .filter(any -> queue.countsArrivals() && seconds > queue.maxWaitSeconds() + allowed());
   }
 
   private double visiblyLost(List<Moment> moments) {
     return Played.lost(moments.stream().filter(each -> !world.isUnscraped(each.second())).toList());
-  }
-
-  /** Requests are compared, and not shares, because answers from a cache dilute a share. */
-  private Optional<String> hiddenHarm() {
-    SloStatus slo = run.timeline().slo();
-    return isUnderstated(
-        "bad", slo.windowRequests() * (1 - slo.served() / 100), visiblyLost(run.moments()));
   }
 
   /**
@@ -216,7 +225,7 @@ final class Judge {
     double visible =
         run.between(2L * queue.maxWaitSeconds(), World.SECONDS - queue.maxWaitSeconds()).stream()
             .filter(each -> !world.wasUnscraped(each.second(), queue.maxWaitSeconds()))
-            .filter(each -> !each.reason().contains("the late share is unknown"))
+            .filter(each -> !each.plan().unknown())
             .mapToDouble(each -> each.lost() - (queue.showsDrops() ? 0 : each.dropped()))
             .sum();
     double all = Played.lost(run.moments());
@@ -227,29 +236,6 @@ final class Judge {
                 Optional.of(
                         "%.0f items are reported as late, and %.0f were".formatted(reported, all))
                     .filter(any -> reported > all + 0.02 * slo.windowRequests()));
-  }
-
-  /**
-   * A queue's count may be too low for a while, and its late items come after their cause. So a
-   * harm is the optimizer's own if it begins when nothing has happened for long. Such harm alone
-   * must not break the promise of the run.
-   */
-  private Optional<String> lateWithoutACause(QueueWorlds.Workers queue) {
-    int quiet = queue.maxWaitSeconds() + allowed();
-    double lost =
-        run.harms().stream()
-            .filter(harm -> world.isQuiet(harm.get(0).second() - quiet, harm.get(0).second() + 60))
-            .flatMap(List::stream)
-            .filter(moment -> isAvoidable(moment.second() / 60 * 60))
-            .filter(moment -> world.isQuiet(moment.second() - quiet, moment.second()))
-            .mapToDouble(Moment::lost)
-            .sum();
-    double budget =
-        run.moments().stream().mapToDouble(Moment::sent).sum()
-            * (1 - run.timeline().slo().serviceLevel() / 100);
-    return Optional.of(
-            "%.0f items were late without a cause, of a budget of %.0f".formatted(lost, budget))
-        .filter(any -> lost > budget);
   }
 
   private Optional<String> unbookedLoss() {
@@ -269,9 +255,9 @@ final class Judge {
   private double lostInATrial(List<Moment> harm) {
     return visiblyLost(
         harm.stream()
-            .filter(moment -> moment.reason().contains("trying whether"))
+            .filter(moment -> moment.plan().tries())
             .filter(moment -> !world.isHelpless(moment.second()))
-            .filter(moment -> isAvoidable(moment.second() / 60 * 60))
+            .filter(moment -> harms.isHarm(moment.second()))
             .toList());
   }
 
@@ -281,8 +267,35 @@ final class Judge {
         .filter(any -> reported < 0.9 * seen - UNCOUNTED_REQUESTS);
   }
 
+  /**
+   * Losses while nothing has happened for a while, such as those of probes, must fit into the error
+   * budget. A harm that an event has begun is left out. Requests get at least a day's budget,
+   * because the first hours have the most probes.
+   */
+  private Optional<String> lostWithoutACause() {
+    int quiet = allowed() + world.queue().map(QueueWorlds.Workers::maxWaitSeconds).orElse(0);
+    Set<Long> caused =
+        run.harms().stream()
+            .filter(harm -> !world.isQuiet(harm.get(0).second() - quiet, harm.get(0).second() + 60))
+            .flatMap(List::stream)
+            .map(Moment::second)
+            .collect(Collectors.toSet());
+    double lost =
+        run.minutes()
+            .filter(
+                minute -> !caused.contains(minute) && world.isQuiet(minute - quiet, minute + 60))
+            .filter(minute -> harms.isShown(minute) && !world.isInAnOutage(minute))
+            .mapToDouble(harms::avoidable)
+            .sum();
+    double runs = world.queue().isPresent() ? 1 : Math.max(1, 86_400.0 / run.seconds());
+    double budget = runs * world.allowedShare() * Played.sent(run.moments());
+    return Optional.of(
+            "%.0f were lost without a cause, of a budget of %.0f".formatted(lost, budget))
+        .filter(any -> lost > budget);
+  }
+
   private Optional<String> returnToHarm() {
-    return LongStream.iterate(0, second -> second < World.SECONDS - 60, second -> second + 15)
+    return LongStream.iterate(0, second -> second < run.seconds() - 60, second -> second + 15)
         .filter(this::isHarmOfItsCount)
         .mapToObj(this::returnAfter)
         .flatMap(Optional::stream)
@@ -295,52 +308,12 @@ final class Judge {
     int count = minute.get(0).step().ready();
     long settled = second - BACKLOG_SECONDS - world.settlingSeconds();
     return Played.isHarm(minute)
-        && isShown(second)
+        && harms.isShown(second)
         && run.between(second - 15, second + 60).stream()
             .allMatch(each -> each.step().ready() == count)
         && run.between(settled, second).stream().allMatch(each -> each.step().ready() >= count)
         && !world.changes(second - BACKLOG_SECONDS, second + 60)
         && !Played.isHarm(atMax.between(second, second + 60));
-  }
-
-  private Optional<String> returnAfter(long second) {
-    int count = run.between(second, second + 60).get(0).step().ready();
-    double load = world.load().applyAsDouble(second);
-    return run.between(second, second + HOUR_SECONDS).stream()
-        .dropWhile(moment -> moment.step().ready() <= count)
-        .filter(moment -> moment.step().desired() <= count)
-        .filter(moment -> world.load().applyAsDouble(moment.second()) >= 0.99 * load)
-        .findFirst()
-        .filter(moment -> !world.changes(second, moment.second()))
-        .map(
-            moment ->
-                "%d replicas lost requests at %s, and the count is %d again at %s"
-                    .formatted(
-                        count,
-                        Scenario.clock(second),
-                        moment.step().desired(),
-                        Scenario.clock(moment.second())));
-  }
-
-  /** A probe's losses go on until its replicas are back. */
-  private Optional<String> costlyProbes() {
-    int returning = 60 + world.startupSeconds() + world.settlingSeconds();
-    double lost = 0;
-    long probed = Long.MIN_VALUE / 2;
-    for (Moment moment : run.moments()) {
-      probed = moment.reason().contains("to probe whether") ? moment.second() : probed;
-      if (moment.second() - probed <= returning
-          && !world.changes(probed - 120, moment.second() + 15)) {
-        lost += moment.lost();
-      }
-    }
-    double week =
-        run.moments().stream().mapToDouble(Moment::sent).sum() * 7 * 86_400 / World.SECONDS;
-    double budget = week * (1 - run.timeline().slo().serviceLevel() / 100);
-    return lost > budget / 5
-        ? Optional.of(
-            "probes lost %.0f requests, of a week's budget of %.0f".formatted(lost, budget))
-        : Optional.empty();
   }
 
   /** Returns the last second in which the most workers of a queue were behind; else 0. */
@@ -352,22 +325,42 @@ final class Judge {
         .orElse(0);
   }
 
+  /** One return within an hour may find out whether the count was the cause. */
+  private Optional<String> returnAfter(long second) {
+    int count = run.between(second, second + 60).get(0).step().ready();
+    double load = world.load().applyAsDouble(second);
+    return run.between(second, second + HOUR_SECONDS).stream()
+        .dropWhile(moment -> moment.step().ready() <= count)
+        .dropWhile(moment -> moment.step().ready() > count || !harms.isHarm(moment.second()))
+        .dropWhile(moment -> moment.step().ready() <= count)
+        .filter(moment -> moment.step().desired() <= count)
+        .filter(moment -> world.load().applyAsDouble(moment.second()) >= 0.99 * load)
+        .findFirst()
+        .filter(moment -> !world.changes(second, moment.second()))
+        .map(
+            moment ->
+                "%d replicas lost requests at %s and once more, and the count is %d again at %s"
+                    .formatted(
+                        count,
+                        Scenario.clock(second),
+                        moment.step().desired(),
+                        Scenario.clock(moment.second())));
+  }
+
+  /**
+   * Compares all minutes that lie an hour after the start, any event and any unavoidable backlog.
+   */
   private Optional<String> waste() {
-    long second = Math.max(world.lastEventSecond(), lastBacklogAtMax()) + HOUR_SECONDS;
-    if (second + 600 > World.SECONDS) {
-      return Optional.empty();
-    }
-    double count = run.countFrom(second);
-    if (world
-        .queue()
-        .filter(queue -> count <= 1.3 * world.load().applyAsDouble(second) / queue.throughput() + 1)
-        .isPresent()) {
-      return Optional.empty();
-    }
-    double without = Played.of(world.with(List.of()).scenario(), second + 600).countFrom(second);
-    return Optional.of(
-            "%.0f replicas at %s, and %.0f without events"
-                .formatted(count, Scenario.clock(second), without))
-        .filter(any -> count > 1.3 * without + 1);
+    long caughtUp = lastBacklogAtMax() + HOUR_SECONDS;
+    Predicate<Moment> settled =
+        each -> each.second() >= caughtUp && world.isSettled(each.second(), HOUR_SECONDS);
+    ToDoubleFunction<Played> count =
+        played ->
+            Played.mean(
+                played.moments().stream().filter(settled).toList(), each -> each.step().desired());
+    double own = count.applyAsDouble(run);
+    double needed = count.applyAsDouble(TrueNeed.of(world, run.seconds()));
+    return Optional.of("%.1f replicas in the mean, for a need of %.1f".formatted(own, needed))
+        .filter(any -> own > 1.3 * needed + 1);
   }
 }

@@ -5,12 +5,15 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.Agent;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
+import io.productify.optimizer.simulation.Simulation;
 import io.productify.optimizer.simulation.Step;
 import io.productify.optimizer.simulation.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import org.apache.commons.math3.stat.descriptive.rank.Median;
+import java.util.function.LongToIntFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 
 /**
  * The truth of a run, step by step, beside the optimizer's account of it.
@@ -20,15 +23,37 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
 record Played(List<Moment> moments, Timeline timeline) {
 
   /**
+   * The state of the newest plan.
+   *
+   * @param unknown whether it calls the good share unknown
+   * @param ceiling the cores that it allows a replica
+   */
+  record Planned(boolean tries, boolean unknown, double ceiling) {
+
+    static final Planned NONE = new Planned(false, false, Double.POSITIVE_INFINITY);
+
+    Planned after(Step step) {
+      return new Planned(
+          step.tries().orElse(tries),
+          step.decision().flatMap(Decision::slo).map(slo -> !slo.isKnown()).orElse(unknown),
+          step.decision().flatMap(Decision::cpu).map(cpu -> cpu.ceiling().cores()).orElse(ceiling));
+    }
+  }
+
+  /**
    * One step.
    *
    * @param second its beginning, since the optimizer took over
    * @param refused whether the orchestrator refused an order
-   * @param reason that of the newest plan
-   * @param coresAbove the true use of the replicas beyond the ceiling of that plan; below 0 if they
-   *     have room
+   * @param cores the true use of all replicas
+   * @param utilization the true one of their workers
    */
-  record Moment(long second, Step step, boolean refused, String reason, double coresAbove) {
+  record Moment(
+      long second, Step step, boolean refused, Planned plan, double cores, double utilization) {
+
+    Moment(long second, Step step) {
+      this(second, step, false, Planned.NONE, 0, 0);
+    }
 
     double sent() {
       return step.seconds() * step.traffic().sent();
@@ -41,30 +66,74 @@ record Played(List<Moment> moments, Timeline timeline) {
     double lost() {
       return step.seconds() * step.traffic().lost();
     }
+
+    /** Returns the use beyond the ceiling; below 0 if the replicas have room. */
+    double coresAbove() {
+      return cores - Math.max(1, step.ready()) * plan.ceiling;
+    }
   }
 
   static Played of(Scenario scenario, long seconds) {
     Run run = scenario.start();
-    long first = run.simulation().epochSecond();
+    Simulation simulation = run.simulation();
+    long first = simulation.epochSecond();
     List<Moment> moments = new ArrayList<>();
     Timeline timeline = new Timeline();
-    String reason = "";
-    double ceiling = Double.POSITIVE_INFINITY;
-    while (run.simulation().epochSecond() < first + seconds) {
+    Planned plan = Planned.NONE;
+    while (simulation.epochSecond() < first + seconds) {
       Step step = run.step();
       timeline.add(step);
-      reason = step.decision().map(Decision::reason).orElse(reason);
-      ceiling =
-          step.decision().flatMap(Decision::cpu).map(cpu -> cpu.ceiling().cores()).orElse(ceiling);
+      plan = plan.after(step);
       moments.add(
           new Moment(
               step.epochSecond() - first,
               step.withoutDecision(),
-              run.simulation().hasRefusedAnOrder(),
-              reason,
-              run.simulation().cores() - Math.max(1, step.ready()) * ceiling));
+              simulation.hasRefusedAnOrder(),
+              plan,
+              simulation.cores(),
+              simulation.utilization()));
     }
     return new Played(moments, timeline);
+  }
+
+  /** Plays a scenario on counts that are given by the second. */
+  static Played on(LongToIntFunction replicas, Scenario scenario, long seconds) {
+    List<Step> steps =
+        scenario
+            .history("0s")
+            .earlierCount(replicas.applyAsInt(0))
+            .under(now -> OptionalInt.of(replicas.applyAsInt(now.epochSecond() - Scenario.ORIGIN)))
+            .takeWhile(step -> step.epochSecond() < Scenario.ORIGIN + seconds + 60)
+            .toList();
+    long first = steps.get(0).epochSecond();
+    return new Played(
+        steps.stream()
+            .map(step -> new Moment(step.epochSecond() - first, step))
+            .filter(moment -> moment.second < seconds)
+            .toList(),
+        new Timeline());
+  }
+
+  long seconds() {
+    return (long) moments.size() * moments.get(0).step().seconds();
+  }
+
+  /** Returns the first second of each minute. */
+  LongStream minutes() {
+    return LongStream.range(0, seconds() / 60).map(minute -> 60 * minute);
+  }
+
+  /** Returns the minute in which a second lies. */
+  List<Moment> minute(long second) {
+    return between(second / 60 * 60, second / 60 * 60 + 60);
+  }
+
+  static double mean(List<Moment> some, ToDoubleFunction<Moment> value) {
+    return some.stream().mapToDouble(value).average().orElse(0);
+  }
+
+  static double sent(List<Moment> some) {
+    return some.stream().mapToDouble(Moment::sent).sum();
   }
 
   /** Plays the scenario of this run again, without its scale-downs from a second on. */
@@ -83,32 +152,9 @@ record Played(List<Moment> moments, Timeline timeline) {
               moment.step().desired());
       OptionalInt count = OptionalInt.of(highest);
       again.add(
-          new Moment(
-              moment.second(),
-              run.simulation().step(new Agent(snapshot -> count, policy)),
-              false,
-              "",
-              0));
+          new Moment(moment.second(), run.simulation().step(new Agent(snapshot -> count, policy))));
     }
     return new Played(again, new Timeline());
-  }
-
-  /** Plays a scenario on a fixed count. */
-  static Played on(int replicas, Scenario scenario, long seconds) {
-    List<Step> steps =
-        scenario
-            .history("0s")
-            .earlierCount(replicas)
-            .withoutOptimizer()
-            .takeWhile(step -> step.epochSecond() < Scenario.ORIGIN + seconds + 60)
-            .toList();
-    return new Played(
-        steps.stream()
-            .map(
-                step ->
-                    new Moment(step.epochSecond() - steps.get(0).epochSecond(), step, false, "", 0))
-            .toList(),
-        new Timeline());
   }
 
   List<Moment> between(long from, long until) {
@@ -135,7 +181,7 @@ record Played(List<Moment> moments, Timeline timeline) {
   List<List<Moment>> harms() {
     List<List<Moment>> harms = new ArrayList<>();
     long from = 0;
-    for (long second = 0; second <= World.SECONDS; second += 60) {
+    for (long second = 0; second <= seconds(); second += 60) {
       if (!isHarm(between(second, second + 60))) {
         if (second > from) {
           harms.add(between(from, second));
@@ -144,14 +190,5 @@ record Played(List<Moment> moments, Timeline timeline) {
       }
     }
     return harms;
-  }
-
-  /** A probe may take a replica for some minutes, so this is the median of the next ten. */
-  double countFrom(long second) {
-    return new Median()
-        .evaluate(
-            between(second, second + 600).stream()
-                .mapToDouble(moment -> moment.step().desired())
-                .toArray());
   }
 }

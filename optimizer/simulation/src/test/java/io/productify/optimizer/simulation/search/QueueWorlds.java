@@ -37,8 +37,14 @@ final class QueueWorlds {
    * @param throughput items per second of one worker without events
    * @param showsDrops whether the series tell dropped items
    * @param countsDone whether they tell finished items, without which no worker may go
+   * @param countsArrivals whether they tell the items that come
    */
-  record Workers(int maxWaitSeconds, double throughput, boolean showsDrops, boolean countsDone) {}
+  record Workers(
+      int maxWaitSeconds,
+      double throughput,
+      boolean showsDrops,
+      boolean countsDone,
+      boolean countsArrivals) {}
 
   static World of(long seed) {
     World.Draw draw = new World.Draw(new SplittableRandom(seed));
@@ -85,7 +91,9 @@ final class QueueWorlds {
         0,
         0,
         World.events(draw, kinds(kafka), new World.Sizes(peak, work, startup)),
-        Optional.of(new Workers(maxWait, slots / work, countsArrivals && !kafka, countsDone)),
+        Optional.of(
+            new Workers(
+                maxWait, slots / work, countsArrivals && !kafka, countsDone, countsArrivals)),
         false);
   }
 

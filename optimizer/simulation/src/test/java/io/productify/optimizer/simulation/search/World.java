@@ -235,6 +235,48 @@ record World(
         byCpu);
   }
 
+  World changed(UnaryOperator<Scenario> change) {
+    return new World(
+        seed,
+        () -> change.apply(service.get()),
+        load,
+        max,
+        proxies,
+        startupSeconds,
+        warmUpSeconds,
+        sessionSeconds,
+        events,
+        queue,
+        byCpu);
+  }
+
+  /** Returns this world with a multiple of its load and of its highest count. */
+  World larger(int factor) {
+    LongToDoubleFunction more = second -> factor * load.applyAsDouble(second);
+    return factor == 1
+        ? this
+        : new World(
+            seed,
+            () -> service.get().load(more).limits(2, factor * max),
+            more,
+            factor * max,
+            proxies,
+            startupSeconds,
+            warmUpSeconds,
+            sessionSeconds,
+            events,
+            queue,
+            byCpu);
+  }
+
+  /** Tells whether neither the start nor any event lies in some time up to a second. */
+  boolean isSettled(long second, int seconds) {
+    return second >= seconds
+        && events.stream()
+            .noneMatch(
+                event -> event.second() <= second + 60 && second - seconds < event.endSecond());
+  }
+
   long lastEventSecond() {
     return events.stream().mapToLong(Event::endSecond).max().orElse(0);
   }
@@ -307,14 +349,23 @@ record World(
               case FULL_CLUSTER, REFUSED_ORDERS, PROMETHEUS_AWAY, RESTART, OPTIMIZER_CRASH -> true;
               case LOST_SCRAPES -> event.amount() >= proxies;
               case LATE_SCRAPES -> event.amount() > 30;
-              case SLOW_PROMETHEUS, SLOW_SOLVER -> event.amount() > 1;
+              case SLOW_PROMETHEUS -> event.amount() > 1;
               default -> false;
             });
+  }
+
+  boolean has(long second, Fault fault) {
+    return has(second, event -> event.fault() == fault);
   }
 
   private boolean has(long second, Predicate<Event> kind) {
     return events.stream()
         .anyMatch(
             event -> event.second() <= second && second < event.endSecond() && kind.test(event));
+  }
+
+  /** Returns the share of the requests or items that its promise allows to be lost. */
+  double allowedShare() {
+    return queue.isPresent() ? 0.01 : 0.001;
   }
 }

@@ -1,0 +1,80 @@
+package io.productify.optimizer.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.NoiseProfile;
+import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.util.Comparator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Services that vary by themselves. 100 requests/s need six to eight replicas. */
+class NoiseTest {
+
+  private static Scenario eventLoop() {
+    return new Scenario()
+        .history("25h")
+        .service(
+            new ServiceProfile()
+                .workers(1, 0.05)
+                .awaits(0.2)
+                .queue(100)
+                .timeout(30)
+                .noise(NoiseProfile.ordinary()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  @Tag("slow")
+  void theSpikesOfAPartnerBuyFewReplicasAndHideNoSlowerRelease(long seed) {
+    Run run = eventLoop().seed(seed).start();
+
+    // The first probes find the knee.
+    run.play("3h");
+    Timeline healthy = run.play("8h");
+    run.play("5m", Fault.RELEASE.of(0.5));
+    Timeline slower = run.play("20m");
+
+    assertThat(healthy.replicaHours()).as("%s", healthy).isLessThan(8 * 8);
+    // About 15 spikes and bursts come in that time, and probes go on.
+    assertThat(healthy.trials()).as("%s", healthy).isLessThan(5);
+    assertThat(slower.good()).as("%s", slower).isGreaterThan(99.9);
+  }
+
+  @Test
+  void aHiccupStartsNoTrial() {
+    Run run = new Scenario().startup(15).limits(10, 100).start();
+    run.play("30m");
+
+    assertThat(run.play("10m", Fault.FAILING_DEPENDENCY.of(0.2).at("20s").lasting("1s")).trials())
+        .isZero();
+  }
+
+  @Test
+  void aStuckRolloutHidesNoSlowness() {
+    Run run =
+        new Scenario()
+            .onKubernetes()
+            .service(new ServiceProfile().queue(ServiceProfile.UNBOUNDED).timeout(3600))
+            .start();
+    int before = run.play("1h", Fault.ROLLOUT.of(86_400).at("40m")).lastCount();
+
+    Timeline slow = run.play("4m", Fault.SLOW_DEPENDENCY.of(0.25));
+
+    assertThat(slow.lastCount()).as("%s", slow).isGreaterThan(before + 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void anOversizedServiceDoesNotBeginWithAScaleUp(long seed) {
+    Timeline first = new Scenario().seed(seed).earlierCount(20).start().play("10m");
+
+    assertThat(first.counts())
+        .as("%s", first)
+        .isSortedAccordingTo(Comparator.reverseOrder())
+        .allMatch(count -> count <= 20);
+  }
+}
