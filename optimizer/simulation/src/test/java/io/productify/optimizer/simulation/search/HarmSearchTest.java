@@ -38,11 +38,12 @@ class HarmSearchTest {
 
   @Test
   @Tag("slow")
-  void healthyServicesNeitherSufferNorWaste() {
-    search("healthy", 1, NoisyWorlds::healthy);
+  void healthyServicesNeverSufferForLong() {
+    assertThat(search("healthy", 1, NoisyWorlds::healthy))
+        .allMatch(finding -> finding.longestHarmSeconds() < HarmSearch.LONGEST_HARM_SECONDS);
   }
 
-  private static void search(String kind, int usualSeeds, LongFunction<World> worlds) {
+  private static List<Finding> search(String kind, int usualSeeds, LongFunction<World> worlds) {
     long first = Long.getLong("simulation.seed", 1);
     int seeds = Integer.getInteger("simulation.seeds", usualSeeds);
     List<Finding> findings =
@@ -67,6 +68,7 @@ class HarmSearchTest {
         .as(
             "seeds that make the result worse; their timelines are in optimizer/simulation/target/search")
         .isEmpty();
+    return findings;
   }
 
   @Test
