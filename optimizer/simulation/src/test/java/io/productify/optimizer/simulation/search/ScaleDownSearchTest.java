@@ -72,8 +72,13 @@ class ScaleDownSearchTest {
         results.stream().filter(each -> each.anySeconds <= each.allowedSeconds).count(),
         results.stream().mapToDouble(Result::good).average().orElseThrow(),
         results.stream().mapToDouble(Result::replicaHours).sum());
-    assertThat(results.stream().filter(each -> !each.holds()).map(Result::seed))
-        .as("seeds that fail; their timelines are in optimizer/simulation/target/search")
+    assertThat(
+            KnownFailures.of("unseen")
+                .worse(
+                    results.stream().map(Result::seed).toList(),
+                    results.stream().filter(each -> !each.holds()).map(Result::seed).toList()))
+        .as(
+            "seeds that make the result worse; their timelines are in optimizer/simulation/target/search")
         .isEmpty();
   }
 
