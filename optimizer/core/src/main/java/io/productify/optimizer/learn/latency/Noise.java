@@ -1,7 +1,7 @@
 package io.productify.optimizer.learn.latency;
 
 /**
- * How much a service varies by itself.
+ * The variation that a service has by itself.
  *
  * @param spread the standard deviation of the logarithm of its mean response time
  * @param spike the multiple of the unloaded time that short spikes reach; 0 if none recur
