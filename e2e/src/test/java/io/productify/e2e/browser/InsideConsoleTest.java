@@ -1,0 +1,89 @@
+package io.productify.e2e.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.OptimizerService;
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.PrometheusServer;
+import io.productify.e2e.parts.SampleWriter;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.FreePorts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Two replicas of each application count 20 requests/s themselves, and have ten threads. */
+class InsideConsoleTest {
+
+  private static final String INSIDE = "counted inside the replicas";
+
+  private static final String REQUEST =
+      """
+      {"check": {"name": "load", "source": "prometheus", "load": "micrometer:%s", "group": "web"},
+       "current_replicas": 2, "min_replicas": 1, "max_replicas": 9,
+       "overrides": {"service_level": 99.9}}
+      """;
+
+  @Test
+  void aShareSaysWhereItIsCountedAndFullReplicasClaimNone() throws Exception {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "console-inside")) {
+      PrometheusServer prometheus =
+          PrometheusServer.start(scene, "prometheus", FreePorts.next(), Duration.ofSeconds(15));
+      write(prometheus, "roomy", 0.02);
+      write(prometheus, "crowded", 0.5);
+      OptimizerService optimizer =
+          OptimizerService.start(
+              scene, ConsoleStage.TOKEN, Map.of("OPTIMIZER_PROMETHEUS_URL", prometheus.address()));
+      Browser browser = scene.own(Browser.start(scene.path("pictures")));
+
+      show("roomy", optimizer, browser);
+      assertThat(browser.text("main"))
+          .contains("good, " + INSIDE, "sees_overload = true")
+          .doesNotContain("look full");
+      show("crowded", optimizer, browser);
+      assertThat(browser.text("main"))
+          .contains("Not known", "The replicas look full")
+          .doesNotContain("good, " + INSIDE);
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  private static void show(String app, OptimizerService optimizer, Browser browser)
+      throws Exception {
+    String link = "a[href*='%s']".formatted(app);
+    assertThat(
+            Http.postJson(
+                    optimizer.address() + "/optimize", ConsoleStage.TOKEN, REQUEST.formatted(app))
+                .body())
+        .contains("\"counted_inside\":true");
+    browser.open(optimizer.address() + "/#/?token=" + ConsoleStage.TOKEN, 1280, 1700);
+    browser.awaitText("#list", app);
+    browser.awaitText("#list", INSIDE);
+    browser.value("document.querySelector(\"%s\").click()".formatted(link));
+    browser.awaitText("#capacity", INSIDE);
+    browser.picture(app);
+  }
+
+  private static void write(PrometheusServer prometheus, String app, double responseSeconds)
+      throws Exception {
+    SampleWriter writer = new SampleWriter(prometheus.address());
+    long first = Instant.now().getEpochSecond() - 1200;
+    for (String instance : List.of("a", "b")) {
+      String labels = "application=%1$s,job=%1$s,instance=%2$s".formatted(app, instance);
+      SampleWriter.Series count =
+          writer.series("http_server_requests_seconds_count", labels + ",status=200");
+      SampleWriter.Series sum =
+          writer.series("http_server_requests_seconds_sum", labels + ",status=200");
+      SampleWriter.Series threads = writer.series("tomcat_threads_config_max_threads", labels);
+      for (int second = 0; second < 2400; second += 15) {
+        count.add(first + second, 20 * second);
+        sum.add(first + second, 20 * second * responseSeconds);
+        threads.add(first + second, 10);
+      }
+    }
+    writer.write();
+  }
+}
