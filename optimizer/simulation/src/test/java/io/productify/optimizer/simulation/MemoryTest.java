@@ -2,6 +2,7 @@ package io.productify.optimizer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.MemoryProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
@@ -43,5 +44,25 @@ class MemoryTest {
   void aHeapThatIsAlwaysFullIsNoObstacle() {
     assertThat(anHour(measured(new MemoryProfile(0.95, Double.POSITIVE_INFINITY))).lastCount())
         .isLessThanOrEqualTo(9);
+  }
+
+  @Test
+  void fullReplicasThatDieGetTheirNextRoundAtOnce() {
+    Run run =
+        new Scenario()
+            .service(
+                new ServiceProfile()
+                    .countsInside()
+                    .exportsPoolSize(true)
+                    .memory(new MemoryProfile(0.1, 14)))
+            .load(second -> 30)
+            .earlierCount(3)
+            .startup(120)
+            .start();
+    run.play("20m");
+    run.play("6m", Fault.SURGE.of(4));
+    Timeline later = run.play("10m");
+
+    assertThat(later.good()).as("%s", later).isGreaterThan(99.9);
   }
 }

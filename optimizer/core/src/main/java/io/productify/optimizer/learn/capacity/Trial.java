@@ -121,7 +121,7 @@ public record Trial(
   }
 
   /** Returns this trial with at least a count. */
-  Trial raisedTo(int replicas) {
+  public Trial raisedTo(int replicas) {
     return new Trial(
         before, Math.max(to, replicas), completeEpochSecond, newestEpochSecond, result);
   }

@@ -108,7 +108,10 @@ final class PoolLearning {
   Lesson lesson() {
     LearnedPool measured = measured();
     FullPool.Look look = look(measured);
-    LearnedPool next = measured.after(look);
+    boolean died =
+        survival.deaths().diedEpochSecond() != learned.safety().deaths().diedEpochSecond();
+    LearnedPool next =
+        (died ? measured.with(measured.full().afterADeath(look.most())) : measured).after(look);
     boolean full =
         look.sign().hidesRequests()
             || (next.full().sign().hidesRequests() && next.full().replicas() > fleet.running());

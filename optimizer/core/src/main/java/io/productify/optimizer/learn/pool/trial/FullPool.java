@@ -145,6 +145,13 @@ public record FullPool(
             steady);
   }
 
+  /** Full replicas that die leave the others fuller, so their round doubles once more at once. */
+  public FullPool afterADeath(int most) {
+    return trial.isOpen() && sign.hidesRequests()
+        ? with(trial.raisedTo(Math.min(most, GROWTH * GROWTH * trial.from())))
+        : this;
+  }
+
   private FullPool with(Trial next) {
     return new FullPool(next, sign, before, badShare, inVain, steady);
   }

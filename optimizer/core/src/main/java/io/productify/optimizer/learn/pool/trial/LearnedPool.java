@@ -73,6 +73,10 @@ public record LearnedPool(
         Math.max(relief.rate(), ShownCapacity.shareOf(shown.workers()) * full.before().rate()));
   }
 
+  public LearnedPool with(FullPool other) {
+    return new LearnedPool(shown, begun, recalled, other, bad, cap);
+  }
+
   public LearnedPool with(BadRequests other) {
     return new LearnedPool(shown, begun, recalled, full, other, cap);
   }
