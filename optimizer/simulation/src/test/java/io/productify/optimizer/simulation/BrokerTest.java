@@ -219,4 +219,24 @@ class BrokerTest {
 
     assertThat(after.lastCount()).as("%s", after).isLessThan(10);
   }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void manyDelayedItemsHideNoShortageAtALengthLimit(boolean countsArrivals) {
+    Run run =
+        settled(queue("2m", new BrokerProfile().lengthLimit(1000).countsArrivals(countsArrivals)));
+    run.play("16m", HELD_ITEMS.of(50).lasting("40m"));
+    Timeline due = run.play("34m");
+
+    assertThat(due.good()).as("%s", due).isGreaterThan(99);
+  }
+
+  @Test
+  void workersGoSoonAfterARunOfSlowItems() {
+    Run run = settled(queue("2m", new BrokerProfile().countsArrivals(false)));
+    Timeline slow = run.play("7m", RELEASE.of(0.5).lasting("2m"));
+
+    assertThat(slow.good()).isEqualTo(100);
+    assertThat(slow.lastCount()).as("%s", slow).isLessThanOrEqualTo(9);
+  }
 }

@@ -2,6 +2,7 @@ package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.Slowness;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -65,11 +66,15 @@ public final class WorkerCapacity {
   /** While it holds, the capacity is that of a backlog. */
   private Backoff measured = Backoff.NONE;
 
+  private WorkerBaseline baseline = WorkerBaseline.NONE;
   private Trial trial = Trial.NONE;
   private Work window = Work.NONE;
 
   /** Whether the workers were full in each step of the window; else they were in none. */
   private boolean full;
+
+  /** Whether no item was in the line at the last verdict, which then says nothing of one. */
+  private boolean wereAllHeld;
 
   /** The last window, unless workers have kept up since. */
   private Work behind = Work.NONE;
@@ -101,6 +106,14 @@ public final class WorkerCapacity {
           workerSeconds + next.workerSeconds,
           backlogSeconds + next.backlogSeconds,
           next.waiting);
+    }
+
+    private double unseen() {
+      return Math.max(workers(), done / 4);
+    }
+
+    private boolean hasALine() {
+      return waiting.ready() > unseen();
     }
 
     private double throughput() {
@@ -148,6 +161,8 @@ public final class WorkerCapacity {
     copy.proven = proven;
     copy.usual = usual;
     copy.best = best;
+    copy.baseline = baseline;
+    copy.wereAllHeld = wereAllHeld;
     copy.itemSeconds = itemSeconds;
     copy.measured = measured;
     copy.trial = trial;
@@ -169,6 +184,7 @@ public final class WorkerCapacity {
     next.proven = state.number("proven", proven);
     next.usual = state.number("usual", usual);
     next.best = state.number("best", best);
+    next.baseline = baseline.exchange(state.part("baseline"));
     next.itemSeconds = state.number("item_seconds", itemSeconds);
     next.measured = measured.exchange(state.part("measured"));
     next.trial = trial.exchange(state.part("trial"));
@@ -225,6 +241,12 @@ public final class WorkerCapacity {
     if (!busy) {
       behind = Work.NONE;
       trial = Trial.NONE;
+      for (Work seen : List.of(step, window)) {
+        capacity =
+            Math.max(
+                capacity,
+                baseline.rateAt(seen.responseSeconds(), seen.backlogSeconds() / step.seconds()));
+      }
     }
     if (window.seconds() >= windowSeconds(step, now)) {
       if (window.done() > 0) {
@@ -263,21 +285,29 @@ public final class WorkerCapacity {
    * their square root.
    */
   public boolean areFull(Work step) {
-    double unseen = Math.max(step.workers(), step.throughput() * step.seconds() / 4);
+
     double explained = step.throughput() * Slowness.FACTOR * itemSeconds;
     Waiting waiting = step.waiting();
     return waiting.overflows()
         || waiting.nearlyLate()
-        || waiting.ready() > unseen
-        || waiting.backlog() > Math.max(unseen, explained + 2 * Math.sqrt(explained));
+        || step.hasALine()
+        || waiting.backlog() > Math.max(step.unseen(), explained + 2 * Math.sqrt(explained));
   }
 
   private void keptUp(Situation now) {
     if (now.counted()) {
       proven = Math.max(proven, window.rate());
       capacity = Math.max(capacity, window.rate());
+      baseline =
+          baseline.after(
+              window.seconds(),
+              Math.min(capacity, Math.max(proven, baseline.rate())),
+              Double.isNaN(window.waiting().ready()) ? 0 : window.rate() * itemSeconds);
     }
-    if (now.mayProbe() && !measured.holds(now.epochSecond())) {
+    if (window.waiting().ready() > window.workers() && now.counted()) {
+      // A line that is too short to measure may be at a low limit.
+      capacity = Math.min(capacity, proven);
+    } else if (now.mayProbe() && !measured.holds(now.epochSecond())) {
       double reach = now.hasBudget() ? REACH * proven : best / SAFE_UTILIZATION;
       capacity = Math.max(capacity, Math.min(reach, RISE * capacity));
     }
@@ -298,7 +328,7 @@ public final class WorkerCapacity {
             && reading.throughput()
                 < trial.before().throughput() * (1 + (double) reading.replicas() / trial.to()) / 2;
     boolean recovered = window.done() >= MIN_ITEMS && trial.isOutgrownBy(reading);
-    if (isInVain(at) && isSlow() && !refuted && !recovered) {
+    if (isInVain(at) && isSlow() && !refuted && !recovered && !(wereAllHeld && step.hasALine())) {
       return;
     }
     boolean grown =
@@ -325,6 +355,7 @@ public final class WorkerCapacity {
         (reading.replicas() <= trial.from() ? trial.since(reading) : trial)
             .after(reading, 0, patienceSeconds(now));
     if (trial.result() == Trial.Result.IN_VAIN) {
+      wereAllHeld = window.waiting().ready() <= window.workers();
       trial = trial.since(reading);
       capacity = Math.max(capacity, usual);
       // These items may take so long without waiting for any worker.
@@ -341,6 +372,11 @@ public final class WorkerCapacity {
     double noise = NOISE + 1 / Math.sqrt(window.done());
     boolean confirms =
         Math.abs(window.rate() / proven - 1) <= noise && !measured.equals(Backoff.NONE);
+    // The same backlog after a recovery shows that the time of an item was not its cause.
+    baseline =
+        confirms && proven < SAFE_UTILIZATION * Math.min(capacity, baseline.rate())
+            ? WorkerBaseline.NONE
+            : baseline;
     proven = confirms ? proven + (window.rate() - proven) / 4 : window.rate();
     Backoff last = confirms ? measured : Backoff.NONE;
     // Workers that have been faster may soon be so again.

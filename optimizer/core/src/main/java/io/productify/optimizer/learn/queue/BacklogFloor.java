@@ -4,8 +4,9 @@ import io.productify.optimizer.learn.capacity.Conditions;
 
 /**
  * The fewest workers by the backlog alone, whatever the forecast says. While items wait, no worker
- * goes and no order is cancelled. A backlog may grow within the promise, but never rests. Where the
- * broker may drop its items it may not grow either, because it would then hide the arrivals.
+ * goes and no order is cancelled. A backlog may grow within the promise, and a short one may rest
+ * if its broker drops nothing. Where the broker may drop its items it may not grow either, because
+ * it would then hide the arrivals.
  *
  * @param ordered the workers that run or start
  * @param settled those of them that have served for long enough to show in the backlog
@@ -24,10 +25,18 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
   /** A backlog that has rested for this time may be at a limit. */
   private static final int AT_A_LIMIT_SECONDS = 2 * Conditions.SETTLING_SECONDS;
 
-  /** Returns the count while the workers keep up. */
+  private static final double UTILIZATION = 0.85;
+
+  /**
+   * Returns the count while the workers keep up. It leaves room for slower items, if a backlog may
+   * be dropped.
+   */
   public int withRoom(int running) {
+    Backlog line = queue.partitions().withoutHeld();
+    boolean waits = Math.min(line.readyAt(0), line.readyAt(-line.stepSeconds())) > running;
+    int most = Math.min(queue.maxWorkers(), waits ? Math.max(ordered, settled + 1) : running);
     return drops != Drops.NONE && arrivals() > 0
-        ? Math.min(running, queue.covering(arrivals(), running))
+        ? Math.min(most, queue.covering(arrivals() / UTILIZATION, most))
         : 0;
   }
 
@@ -40,11 +49,18 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
     Backlog backlog = queue.backlog();
     boolean mayDrop = drops != Drops.NONE;
     int patience = mayDrop ? Conditions.SETTLING_SECONDS : AT_A_LIMIT_SECONDS;
-    boolean rests = backlog.rests(Math.max(patience, 2 * backlog.stepSeconds()));
+    boolean harmless =
+        !queue.partitions().broker().drops()
+            && queue.partitions().waitSeconds() < queue.plannedSeconds() / 2;
+    boolean rests = !harmless && backlog.rests(Math.max(patience, 2 * backlog.stepSeconds()));
+    // A backlog that moves is at no limit.
+    boolean moves = drops == Drops.UNSEEN && !backlog.rests(backlog.stepSeconds());
 
     int wanted;
     if (rests && drops == Drops.UNSEEN && backlog.rests(reactionSeconds + patience)) {
       wanted = 2 * settled;
+    } else if (moves && !rests && !nearlyLate) {
+      wanted = queue.covering(arrivals() / UTILIZATION, 2 * Math.max(1, running));
     } else if (rests || mayDrop || nearlyLate) {
       // A backlog that is to go sooner than its workers come would get far too many.
       double seconds = Math.max(queue.maxWaitSeconds(), 2 * reactionSeconds) / (mayDrop ? 2.0 : 1);
@@ -60,9 +76,13 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
     return Math.max(ordered, Math.min(useful, wanted));
   }
 
+  /** Delayed items come a second time when they are due, and may be dropped then. */
   private double arrivals() {
     int seconds = 2 * queue.backlog().stepSeconds();
-    return queue.backlog().arrived(-seconds, 0) / seconds;
+    return Math.max(
+            queue.backlog().arrived(-seconds, 0),
+            queue.partitions().withoutHeld().arrived(-seconds, 0))
+        / seconds;
   }
 
   /** Tells whether a backlog of full workers looks like one whose drops nobody counts. */

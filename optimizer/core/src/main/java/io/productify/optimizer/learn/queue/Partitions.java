@@ -228,6 +228,11 @@ public final class Partitions {
     return total;
   }
 
+  /** Returns the line at the broker, which a held item joins when it is due. */
+  Backlog withoutHeld() {
+    return backlog(sum.withoutHeld());
+  }
+
   public Assignment assignment() {
     return assignment;
   }
@@ -330,7 +335,7 @@ public final class Partitions {
     if (!holdsMany(seconds + wait)) {
       return new Deadlines(all, atMost, ofStuck, 0);
     }
-    Backlog due = backlog(sum.withoutHeld());
+    Backlog due = withoutHeld();
     double items = due.arrived(-seconds - wait, -wait);
     double surely = due.late(seconds, wait);
     return new Deadlines(items, surely, 0, Math.max(0, items * atMost / Math.max(1, all) - surely));
@@ -346,9 +351,7 @@ public final class Partitions {
    */
   public double undecided() {
     int wait = workers.maxWaitSeconds();
-    return holdsMany(0)
-            && backlog(sum).waitSeconds() > wait
-            && backlog(sum.withoutHeld()).waitSeconds() <= wait
+    return holdsMany(0) && backlog(sum).waitSeconds() > wait && withoutHeld().waitSeconds() <= wait
         ? sum.heldWithin(0).sum()
         : 0;
   }

@@ -290,7 +290,7 @@ final class QueueLearning {
       return List.of(Floor.ofABacklog(useful(slope.workers())));
     }
     if (floor.queue().inVain()) {
-      return List.of();
+      return List.of(Floor.ofDroppedItems(floor.withRoom(running)));
     }
     return List.of(
         full.map(
