@@ -77,4 +77,19 @@ class NoiseTest {
         .isSortedAccordingTo(Comparator.reverseOrder())
         .allMatch(count -> count <= 20);
   }
+
+  @Test
+  void aRateThatWasOnlyTheHighestSeenDoesNotMultiplyTheCountOfALaunch() {
+    Timeline launch =
+        new Scenario()
+            .service(new ServiceProfile().workers(10, 0.25))
+            .load(second -> 3 + 197 * Math.max(0, Math.min(1, second / 600.0 - 1)))
+            .earlierCount(3)
+            .limits(3, 100)
+            .start()
+            .play("50m");
+
+    assertThat(launch.good()).isGreaterThan(99.9);
+    assertThat(launch.lastCount()).as("%s", launch).isLessThan(3 * 5);
+  }
 }

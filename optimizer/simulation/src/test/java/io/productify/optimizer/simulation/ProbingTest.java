@@ -82,7 +82,7 @@ class ProbingTest {
   }
 
   @Test
-  void thereIsNoneBeforeAForecastRise() {
+  void itEndsInTimeForAForecastRise() {
     Timeline all =
         scenario
             .earlierCount(12)
@@ -90,9 +90,10 @@ class ProbingTest {
             .history("73h")
             .policy(Parameter.MAX_SCALE_DOWN, 10)
             .start()
-            .play("8m");
+            .play("12m");
 
-    assertThat(all.reasons()).noneMatch(reason -> reason.contains(PROBE));
+    assertThat(all.counts().subList(7 * 4, 9 * 4)).as("%s", all).allMatch(count -> count >= 12);
+    assertThat(all.lost()).isZero();
   }
 
   @Test

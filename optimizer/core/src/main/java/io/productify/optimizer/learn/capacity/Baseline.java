@@ -16,13 +16,15 @@ import io.productify.optimizer.load.Slowness;
  */
 record Baseline(
     Unloaded unloaded,
+    ErrorDrift drift,
     UsualHours hours,
     Noise noise,
     long epochSecond,
     double harmSeconds,
     int fasterSeconds) {
 
-  static final Baseline NONE = new Baseline(Unloaded.NONE, UsualHours.NONE, Noise.NONE, 0, 0, 0);
+  static final Baseline NONE =
+      new Baseline(Unloaded.NONE, ErrorDrift.NONE, UsualHours.NONE, Noise.NONE, 0, 0, 0);
 
   /** A spike or a burst may be this multiple of those that recur. */
   private static final double LIKE_THE_USUAL = 2;
@@ -30,7 +32,7 @@ record Baseline(
   private static final double HIGHEST_SPIKE = 6;
 
   /** Harm passes for noise in at most about this share of the time. */
-  private static final double NOISY_SHARE = 0.1;
+  private static final double NOISY_SHARE = 0.25;
 
   /** At this spread a window has half its weight. */
   private static final double HALVING_SPREAD = 0.1;
@@ -79,9 +81,11 @@ record Baseline(
   /** Rates overlap, so even a harm of one second may show for a minute. */
   private int patienceSeconds(Sample harm, boolean known, Knee knee) {
     double burst = known && isBurst(harm, knee) ? knee.excess(harm) : 1;
-    if (isUsualSpike(harm, knee)
-        || burst < Math.min(Unloaded.OUTAGE, LIKE_THE_USUAL * noise.burst())) {
+    if (isUsualSpike(harm, knee)) {
       return Knee.LASTING_SECONDS;
+    }
+    if (burst < Math.min(1, LIKE_THE_USUAL * noise.burst())) {
+      return (int) (Knee.LASTING_SECONDS * Math.min(1, Unloaded.OUTAGE / burst));
     }
     boolean mild =
         burst < Unloaded.FEW_ERRORS
@@ -119,7 +123,23 @@ record Baseline(
   }
 
   Knee knee(Objective objective) {
-    return new Knee(unloaded.usual(), objective, noise);
+    return new Knee(
+        unloaded.usual().failingAtLeast(drift.share(), objective.proofRequests() / Unloaded.WEIGHT),
+        objective,
+        noise,
+        drift.deviation());
+  }
+
+  /** Learns how the errors drift. */
+  Baseline withErrorsOf(Sample sample, Objective objective) {
+    return new Baseline(
+        unloaded,
+        isBurst(sample, knee(objective)) ? drift.after(sample) : drift,
+        hours,
+        noise,
+        epochSecond,
+        harmSeconds,
+        fasterSeconds);
   }
 
   /** Returns how far a window is believed: fully on a quiet service, and else by its length. */
@@ -133,17 +153,29 @@ record Baseline(
   }
 
   Baseline with(Unloaded other) {
-    return new Baseline(other, hours, noise, epochSecond, harmSeconds, fasterSeconds);
+    return new Baseline(other, drift, hours, noise, epochSecond, harmSeconds, fasterSeconds);
   }
 
   Baseline with(UsualHours other) {
     return new Baseline(
-        unloaded, other, other.noiseAt(epochSecond), epochSecond, harmSeconds, fasterSeconds);
+        unloaded,
+        drift,
+        other,
+        other.noiseAt(epochSecond),
+        epochSecond,
+        harmSeconds,
+        fasterSeconds);
+  }
+
+  /** Returns it with a third of its patience. */
+  Baseline impatient() {
+    return withHarmSeconds(harmSeconds + 2 * Knee.LASTING_SECONDS / 3.0);
   }
 
   Baseline withoutSpikes() {
     return new Baseline(
         unloaded,
+        drift,
         hours,
         new Noise(noise.spread(), 0, 0),
         epochSecond,
@@ -158,6 +190,7 @@ record Baseline(
   private Baseline withHarmSeconds(double seconds) {
     return new Baseline(
         unloaded,
+        drift,
         hours,
         noise,
         epochSecond,
@@ -173,7 +206,7 @@ record Baseline(
     double before = hours.secondsAt(epochSecond);
     double after = hours.secondsAt(now);
     double moved = before > 0 && after > 0 ? seconds() * (after / before) : seconds();
-    return new Baseline(unloaded, hours, noise, now, harmSeconds, fasterSeconds)
+    return new Baseline(unloaded, drift, hours, noise, now, harmSeconds, fasterSeconds)
         .with(hours.at(now))
         .withSeconds(
             Math.max(Math.min(seconds(), moved), Math.min(Math.max(seconds(), moved), after)));
@@ -220,6 +253,7 @@ record Baseline(
         light || seen < seconds() ? hours.withDeviation(deviation, epochSecond) : hours;
     return new Baseline(
             unloaded.after(window, light, objective),
+            light ? drift.afterRoom(window, Unloaded.WEIGHT) : drift,
             hours,
             noise,
             epochSecond,
@@ -250,17 +284,31 @@ record Baseline(
    * Takes over what a trial has measured. A time within the noise is news only after a lasting
    * harm.
    */
-  Baseline afterTrial(Unloaded measured, Sample harm) {
+  Baseline afterTrial(Unloaded measured, Sample harm, Sample relief) {
     boolean news =
         Math.abs(Math.log(measured.seconds() / seconds())) > Knee.SIGNIFICANT * noise.spread()
             || harm.seconds() >= Knee.LASTING_SECONDS;
-    return with(measured).withSeconds(news ? measured.seconds() : seconds()).withHarmSeconds(0);
+    // Errors that the trial has lessened may end with further replicas.
+    boolean withRoom =
+        ProvenRate.SAFE_UTILIZATION * relief.replicas() >= harm.replicas()
+            && (measured.usual().failedShare() > unloaded.usual().failedShare()
+                || relief.failedShare() < drift.withRoom());
+    return new Baseline(
+            measured,
+            withRoom ? drift.afterRoom(relief, 0.5) : drift,
+            hours,
+            noise,
+            epochSecond,
+            0,
+            fasterSeconds)
+        .withSeconds(news ? measured.seconds() : seconds());
   }
 
   Baseline exchange(Checkpoint state) {
     Checkpoint own = state.part("baseline");
     return new Baseline(
             unloaded.exchange(state),
+            drift.exchange(own.part("errors")),
             hours,
             noise,
             own.whole("at", epochSecond),

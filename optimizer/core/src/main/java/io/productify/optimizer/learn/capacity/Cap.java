@@ -8,10 +8,7 @@ public record Cap(double rate, Backoff backoff) {
   public static final Cap NONE = new Cap(0, Backoff.NONE);
 
   /** The first cap after a shortage holds so long. */
-  static final int FULL_SECONDS = 1800;
-
-  /** It holds so long if nothing shows that the replicas were full. */
-  private static final int UNSURE_SECONDS = 600;
+  static final int FIRST_SECONDS = 600;
 
   private static final int RETURNED_SECONDS = 2700;
 
@@ -67,11 +64,10 @@ public record Cap(double rate, Backoff backoff) {
    * @param full whether the replicas were seen to be full
    */
   Cap after(double safe, boolean full, long beganEpochSecond, long epochSecond) {
-    long first = full ? FULL_SECONDS : UNSURE_SECONDS;
+
     long over = secondsOver(epochSecond);
     if (over < 0 && beganEpochSecond - backoff.sinceEpochSecond() < AT_ONCE_SECONDS) {
-      return new Cap(
-          Math.min(safe, rate), new Backoff(epochSecond, Math.max(first, backoff.seconds())));
+      return new Cap(Math.min(safe, rate), new Backoff(epochSecond, backoff.seconds()));
     }
     if (rate > 0
         && over >= 0
@@ -87,7 +83,7 @@ public record Cap(double rate, Backoff backoff) {
         Double.isFinite(lifted(epochSecond)) && !full
             ? lifted(epochSecond)
             : Math.min(safe, lifted(epochSecond)),
-        new Backoff(epochSecond, first));
+        new Backoff(epochSecond, FIRST_SECONDS));
   }
 
   /** Tells whether its harm has returned twice. */

@@ -163,6 +163,16 @@ public final class CapacityLearner {
             : model.recalling(earlier, conditions.usualSeconds());
   }
 
+  /** Tells whether its baseline has only the present hour, as after an upgrade or days of rest. */
+  public boolean lacksHours() {
+    return model.baseline().hours().beginAt(model.now());
+  }
+
+  /** Takes the baseline from a history, and keeps the capacity. */
+  public void recallHours(PastCapacity earlier) {
+    model = model.with(model.baseline().with(earlier.hours()));
+  }
+
   /** Lets the baseline and the cap follow the clock. */
   public void advanceTo(long epochSecond) {
     model = model.at(epochSecond);
@@ -182,6 +192,8 @@ public final class CapacityLearner {
       return Causes.NONE;
     }
     free = model.hasFreeRequests(sample);
+    model =
+        free ? model : model.with(model.baseline().withErrorsOf(sample, conditions.objective()));
     failing =
         model.knee(conditions.objective()).excess(sample) > Unloaded.OUTAGE
             && (1 - sample.failedShare()) * sample.load() < ProvenRate.SAME_RATE * model.lastLoad();
@@ -352,12 +364,15 @@ public final class CapacityLearner {
         : conditions;
   }
 
-  /** Noise teaches nothing of the capacity. Its losses count, so that they cannot add up unseen. */
+  /**
+   * Noise teaches nothing of the capacity. Small losses count, since a slight shortage has them
+   * too.
+   */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
     Baseline.Signal signal = model.classify(harm, conditions.objective());
     model = model.with(model.baseline().afterHarm(harm, model.knows(harm), conditions.objective()));
     if (signal == Baseline.Signal.NOISE) {
-      return model.isLight(harm) ? 0 : lost;
+      return model.isLight(harm) || lost > Unloaded.FEW_ERRORS * harm.requests() ? 0 : lost;
     }
     return startTrialUnlessExplained(harm, lost, conditions);
   }
@@ -413,6 +428,7 @@ public final class CapacityLearner {
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
     Conclusion.Drawn drawn = conclusion.draw(verdict);
+
     model = conclusion.learned();
     shortage = Shortage.NONE;
     verdict = drawn.verdict();
@@ -458,6 +474,11 @@ public final class CapacityLearner {
             && !model.isCapped();
     probe = allowed ? probe.next(now, served, model, conditions) : probe.ended(now.epochSecond());
     return probe.replicas();
+  }
+
+  /** Returns the load for which the last probe has shown a count to be enough; else 0. */
+  public double provenLoad(int replicas) {
+    return replicas > 0 && probe.enough() == replicas ? probe.peak() : 0;
   }
 
   /** Returns the learner after an order for more replicas, which ends a probe. */

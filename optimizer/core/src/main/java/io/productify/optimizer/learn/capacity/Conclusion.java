@@ -169,7 +169,11 @@ final class Conclusion {
   /** Returns whether a lack of replicas explains one of the harms. */
   private boolean teachTheModel() {
     Knee unloaded =
-        new Knee(relief.withResponseSeconds(model.seconds()), conditions.objective(), knee.usual());
+        new Knee(
+            relief.withResponseSeconds(model.seconds()),
+            conditions.objective(),
+            knee.usual(),
+            knee.errorDrift());
     double firstAnswered = (1 - ended.first().failedShare()) * ended.first().load();
     Optional<RelievedHarm> shortage =
         ended.relievedHarms().stream()

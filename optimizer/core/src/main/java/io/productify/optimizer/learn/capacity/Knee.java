@@ -9,8 +9,9 @@ import io.productify.optimizer.load.Slowness;
  * of an unloaded replica.
  *
  * @param unloaded requests that were served without waiting
+ * @param errorDrift the standard deviation of their failed share, beyond chance
  */
-record Knee(Sample unloaded, Objective objective, Noise usual) {
+record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift) {
 
   /** Chance exceeds so many standard deviations once in a thousand times. */
   static final double SIGNIFICANT = 3;
@@ -20,7 +21,7 @@ record Knee(Sample unloaded, Objective objective, Noise usual) {
 
   /** Creates the comparison with a single sample. */
   Knee(Sample unloaded, Objective objective) {
-    this(unloaded, objective, Noise.NONE);
+    this(unloaded, objective, Noise.NONE, 0);
   }
 
   /**
@@ -79,7 +80,16 @@ record Knee(Sample unloaded, Objective objective, Noise usual) {
   /** Tells whether the excess is surely above a share. */
   boolean fails(Sample sample, double share) {
     return excess(sample) - share
-        > SIGNIFICANT * Math.sqrt(sample.variance(objective) + unloaded.variance(objective));
+        > SIGNIFICANT
+            * Math.sqrt(
+                sample.variance(objective) + unloaded.variance(objective) + driftVariance(sample));
+  }
+
+  /** Refusals are no errors that drift. In a long sample the drift averages out. */
+  private double driftVariance(Sample sample) {
+    return sample.refusedShare() > objective.allowed()
+        ? 0
+        : errorDrift * errorDrift / (1 + (double) sample.seconds() / UsualHours.HOUR_SECONDS);
   }
 
   /** Errors that come at any load vary, so only twice their odds make a sample worse. */
@@ -135,6 +145,8 @@ record Knee(Sample unloaded, Objective objective, Noise usual) {
 
   /** Returns the requests of the excess, unless chance explains them. */
   double lost(Sample sample) {
-    return excess(sample) > noise(sample) ? excess(sample) * sample.requests() : 0;
+    return excess(sample) > noise(sample) + SIGNIFICANT * Math.sqrt(driftVariance(sample))
+        ? excess(sample) * sample.requests()
+        : 0;
   }
 }

@@ -190,15 +190,25 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
     return baseline.knee(objective);
   }
 
-  /** Above the capacity, as in a probe, an overload is likelier than a spike. */
+  /**
+   * Above the capacity, as in a probe, or above a cap that lifts, an overload is likelier than a
+   * spike.
+   */
   Baseline.Signal classify(Sample sample, Objective objective) {
-    boolean above = sample.rate() > ProvenRate.SAME_RATE * capacity();
-    return (above ? baseline.withoutSpikes() : baseline).classify(sample, knows(sample), objective);
+    boolean above = sureRate(sample) > ProvenRate.SAME_RATE * capacity();
+    Baseline usual = cap.isLifting(now()) ? baseline.impatient() : baseline;
+    return (above ? baseline.withoutSpikes() : usual).classify(sample, knows(sample), objective);
+  }
+
+  /** Returns the rate of a sample without the retries of its errors, and without its chance. */
+  private static double sureRate(Sample sample) {
+    return sample.goodRate() / (1 + 1 / Math.sqrt(sample.requests()));
   }
 
   /** Tells whether replicas have served the rate of a sample well. */
   boolean knows(Sample sample) {
-    return hasServed() && sample.rate() <= Math.max(capacity(), ProvenRate.SAME_RATE * trusted());
+    return hasServed()
+        && sureRate(sample) <= Math.max(capacity(), ProvenRate.SAME_RATE * trusted());
   }
 
   /** A limit far above the capacity says nothing about where the knee is. */

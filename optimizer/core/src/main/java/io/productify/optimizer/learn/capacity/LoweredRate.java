@@ -31,7 +31,7 @@ record LoweredRate(Checkpoint state) {
                 lowered.sinceEpochSecond(),
                 lowered.limit())
             : lowered,
-        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FULL_SECONDS)) : Cap.NONE,
+        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE,
         saved.lastServed());
   }
 }

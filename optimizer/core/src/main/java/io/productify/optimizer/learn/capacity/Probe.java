@@ -13,10 +13,11 @@ import java.util.Optional;
  * @param sinceEpochSecond when this step or this pause began
  * @param peak the load that the last step was chosen for
  * @param repeats the probes in a row that have followed one without a proof
+ * @param enough the count of the last step that was served well, until a harm or a scale-up; else 0
  */
-public record Probe(int replicas, long sinceEpochSecond, double peak, int repeats) {
+public record Probe(int replicas, long sinceEpochSecond, double peak, int repeats, int enough) {
 
-  static final Probe NONE = new Probe(0, 0, 0, 0);
+  static final Probe NONE = new Probe(0, 0, 0, 0, 0);
 
   /** A step that has proven nothing within this time ends. */
   private static final int LONGEST_STEP_SECONDS = 1200;
@@ -49,7 +50,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
       boolean held) {}
 
   Probe ended(long epochSecond) {
-    return replicas > 0 ? new Probe(0, epochSecond, peak, repeats) : this;
+    return new Probe(0, replicas > 0 ? epochSecond : sinceEpochSecond, peak, repeats, 0);
   }
 
   /**
@@ -61,7 +62,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
     if (replicas > 0 && (age > LONGEST_STEP_SECONDS || rises(peak, now.load))) {
       // A step that was prevented was not in vain. Without a peak, the shortest pause follows.
-      return now.held ? new Probe(0, now.epochSecond, 0, 0) : ended(now.epochSecond);
+      return now.held ? new Probe(0, now.epochSecond, 0, 0, 0) : ended(now.epochSecond);
     }
     double load = served.map(window -> window.rate() * window.replicas()).orElse(0.0);
     boolean due = replicas > 0 ? now.running <= replicas : age >= pauseSeconds(now, model);
@@ -80,14 +81,14 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
     double known =
         Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + ProvenRate.MARGIN) * model.proven());
     if (fewest >= now.running || load / fewest <= ProvenRate.SAME_RATE * known) {
-      return ended(now.epochSecond);
+      return replicas > 0 ? new Probe(0, now.epochSecond, peak, repeats, now.running) : this;
     }
     int step = reach.probeStep(now.running, served);
     int next =
         Math.min(
             replicasFor(now, Math.max(model.proven(), reach.byCpu(served))), now.running - step);
     boolean again = replicas == 0 && sinceEpochSecond > model.evidence().sinceEpochSecond();
-    return new Probe(Math.max(fewest, next), now.epochSecond, now.peak, again ? repeats + 1 : 0);
+    return new Probe(Math.max(fewest, next), now.epochSecond, now.peak, again ? repeats + 1 : 0, 0);
   }
 
   private static int replicasFor(Situation now, double rate) {
@@ -118,6 +119,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
         (int) state.whole("replicas", replicas),
         state.whole("since", sinceEpochSecond),
         state.number("peak", peak),
-        (int) state.whole("repeats", repeats));
+        (int) state.whole("repeats", repeats),
+        (int) state.whole("enough", enough));
   }
 }

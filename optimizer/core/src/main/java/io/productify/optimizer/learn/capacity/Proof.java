@@ -103,6 +103,7 @@ record Proof(Sample window, Conditions conditions) {
   LearnedReplica exceeded(LearnedReplica replica) {
     double rate = window.rate();
     Limit found = replica.limitAt(rate, rate);
+    Knee knee = replica.knee(conditions.objective());
     if (isTelling(replica)
         && rate > Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * replica.capacity())) {
       return replica.with(
@@ -114,10 +115,11 @@ record Proof(Sample window, Conditions conditions) {
     return isTelling(replica)
             && replica.cap().isLifting(replica.now())
             && rate > replica.cap().rate()
+            && (knee.queues(window) || knee.breaksPromise(window))
         ? replica.capped(
             found,
             Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate),
-            replica.knee(conditions.objective()).queues(window),
+            knee.queues(window),
             replica.now())
         : replica;
   }

@@ -26,15 +26,25 @@ record Reach(LearnedReplica model, Conditions conditions) {
   }
 
   /**
-   * Returns the highest rate that a probe may try after a healthy window. A latency lets replicas
-   * run so near saturation that only the window's own waiting tells how much room is left.
+   * Returns the highest rate that a probe may try after a healthy window. Noise may hide the first
+   * waiting, so it counts as some. A latency lets replicas run so near saturation that only the
+   * window's own waiting tells how much room is left.
    */
   double after(Sample window) {
+
+    double own =
+        room(
+            Math.max(1, model.knee(conditions.objective()).stretch(window))
+                + Math.min(FIRST_WAITING, model.baseline().noise().spread() / 2));
+    double byWaiting = Math.max(model.proven(), window.rate() * (1 + own));
     double reach = Math.max(byCpu(window), highest(window.endEpochSecond()));
-    double own = room(Math.max(1, model.knee(conditions.objective()).stretch(window)));
-    return conditions.objective().latency().isPresent()
-        ? Math.min(reach, Math.max(model.proven(), window.rate() * (1 + own)))
-        : reach;
+    return Math.min(
+        reach,
+        conditions.objective().latency().isPresent()
+            ? byWaiting
+            : Math.max(
+                Math.max(byCpu(window), Slowness.MIN_IN_PROGRESS / model.seconds()),
+                Math.max(byWaiting, model.proven() * (1 + own))));
   }
 
   /**

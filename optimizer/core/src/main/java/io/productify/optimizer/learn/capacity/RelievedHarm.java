@@ -96,7 +96,8 @@ record RelievedHarm(
                     helped
                         ? new Unloaded(known.usual().withResponseSeconds(tried.seconds()))
                         : tried,
-                    harm));
+                    harm,
+                    relief));
     ProvenRate proven = next.provenRate();
     boolean holdWorkers = helped && next.seconds() > Limit.SAME_SPEED * replica.seconds();
     double enough =

@@ -130,6 +130,30 @@ public record Sample(
         responseSeconds);
   }
 
+  /**
+   * Returns this sample, or one with a higher failed share that rests on at least some requests.
+   */
+  Sample failingAtLeast(double share, double weight) {
+    return share <= failedShare
+        ? this
+        : new Sample(
+            endEpochSecond,
+            seconds,
+            Math.max(weight, requests),
+            replicas,
+            load,
+            rate,
+            share,
+            refusedShare,
+            slowShare,
+            responseSeconds);
+  }
+
+  /** Returns the good answers per second of one replica. */
+  double goodRate() {
+    return (1 - failedShare) * rate;
+  }
+
   Sample withoutBadRequests() {
     return excusing(1, 1);
   }

@@ -125,8 +125,13 @@ record Shortage(
     boolean saturated = helped || knee.queues(harm) || unknown;
     double answered =
         saturated ? 1 - Math.max(0, harm.failedShare() - knee.unloaded().failedShare()) : 1;
-    double growth =
-        Math.min(helped ? MAX_LATER_GROWTH : MAX_GROWTH, 1 / (TRIAL_LOAD_SHARE * answered));
+    boolean mild =
+        !helped
+            && !knee.queues(harm)
+            && harm.slowShare() == 0
+            && knee.excess(harm) < Unloaded.FEW_ERRORS;
+    double share = mild ? ProvenRate.SAFE_UTILIZATION : TRIAL_LOAD_SHARE;
+    double growth = Math.min(helped ? MAX_LATER_GROWTH : MAX_GROWTH, 1 / (share * answered));
     return Math.min(conditions.maxReplicas(), (int) Math.ceil(harm.replicas() * growth));
   }
 
@@ -201,12 +206,18 @@ record Shortage(
       return new Shortage(next, first, harm, pooled, relieved, losses);
     }
     boolean worse = new Knee(harm, knee.objective()).isClearlyPassed(sample);
+    // A jump of the load shows only in part at first.
+    boolean answerMore =
+        sample.failedShare() >= harm.failedShare()
+            && sample.goodRate() > ProvenRate.MAX_RISE * harm.goodRate();
+    // New replicas answer before they are known to serve.
+    boolean better =
+        new Knee(sample, knee.objective()).isClearlyPassed(harm)
+            || (turnover.started() > 0 && sample.failedShare() < harm.failedShare());
     Sample whole =
-        worse
+        worse || answerMore
             ? sample
-            : new Knee(sample, knee.objective()).isClearlyPassed(harm)
-                ? harm
-                : harm.atMost(POOLED_SAMPLES * sample.requests()).plus(sample);
+            : better ? harm : harm.atMost(POOLED_SAMPLES * sample.requests()).plus(sample);
     int to = replicasFor(whole, relieved.requests() > 0, knee, conditions);
     return new Shortage(
         next.since(reading(whole, whole, 1, knee)).raisedTo(worse ? to : 0),
@@ -273,9 +284,7 @@ record Shortage(
    * as before.
    */
   private boolean isOvertaken(Sample now) {
-    return harm.failedShare() < 0.5
-        && (1 - now.failedShare()) * now.rate()
-            > (1 - ProvenRate.MARGIN) * (1 - harm.failedShare()) * harm.rate();
+    return harm.failedShare() < 0.5 && now.goodRate() > (1 - ProvenRate.MARGIN) * harm.goodRate();
   }
 
   /** Returns the part of the harm that is left. Errors vary, so they count only once they halve. */
@@ -285,7 +294,17 @@ record Shortage(
     }
     // Requests that fail at once lower the response time, and relieve nobody.
     boolean failsInstead = new Knee(harm, knee.objective()).failsFarMore(now);
-    return knee.queues(harm) && !failsInstead ? now.responseSeconds() / harm.responseSeconds() : 1;
+    return knee.queues(harm) && !failsInstead && !isDiluted(now, knee)
+        ? now.responseSeconds() / harm.responseSeconds()
+        : 1;
+  }
+
+  /** More replicas shorten a queue far more than they dilute the time of a single slow one. */
+  private boolean isDiluted(Sample now, Knee knee) {
+    double unloaded = knee.unloaded().responseSeconds();
+    return !knee.breaksPromise(harm)
+        && (now.responseSeconds() - unloaded) * now.replicas()
+            > DRAINING * (harm.responseSeconds() - unloaded) * harm.replicas();
   }
 
   /** Returns the harms that more replicas seem to have relieved, the latest first. */

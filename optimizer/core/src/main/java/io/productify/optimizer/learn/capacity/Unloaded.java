@@ -21,8 +21,6 @@ record Unloaded(Sample usual) {
   /** Errors up to this share may become the usual ones without a trial, while few are known. */
   static final double FEW_ERRORS = 0.01;
 
-  private static final double LOWER_RATE = 0.9;
-
   double seconds() {
     return usual.responseSeconds();
   }
@@ -44,11 +42,12 @@ record Unloaded(Sample usual) {
   Unloaded after(Sample window, boolean light, Objective objective) {
     // Until the usual errors are known, a steady bug would look like a knee at any rate.
     boolean unknown =
-        WEIGHT * usual.requests() < objective.proofRequests() && window.failedShare() < FEW_ERRORS;
-    // Errors at a rate below that of the usual ones have not come from the rate either.
-    boolean lower = window.rate() < LOWER_RATE * usual.rate();
+        WEIGHT * usual.requests() < objective.proofRequests()
+            && window.failedShare() < FEW_ERRORS
+            && (!knowsErrors(objective) || window.rate() < ProvenRate.MAX_RISE * usual.rate());
+
     Sample errors =
-        light || unknown || lower ? usual.atMost(window.requests() / WEIGHT).plus(window) : usual;
+        light || unknown ? usual.atMost(window.requests() / WEIGHT).plus(window) : usual;
     boolean better =
         knee(objective)
             .isSurelyBelow(

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -28,11 +29,19 @@ public record Headroom(
 
   /** Returns this headroom with at most some requests per second in each step. */
   public Headroom atMost(double most, String why) {
+    return atMost(step -> most, why);
+  }
+
+  public Headroom atMost(IntToDoubleFunction most, String why) {
     return new Headroom(
-        Arrays.stream(requestsPerSecond).map(rate -> Math.min(rate, most)).toArray(),
+        IntStream.range(0, requestsPerSecond.length)
+            .mapToDouble(step -> Math.min(requestsPerSecond[step], most.applyAsDouble(step)))
+            .toArray(),
         slo,
         IntStream.range(0, grounds.size())
-            .mapToObj(step -> requestsPerSecond[step] > most ? why : grounds.get(step))
+            .mapToObj(
+                step ->
+                    requestsPerSecond[step] > most.applyAsDouble(step) ? why : grounds.get(step))
             .toList(),
         budgetRemark,
         unservedByDay,

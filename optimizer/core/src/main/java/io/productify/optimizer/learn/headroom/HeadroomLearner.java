@@ -323,6 +323,9 @@ final class HeadroomLearner {
               .at(task.serviceLevel(), ReferenceLoads.usual(task.window()) * DAY_SECONDS / speed));
     }
     needs.whileSteady();
+    if (task.measured().filter(Measurement::atKnee).isPresent()) {
+      needs.whileSwinging();
+    }
     needs.forEvents();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(

@@ -22,6 +22,7 @@ final class RequiredCapacity {
 
   private static final int MIN_STEADY_POINTS = 15;
   private static final double MAX_TOLERANCE = 0.1;
+  private static final double MAX_SWING = 0.2;
 
   private static final double ROUNDING = 1e-9;
 
@@ -125,6 +126,19 @@ final class RequiredCapacity {
             tolerated > fewer ? Math.min(tolerated, fewer + task.perReplica()) : 0,
             "a steady load and its noise");
       }
+    }
+  }
+
+  /**
+   * Keeps the running replicas for a load that has fallen by no more than it has lately bounced
+   * back.
+   */
+  void whileSwinging() {
+    double swing = Math.min(MAX_SWING, Swing.of(task.window()));
+    for (int step = 0; step < needed.length; step++) {
+      double kept = Math.min(task.running() * task.perReplica(), (1 + swing) * needed[step]);
+      raise(
+          step, task.countFor(kept) > task.countFor(needed[step]) ? kept : 0, "a load that swings");
     }
   }
 

@@ -44,6 +44,11 @@ public record UsualHours(List<Hour> hours) {
         recurring(epochSecond + OVERLAP_SECONDS, Hour::seconds));
   }
 
+  /** Tells whether the hour of a time is the only one. */
+  public boolean beginAt(long epochSecond) {
+    return hours.size() == 1 && hours.get(0).number == epochSecond / HOUR_SECONDS;
+  }
+
   /** Returns the median unloaded time of all hours; 0 without one. */
   public double medianSeconds() {
     return median(Hour::seconds);

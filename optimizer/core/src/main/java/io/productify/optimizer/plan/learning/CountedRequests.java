@@ -127,7 +127,7 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   }
 
   private CompletionStage<Optional<PastCapacity>> earlier(Sources sources) {
-    return recalls()
+    return recalls() || (learned.lacksHours(asked.now()) && findsCapacity())
         ? sources.pastCapacity(asked)
         : CompletableFuture.completedStage(Optional.empty());
   }

@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
+import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
@@ -58,6 +59,12 @@ public record Learned(
 
   /** The history is asked for a capacity until the application is so old. */
   private static final int RECALL_SECONDS = 900;
+
+  /** Tells whether the history would give an older application its baseline. */
+  boolean lacksHours(Instant now) {
+    return capacity.lacksHours()
+        && now.getEpochSecond() - intervals.firstEpochSecond() > UsualHours.HOUR_SECONDS;
+  }
 
   boolean mayRecall(Instant now) {
     long first = intervals.firstEpochSecond();

@@ -191,7 +191,17 @@ final class RequestLearning {
                 slow.next(),
                 witness.next(),
                 learned.pool()),
-            new RequestNeed(parameters, capacity, probe, means.peak(), learner.keepsMargin()),
+            new RequestNeed(
+                parameters,
+                capacity,
+                probe,
+                means.peak(),
+                learner.keepsMargin(),
+                learner.provenLoad(running),
+                context.horizon().answerSteps()
+                    + context.orderSteps()
+                    + 1
+                    + conditions.patienceSeconds() / context.horizon().stepSeconds()),
             List.of(
                 Floor.ofATrial(context.inOneOrder(tried, fleet)),
                 Floor.ofTheProvenRate(
@@ -243,7 +253,8 @@ final class RequestLearning {
     if (newest.requests().isPresent() && sample.isEmpty()) {
       learner.observeNoRequest();
     }
-    read.earlier.ifPresent(earlier -> learner.recall(earlier, conditions, end));
+    read.earlier.ifPresent(
+        read.recalls ? earlier -> learner.recall(earlier, conditions, end) : learner::recallHours);
     Optional<RequestCost.Reading> cost = witness.cost(read.window).filter(any -> !isShared());
     learner.weigh(cost, end);
     witness.tell(learner, read.times.requestsPerSecond());

@@ -8,8 +8,8 @@ import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.reason.Sized;
 import io.productify.optimizer.plan.request.PlanningParameters;
+import java.util.Arrays;
 import java.util.Optional;
-import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * Requests need their headroom, unless a probe tries fewer replicas.
@@ -19,13 +19,17 @@ import org.apache.commons.math3.stat.StatUtils;
  * @param peak the highest load of two minutes in the last half hour
  * @param keepsMargin whether the knee is known, so that no probe may take the margin of lost
  *     requests
+ * @param provenLoad that for which a probe has shown the running replicas to be enough; else 0
+ * @param probeSteps the steps until the replicas of the next plan would serve, and a minute more
  */
 public record RequestNeed(
     PlanningParameters parameters,
     Optional<Capacity> capacity,
     int probe,
     double peak,
-    boolean keepsMargin)
+    boolean keepsMargin,
+    double provenLoad,
+    int probeSteps)
     implements Need {
 
   /** The beginning of the grounds of a headroom that a probe has lowered. */
@@ -35,7 +39,7 @@ public record RequestNeed(
   private static final double USUAL_HEADROOM = 1.25;
 
   static RequestNeed unlearned(PlanningParameters parameters) {
-    return new RequestNeed(parameters, Optional.empty(), 0, 0, true);
+    return new RequestNeed(parameters, Optional.empty(), 0, 0, true, 0, 1);
   }
 
   @Override
@@ -51,10 +55,10 @@ public record RequestNeed(
   /** Lowers the headroom to the count of a probe, unless it makes room for a rise. */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
-    double[] needs = headroom.requestsPerSecond();
+    double[] needs = soon(headroom.requestsPerSecond());
     // Before a forecast rise, the need of the first steps may already be that of the rise.
     double present =
-        Probe.rises(Math.max(peak, forecast.mean()[0]), forecast.mean())
+        Probe.rises(Math.max(peak, forecast.mean()[0]), soon(forecast.mean()))
             ? headroom.leastRoom()
             : needs[Math.min(needs.length - 1, parameters.startupDelaySteps())];
     if (!probes()) {
@@ -74,25 +78,36 @@ public record RequestNeed(
         "%s whether %d replicas are enough".formatted(PROBING, Math.max(probe, count + spare)));
   }
 
+  /** A later rise is left to a later plan. */
+  private double[] soon(double[] steps) {
+    return Arrays.copyOf(steps, Math.min(steps.length, probeSteps));
+  }
+
   /**
-   * A capacity that is only the highest rate seen has room above it, so the usual headroom alone
-   * adds no replica.
+   * The usual headroom alone adds no replica to those of a successful probe, or while the capacity
+   * is only the highest rate seen.
    */
   private Headroom withinTheCount(Headroom headroom, Forecast forecast, Fleet fleet) {
+    boolean hasRoom =
+        !keepsMargin
+            && capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent();
+    if (!(hasRoom || provenLoad > 0) || headroom.leastRoom() > 0) {
+      return headroom;
+    }
     int serving = fleet.withPending() - parameters.spareReplicas().within(fleet.withPending());
-    return capacity
-        .filter(
-            known ->
-                known.basis() == Capacity.Basis.LOWER_BOUND
-                    && !keepsMargin
-                    && headroom.leastRoom() == 0)
-        .map(known -> serving * known.requestsPerSecond())
-        .filter(
-            room ->
-                StatUtils.max(forecast.mean()) <= room
-                    && StatUtils.max(headroom.requestsPerSecond()) <= USUAL_HEADROOM * room)
-        .map(room -> headroom.atMost(room, "the expected load, because no request waits"))
-        .orElse(headroom);
+    double served = serving * perReplica().orElse(0.0);
+    double[] loads = forecast.mean();
+    return headroom.atMost(
+        step -> {
+          boolean fits = loads[step] <= Math.max(served, provenLoad);
+          double room = fits ? served : loads[step];
+          return (fits || hasRoom) && headroom.requestsPerSecond()[step] <= USUAL_HEADROOM * room
+              ? room
+              : Double.POSITIVE_INFINITY;
+        },
+        hasRoom
+            ? "the expected load, because no request waits"
+            : "a probe has shown that they are enough");
   }
 
   @Override

@@ -23,12 +23,24 @@ class CapacityLearnerTest {
   private CapacityLearner learner = new CapacityLearner();
   private long now = 1_000_000;
   private double accepts = 100;
+  private double responseSeconds = 0.1;
   private boolean measuresRate = true;
   private Turnover turnover = STEADY;
 
   private Conditions conditions() {
     return new Conditions(
-        PROMISE, 0.1, 0.1, 90, 20, Optional.empty(), true, measuresRate, true, true, false, 0);
+        PROMISE,
+        0.1,
+        responseSeconds,
+        90,
+        20,
+        Optional.empty(),
+        true,
+        measuresRate,
+        true,
+        true,
+        false,
+        0);
   }
 
   /** Returns the refusals that become known as bad in some steps of 15 s. */
@@ -58,6 +70,56 @@ class CapacityLearnerTest {
       bad += 15 * refused * causes.shedShare() + causes.earlierShed();
     }
     return bad;
+  }
+
+  /** Plays steps at 500 requests/s, and returns the highest count of a trial. */
+  private int tried(int steps, int replicas, double failedShare, double seconds) {
+    responseSeconds = seconds;
+    int most = 0;
+    for (int step = 0; step < steps; step++) {
+      now += 15;
+      learner.advanceTo(now);
+      learner.begin(500.0 / replicas, conditions(), now);
+      learner.observe(
+          new Sample(now, 15, 7500, replicas, 500, 500.0 / replicas, failedShare, 0, 0, seconds),
+          turnover,
+          conditions());
+      most = Math.max(most, learner.trialReplicas(0));
+    }
+    return most;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.005, 10", "0.1, 13"})
+  void aTrialIsInProportionToItsHarm(double failedShare, int replicas) {
+    tried(40, 8, 0, 0.1);
+
+    assertThat(tried(8, 8, failedShare, 0.1)).isEqualTo(replicas);
+  }
+
+  /** One replica takes three seconds longer than the others. */
+  @Test
+  void oneSlowReplicaIsNoShortage() {
+    tried(40, 5, 0, 0.1);
+    double before = capacity();
+
+    assertThat(tried(4, 5, 0, 0.1 + 3.0 / 5)).isEqualTo(8);
+    assertThat(tried(40, 8, 0, 0.1 + 3.0 / 8)).isEqualTo(8);
+    assertThat(tried(40, 5, 0, 0.1 + 3.0 / 5)).isZero();
+    assertThat(capacity()).isCloseTo(before, withinPercentage(10));
+  }
+
+  /** In the mean 0.3 % fail at any count. */
+  @ParameterizedTest
+  @CsvSource({"0.002, 0.007, false", "0.002, 0.03, true", "0, 0.007, true"})
+  void errorsAreJudgedByHowFarTheyUsuallyDrift(double drift, double failedShare, boolean tries) {
+    tried(2, 8, 0.003, 0.1);
+    tried(12, 13, 0.003, 0.1);
+    for (int swing = 0; swing < 10; swing++) {
+      assertThat(tried(40, 8, 0.003 + drift, 0.1) + tried(40, 8, 0.003 - drift, 0.1)).isZero();
+    }
+
+    assertThat(tried(40, 8, failedShare, 0.1) > 0).isEqualTo(tries);
   }
 
   private double capacity() {

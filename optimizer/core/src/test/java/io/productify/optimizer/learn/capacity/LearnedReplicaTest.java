@@ -138,6 +138,7 @@ class LearnedReplicaTest {
                     noise ->
                         new Baseline(
                             replica.baseline().unloaded(),
+                            ErrorDrift.NONE,
                             UsualHours.NONE,
                             noise,
                             replica.now(),
