@@ -5,6 +5,7 @@ import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
 import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.NoiseProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.List;
 import java.util.Locale;
@@ -31,12 +32,8 @@ public final class SimulatedDay {
     play("a thread pool", shop());
     play(
         "an unbounded queue",
-        shop()
-            .service(
-                new ServiceProfile().queue(ServiceProfile.UNBOUNDED).workVaries(0.9).timeout(10)));
-    play(
-        "a JVM on Kubernetes",
-        shop().onKubernetes().startup(120).service(new ServiceProfile().warmUp(120)));
+        shop().service(noisy().queue(ServiceProfile.UNBOUNDED).workVaries(0.9).timeout(10)));
+    play("a JVM on Kubernetes", shop().onKubernetes().startup(120).service(noisy().warmUp(120)));
     play(
         "three hours at a rate limiter",
         shop().with(Fault.RATE_LIMITED.of(600).at("10h").lasting("3h")));
@@ -45,9 +42,7 @@ public final class SimulatedDay {
   private static void playAssisted() {
     System.out.println(
         "| service | HPA at 70 % | assisted | assisted at the advised target | serve |");
-    assist(
-        "a JVM",
-        () -> shop().onKubernetes().startup(120).service(new ServiceProfile().warmUp(120)));
+    assist("a JVM", () -> shop().onKubernetes().startup(120).service(noisy().warmUp(120)));
     assist("a burst", () -> shop().onKubernetes().with(Fault.SURGE.of(2).at("36h").lasting("20m")));
   }
 
@@ -69,7 +64,11 @@ public final class SimulatedDay {
   }
 
   private static Scenario shop() {
-    return new Scenario().load(Scenario.shop(120)).history("7d");
+    return new Scenario().load(Scenario.shop(120)).history("7d").service(noisy());
+  }
+
+  private static ServiceProfile noisy() {
+    return new ServiceProfile().awaits(0.1).noise(NoiseProfile.ordinary());
   }
 
   private static void play(String name, Scenario scenario) {

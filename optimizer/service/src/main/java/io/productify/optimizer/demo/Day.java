@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 
 /**
  * The day that the demo plays: the first one of the recording {@code bookshop}, which also fills
- * the two weeks before it. The replicas shed load. A release at 14:30 is 30 % slower, and from
- * 16:00 to 16:40 the database may be down.
+ * the two weeks before it. The replicas shed load, and await a noisy partner. A release at 14:30 is
+ * 30 % slower, and from 16:00 to 16:40 the database may be down.
  */
 final class Day {
 
@@ -97,7 +97,8 @@ final class Day {
             OptionalDouble.empty(),
             outage ? List.of(RELEASE, OUTAGE) : List.of(RELEASE),
             true,
-            OptionalDouble.empty());
+            OptionalDouble.empty(),
+            true);
     this.service = shop.playing(played, false);
   }
 

@@ -388,7 +388,8 @@ public final class Scenario {
     ReplicaKind kind = coarse.orElseThrow();
     return new RateService(
         new PlayedTrace("scenario", trace, 1, profile.throughput()),
-        new RateService.Replicas(kind, kind.latencySeconds(profile.throughput()), true, false),
+        new RateService.Replicas(
+            kind, kind.latencySeconds(profile.throughput()), true, false, false),
         all);
   }
 

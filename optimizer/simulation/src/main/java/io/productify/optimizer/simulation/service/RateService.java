@@ -15,6 +15,10 @@ import java.util.stream.DoubleStream;
  */
 public final class RateService implements SimulatedService {
 
+  private static final NoiseProfile NOISE = NoiseProfile.ordinary();
+  private static final double PARTNER_SECONDS = 0.02;
+  private static final double PARTNER_ERRORS = 1e-4;
+
   private final PlayedTrace played;
   private final Replicas replicas;
   private final Events events;
@@ -30,9 +34,15 @@ public final class RateService implements SimulatedService {
    * @param counted whether a proxy counts errors and response times; else a request is a second of
    *     work
    * @param carried whether unserved work waits for the next step
+   * @param noisy whether the counters also have the time and the errors of a partner, with the
+   *     {@link NoiseProfile#ordinary} noise
    */
   public record Replicas(
-      ReplicaKind kind, OptionalDouble latencySeconds, boolean counted, boolean carried) {}
+      ReplicaKind kind,
+      OptionalDouble latencySeconds,
+      boolean counted,
+      boolean carried,
+      boolean noisy) {}
 
   public RateService(PlayedTrace played, Replicas replicas, Events events) {
     this.played = played;
@@ -94,16 +104,30 @@ public final class RateService implements SimulatedService {
         ReplicaModel.counted(
             expected,
             rate * seconds,
-            events.mean(Fault.FAILING_DEPENDENCY, epochSecond, seconds),
+            Math.max(
+                events.mean(Fault.FAILING_DEPENDENCY, epochSecond, seconds),
+                PARTNER_ERRORS * noise(NoiseProfile.Of.ERRORS, epochSecond)),
             epochSecond);
     double[] within =
         replicas.latencySeconds().isPresent()
             ? new double[] {rate * (1 - seen.slowShare()), rate}
             : new double[0];
     return new Traffic(
-        new Traffic.Counted(rate, rate * seen.failedShare(), rate * seen.responseSeconds(), within),
+        new Traffic.Counted(
+            rate,
+            rate * seen.failedShare(),
+            rate
+                * (seen.responseSeconds()
+                    + PARTNER_SECONDS * noise(NoiseProfile.Of.AWAITING, epochSecond)),
+            within),
         rate,
         rate * expected.badShare());
+  }
+
+  private double noise(NoiseProfile.Of quantity, long epochSecond) {
+    return replicas.noisy()
+        ? NOISE.factor(quantity, 0, epochSecond - played.grid().startEpochSecond())
+        : 0;
   }
 
   @Override

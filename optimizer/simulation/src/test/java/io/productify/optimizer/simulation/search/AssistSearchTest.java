@@ -3,7 +3,6 @@ package io.productify.optimizer.simulation.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.simulation.Timeline;
-import io.productify.optimizer.simulation.fault.Fault;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
@@ -18,23 +17,19 @@ class AssistSearchTest {
 
   private static final double NOISE_OF_REQUESTS = 1e-4;
 
-  /**
-   * @param exposed whether more replicas can do harm: by pressing on a shared limit, or by dropping
-   *     requests when they stop
-   */
-  record Pair(
-      long seed, boolean exposed, double sent, double lostAlone, double lostAssisted, double cost) {
+  /** Assist may take this multiple of the replica-hours, in the mean. */
+  private static final double MOST_COST = 1.25;
+
+  record Pair(long seed, double sent, double lostAlone, double lostAssisted, double cost) {
 
     static Pair of(long seed) {
-      World world = World.of(seed);
+      World world = NoisyWorlds.of(World.of(seed));
       double target = seed % 2 == 0 ? 0.5 : 0.7;
       String length = World.SECONDS + "s";
       Timeline alone = world.scenario().underAnHpa(target, length);
       Timeline assisted = world.scenario().assisting(target).start().play(length);
       return new Pair(
           seed,
-          !world.scenario().profile().stopsGracefully()
-              || world.events().stream().anyMatch(event -> event.fault() == Fault.SHARED_LIMIT),
           alone.total(step -> step.traffic().sent()),
           alone.lost(),
           assisted.lost(),
@@ -48,7 +43,7 @@ class AssistSearchTest {
 
   @Test
   @Tag("slow")
-  void unlessMoreReplicasCanDoHarmClientsLoseNoMoreThanUnderTheHpaAlone() {
+  void clientsLoseNoMoreThanUnderTheHpaAlone() {
     long first = Long.getLong("simulation.seed", 1);
     List<Pair> pairs =
         LongStream.range(first, first + Integer.getInteger("simulation.seeds", 6))
@@ -65,6 +60,13 @@ class AssistSearchTest {
         pairs.stream().mapToDouble(Pair::lostAlone).sum(),
         pairs.stream().mapToDouble(Pair::cost).average().orElseThrow());
     pairs.stream().filter(Pair::isWorse).forEach(System.out::println);
-    assertThat(pairs).filteredOn(Pair::isWorse).allMatch(Pair::exposed);
+    assertThat(
+            KnownFailures.of("assist")
+                .worse(
+                    pairs.stream().map(Pair::seed).toList(),
+                    pairs.stream().filter(Pair::isWorse).map(Pair::seed).toList()))
+        .isEmpty();
+    assertThat(pairs.stream().mapToDouble(Pair::cost).average().orElseThrow())
+        .isLessThan(MOST_COST);
   }
 }

@@ -15,18 +15,30 @@ import java.util.OptionalDouble;
  * @param events releases and failures of a dependency, from the first step that is played
  * @param guess what the optimizer first believes a replica to serve, as a share of its throughput;
  *     empty if it begins with the running replicas, or does not learn
+ * @param noisy whether its response times and errors vary by themselves
  */
 public record Service(
     ReplicaKind kind,
     OptionalDouble latencySeconds,
     List<Event> events,
     boolean learned,
-    OptionalDouble guess) {
+    OptionalDouble guess,
+    boolean noisy) {
 
   /** Ideal replicas whose capacity is typed, and nothing happens to them. */
   public static final Service IDEAL =
       new Service(
           ReplicaKind.IDEAL, OptionalDouble.empty(), List.of(), false, OptionalDouble.empty());
+
+  /** Creates a service whose only noise is that of its load. */
+  public Service(
+      ReplicaKind kind,
+      OptionalDouble latencySeconds,
+      List<Event> events,
+      boolean learned,
+      OptionalDouble guess) {
+    this(kind, latencySeconds, events, learned, guess, false);
+  }
 
   Events eventsOf(PlayedTrace played) {
     return new Events(played.grid().epochSecondAt(played.first()), events);
@@ -43,7 +55,9 @@ public record Service(
             ? latencySeconds
             : kind.latencySeconds(played.requestsPerSecondPerReplica());
     return new RateService(
-        played, new RateService.Replicas(kind, latency, isCounted(), carried), eventsOf(played));
+        played,
+        new RateService.Replicas(kind, latency, isCounted(), carried, noisy),
+        eventsOf(played));
   }
 
   /** Tells whether requests are counted with their errors, unlike in a recorded load. */
