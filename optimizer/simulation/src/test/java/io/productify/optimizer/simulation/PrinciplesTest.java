@@ -177,7 +177,7 @@ class PrinciplesTest {
   void theLossesOfARolloutOrACrashRaiseTheMargin(Fault fault) {
     service.warmUp(90);
     Run shop = scenario.start();
-    int before = shop.play("1h").lastCount();
+    shop.play("1h");
     shop.play("70m", fault.of(fault == ROLLOUT ? 45 : 4).lasting("195s"));
 
     Timeline later = shop.play("20m");
@@ -191,8 +191,8 @@ class PrinciplesTest {
                 .headroom()
                 .orElseThrow()
                 .leastRoom())
-        .isPositive();
-    assertThat(later.counts()).as("%s", later).allMatch(count -> count > before);
+        .isGreaterThan(120);
+    assertThat(later.counts()).as("%s", later).allMatch(count -> count > 8);
   }
 
   @Test

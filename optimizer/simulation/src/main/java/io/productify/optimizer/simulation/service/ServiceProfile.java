@@ -194,10 +194,6 @@ public final class ServiceProfile {
     return workers / workSeconds;
   }
 
-  public boolean stopsGracefully() {
-    return dropSeconds == 0;
-  }
-
   @Override
   public String toString() {
     return "%d workers of %s s, queue %s, %s errors, warm-up %s s, drops for %s s, timeout %s s, %d retries"
