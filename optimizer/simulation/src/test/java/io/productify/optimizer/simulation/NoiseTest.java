@@ -92,4 +92,14 @@ class NoiseTest {
     assertThat(launch.good()).isGreaterThan(99.9);
     assertThat(launch.lastCount()).as("%s", launch).isLessThan(3 * 5);
   }
+
+  @Test
+  void aProbeThatSucceedsDoesNotEndInAScaleUp() {
+    Timeline first = new Scenario().load(second -> 96).earlierCount(10).start().play("25m");
+
+    assertThat(first.reasons())
+        .as("%s", first)
+        .anyMatch(reason -> reason.contains("a probe has shown"));
+    assertThat(first.counts()).as("%s", first).isSortedAccordingTo(Comparator.reverseOrder());
+  }
 }

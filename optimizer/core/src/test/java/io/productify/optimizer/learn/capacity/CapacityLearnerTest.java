@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.latency.Noise;
+import io.productify.optimizer.learn.latency.UsualHours;
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.objectives.PastCapacity;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -263,5 +268,23 @@ class CapacityLearnerTest {
     learner.migrate(document);
 
     assertThat(capacity()).isCloseTo(50, within(0.01));
+  }
+
+  @Test
+  void aLearnerWithoutEarlierHoursTakesTheirNoiseFromAHistoryAndKeepsItsCapacity() {
+    tried(12, 8, 0, 0.1);
+    double before = capacity();
+    assertThat(learner.lacksHours()).isTrue();
+
+    UsualHours spiky =
+        new UsualHours(
+            LongStream.rangeClosed(1, 3)
+                .mapToObj(ago -> new UsualHours.Hour(now / 3600 - ago, 0.1, 12, new Noise(0, 3, 0)))
+                .toList());
+    learner.recallHours(new PastCapacity(new LatencyCapacity(10, true), 8, spiky, 0));
+
+    assertThat(learner.lacksHours()).isFalse();
+    assertThat(tried(8, 8, 0, 0.3)).isZero();
+    assertThat(capacity()).isEqualTo(before);
   }
 }
