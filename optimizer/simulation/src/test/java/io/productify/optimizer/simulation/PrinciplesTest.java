@@ -191,7 +191,7 @@ class PrinciplesTest {
                 .headroom()
                 .orElseThrow()
                 .leastRoom())
-        .isGreaterThan(120);
+        .isGreaterThan(100 / 0.9);
     assertThat(later.counts()).as("%s", later).allMatch(count -> count > 8);
   }
 

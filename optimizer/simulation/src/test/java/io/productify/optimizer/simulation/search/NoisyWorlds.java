@@ -19,15 +19,6 @@ final class NoisyWorlds {
   private NoisyWorlds() {}
 
   static World of(World quiet) {
-    return noisy(quiet, true);
-  }
-
-  /** Adds only the noise, to a world that has its own hard traits. */
-  static World withoutTraits(World quiet) {
-    return noisy(quiet, false);
-  }
-
-  private static World noisy(World quiet, boolean hard) {
     return quiet.changed(
         scenario -> {
           World.Draw draw = new World.Draw(new SplittableRandom(quiet.seed()).split().split());
@@ -36,9 +27,7 @@ final class NoisyWorlds {
           if (quiet.queue().isEmpty()) {
             addRoute(draw, profile);
             profile.awaits(profile.workSeconds() * draw.of(0.0, 0.5, 2.0));
-            if (hard) {
-              harden(draw, scenario, quiet.byCpu());
-            }
+            harden(draw, scenario, quiet.byCpu());
           }
           return scenario;
         });

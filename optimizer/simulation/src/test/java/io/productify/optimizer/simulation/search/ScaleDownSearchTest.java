@@ -58,7 +58,6 @@ class ScaleDownSearchTest {
         LongStream.range(first, first + Integer.getInteger("simulation.seeds", 8))
             .parallel()
             .mapToObj(UnseenWorlds::of)
-            .map(NoisyWorlds::withoutTraits)
             .map(Result::of)
             .toList();
 
