@@ -2,10 +2,13 @@ package io.productify.optimizer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.NoiseProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +29,16 @@ class NoiseTest {
                 .noise(NoiseProfile.ordinary()));
   }
 
+  private static long failedProbes(Timeline timeline) {
+    List<String> reasons = timeline.reasons();
+    return IntStream.range(1, reasons.size())
+        .filter(
+            i ->
+                reasons.get(i - 1).contains(RequestNeed.PROBING)
+                    && reasons.get(i).contains("trying whether"))
+        .count();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @Tag("slow")
@@ -39,8 +52,9 @@ class NoiseTest {
     Timeline slower = run.play("20m");
 
     assertThat(healthy.replicaHours()).as("%s", healthy).isLessThan(8 * 8);
-    // About 15 spikes and bursts come in that time, and probes go on.
-    assertThat(healthy.trials()).as("%s", healthy).isLessThan(5);
+    // About 15 spikes and bursts come in that time.
+    assertThat(healthy.trials() - failedProbes(healthy)).as("%s", healthy).isLessThan(4);
+    assertThat(healthy.good()).as("%s", healthy).isGreaterThan(99.9);
     assertThat(slower.good()).as("%s", slower).isGreaterThan(99.9);
   }
 
