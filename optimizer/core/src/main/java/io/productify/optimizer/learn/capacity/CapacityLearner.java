@@ -521,9 +521,9 @@ public final class CapacityLearner {
         : 0;
   }
 
-  /** Returns the share of the proven rate that a cap leaves. The rest is a margin already. */
+  /** Returns the share of a safe rate that plans use after a harm. The rest is a margin already. */
   public double usedShare() {
-    return model.isCapped() ? model.trusted() / model.proven() : 1;
+    return model.hasBegun() ? model.usedShare() : 1;
   }
 
   /** Returns the cores of work that a replica is known to do well, at any response time; else 0. */

@@ -165,6 +165,15 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
     return Math.min(proven(), cap.lifted(now()));
   }
 
+  /**
+   * A cap leaves a part of the proven rate unused, and that may lie below what full replicas have
+   * shown.
+   */
+  double usedShare() {
+    double shown = limit().safeRate(now()) * Math.min(1, limit().unloadedSeconds() / seconds());
+    return trusted() / Math.max(proven(), Math.min(shown, ProvenRate.MAX_RISE * proven()));
+  }
+
   boolean isCapped() {
     return trusted() < proven();
   }

@@ -55,6 +55,13 @@ record Limit(double rate, double throughput, double unloadedSeconds, Backoff bac
             new Backoff(now, backoff.repeated(now, FIRST_HOLD_SECONDS).seconds()));
   }
 
+  /** Returns the rate that the answers of full replicas show to be safe, while it holds; else 0. */
+  double safeRate(long epochSecond) {
+    return backoff.holds(epochSecond) && throughput < rate
+        ? ProvenRate.SAFE_UTILIZATION * throughput
+        : 0;
+  }
+
   boolean isFresh(long epochSecond) {
     return isKnown() && Math.abs(epochSecond - backoff.sinceEpochSecond()) < FRESH_SECONDS;
   }

@@ -235,4 +235,17 @@ class LearnedReplicaTest {
   void withoutALoadNothingIsProven() {
     assertThat(LearnedReplica.of(0, 5, 0.1, 1).hasBegun()).isFalse();
   }
+
+  /**
+   * Full replicas have answered 48 requests/s. Without waiting 65 % of that are proven, and else 80
+   * %.
+   */
+  @ParameterizedTest
+  @CsvSource({"250, 0, 0.8125", "250, 60, 1", "2000, 0, 1"})
+  void theDistanceFromWhatFullReplicasHaveShownCountsAsAMargin(
+      int millis, int minutes, double share) {
+    play("fails 80 %d 40 250; waits %d".formatted(millis, minutes));
+
+    assertThat(replica.usedShare()).isCloseTo(share, withinPercentage(0.5));
+  }
 }
