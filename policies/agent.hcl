@@ -23,6 +23,7 @@ nomad {
 
   # The agent reads the policies inside jobs from the namespace `default` only. For all namespaces
   # add: namespace = "*"
+  # With ACLs or TLS, follow docs/how-to/secure-nomad.md.
 }
 
 # Runs the queries of the checks. A check refers to this name with `source`. Do not use the agent's
@@ -54,9 +55,8 @@ strategy "productify-scaler" {
     # contains it. `optimizer_token` here, or in the strategy block of a policy, would override the
     # variable.
 
-    # Without this line, the agent gives its Nomad token to every plugin. This plugin does not need
-    # it.
-    nomad_config_inherit = "false"
+    # The agent passes its own access to Nomad on to the plugin, which reads counts and deployments
+    # with it.
   }
 }
 

@@ -31,7 +31,6 @@ strategy "productify-scaler" {
 
     # The unencrypted token does not leave the network of the containers.
     optimizer_allow_insecure = "true"
-    nomad_config_inherit     = "false"
 
     # For the Prometheus in docker-compose.yml. The port is not published.
     metrics_addr = "0.0.0.0:8082"

@@ -101,7 +101,11 @@ public record Json(JsonElement tree) {
   }
 
   public List<Json> list(String path) {
-    return at(path).tree instanceof JsonArray array
+    return at(path).list();
+  }
+
+  public List<Json> list() {
+    return tree instanceof JsonArray array
         ? array.asList().stream().map(Json::new).toList()
         : List.of();
   }
@@ -117,8 +121,12 @@ public record Json(JsonElement tree) {
 
   /** Returns a new map with the texts of an object. */
   public Map<String, String> texts(String path) {
+    return at(path).texts();
+  }
+
+  public Map<String, String> texts() {
     Map<String, String> texts = new TreeMap<>();
-    at(path).fields().forEach((name, value) -> texts.put(name, value.text()));
+    fields().forEach((name, value) -> texts.put(name, value.text()));
     return texts;
   }
 

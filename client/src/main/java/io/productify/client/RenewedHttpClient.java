@@ -13,7 +13,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +112,13 @@ public final class RenewedHttpClient implements Supplier<HttpClient> {
             .connectTimeout(connectLimit)
             .executor(executor);
     context.ifPresent(builder::sslContext);
+    tls.serverName()
+        .ifPresent(
+            name -> {
+              SSLParameters named = new SSLParameters();
+              named.setServerNames(List.of(new SNIHostName(name)));
+              builder.sslParameters(named);
+            });
     return builder.build();
   }
 }

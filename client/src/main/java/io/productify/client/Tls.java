@@ -11,8 +11,10 @@ import java.util.stream.Stream;
  * @param caFile the only certificates to trust; absent for the machine's own
  * @param client the caller's own certificate, if the optimizer requires one
  * @param names the settings that name the files
+ * @param serverName the name that a server at an IP address has in its certificate
  */
-public record Tls(Optional<Path> caFile, Optional<Client> client, Names names) {
+public record Tls(
+    Optional<Path> caFile, Optional<Client> client, Names names, Optional<String> serverName) {
 
   /** The machine's certificates, and no client certificate. */
   public static final Tls DEFAULT = new Tls(Optional.empty(), Optional.empty());
@@ -29,6 +31,10 @@ public record Tls(Optional<Path> caFile, Optional<Client> client, Names names) {
     this(caFile, client, Names.KEYS);
   }
 
+  public Tls(Optional<Path> caFile, Optional<Client> client, Names names) {
+    this(caFile, client, names, Optional.empty());
+  }
+
   /** Returns all files. */
   List<Path> files() {
     return Stream.concat(
@@ -40,7 +46,7 @@ public record Tls(Optional<Path> caFile, Optional<Client> client, Names names) {
    * The caller's own certificate.
    *
    * @param certFile the certificate, followed by intermediate ones
-   * @param keyFile its private key, PKCS #8 without a password
+   * @param keyFile its private key, without a password
    */
   public record Client(Path certFile, Path keyFile) {}
 }

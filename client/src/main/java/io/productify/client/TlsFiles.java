@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
@@ -33,10 +34,11 @@ public final class TlsFiles {
 
   private static final String CERTIFICATES = "must hold certificates in PEM form, in at most 1 MB";
   private static final String KEY =
-      "must hold one private key in the PEM form of PKCS #8 without a password (BEGIN PRIVATE KEY);"
+      "must hold one private key in PEM form without a password: PKCS #8, PKCS #1 or SEC 1;"
           + " openssl pkcs8 -topk8 -nocrypt makes it from others";
   private static final Pattern KEY_BLOCK =
-      Pattern.compile("-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
+      Pattern.compile(
+          "-----BEGIN (EC |RSA |)PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END \\1PRIVATE KEY-----");
   // Signature algorithm for each key algorithm.
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
@@ -132,9 +134,7 @@ public final class TlsFiles {
         certificates(names.clientCert(), client.certFile(), mistakes);
     Certificate[] chain = found.toArray(Certificate[]::new);
     Optional<PrivateKey> key =
-        privateKey(
-            client.keyFile(),
-            chain.length == 0 ? ANY : Set.of(chain[0].getPublicKey().getAlgorithm()));
+        privateKey(client.keyFile(), found.stream().findFirst().map(Certificate::getPublicKey));
     if (key.isEmpty()) {
       mistakes.add(mistake(names.clientKey(), client.keyFile(), KEY));
     } else if (chain.length > 0 && !belongTogether(chain[0], key.get())) {
@@ -169,12 +169,18 @@ public final class TlsFiles {
     return List.of();
   }
 
-  private static Optional<PrivateKey> privateKey(Path file, Set<String> algorithms) {
+  private static Optional<PrivateKey> privateKey(Path file, Optional<PublicKey> owner) {
+    Set<String> algorithms = owner.map(key -> Set.of(key.getAlgorithm())).orElse(ANY);
     try {
       String pem = new String(SmallFiles.read(file, MAX_BYTES), StandardCharsets.US_ASCII);
       Matcher block = KEY_BLOCK.matcher(pem);
       if (block.find()) {
-        byte[] der = Base64.getMimeDecoder().decode(block.group(1));
+        byte[] written = Base64.getMimeDecoder().decode(block.group(2));
+        byte[] der =
+            owner
+                .filter(any -> !block.group(1).isEmpty())
+                .map(key -> Pkcs8.of(written, key))
+                .orElse(written);
         return algorithms.stream().flatMap(algorithm -> key(der, algorithm).stream()).findFirst();
       }
     } catch (IOException | IllegalArgumentException e) {

@@ -69,8 +69,8 @@ public record Follower(
                         timing ->
                             state
                                 .orders()
-                                .map(old -> old.observe(workload.running(), timing, restores, now))
-                                .orElseGet(() -> Orders.first(workload.running(), now))));
+                                .map(old -> old.observe(workload.current(), timing, restores, now))
+                                .orElseGet(() -> Orders.first(workload.current(), now))));
     boolean news =
         (next.orderRefused() && !state.orderRefused())
             || (resetFrom(next, workload).isPresent() && resetFrom(state, workload).isEmpty());
@@ -83,7 +83,7 @@ public record Follower(
   private static State withOriginOfZero(State state, Workload workload) {
     return state
         .orders()
-        .filter(old -> old.seen().replicas() > 0 && workload.running() == 0)
+        .filter(old -> old.seen().replicas() > 0 && workload.current() == 0)
         .map(old -> state.withDesired(old.lowered().orElse(old.seen()).replicas()))
         .orElse(state);
   }

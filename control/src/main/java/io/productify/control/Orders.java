@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The fate of the orders on a platform that shows only the running replicas. Refusals and resets
- * are inferred from their count.
+ * The fate of the orders on a platform that does not answer them. Refusals and resets are inferred
+ * from the count that the workload is set to, or where that is hidden, from the running replicas.
  *
  * @param seen the replicas that ran at the last evaluation, and its time
  * @param changedNanos when the running count was last seen to change; absent if never
@@ -81,7 +81,8 @@ public record Orders(
             .or(() -> order),
         lowered.filter(to -> to.replicas() < running && to.isRecent(now)),
         fall,
-        unchanged && order.filter(to -> hasNoEffect(to, timing, now)).isPresent());
+        unchanged
+            && (refused ? pending : order).filter(to -> hasNoEffect(to, timing, now)).isPresent());
   }
 
   private Optional<Count> largeFall(int running, Moment now) {
@@ -120,6 +121,17 @@ public record Orders(
         lowered,
         reset.map(from -> new Count(Math.min(count, from.replicas()), from.nanos())),
         refused);
+  }
+
+  /** Returns the state in which a refused scale-up gets its time again. */
+  Orders unblocked(Moment now) {
+    return new Orders(
+        seen,
+        OptionalLong.empty(),
+        pending.map(to -> new Count(to.replicas(), now.nanos())),
+        lowered,
+        reset,
+        false);
   }
 
   /** Returns the state after "no change", which lets a scale-up go on, but restores nothing. */

@@ -137,7 +137,13 @@ public record State(
     return new State(kept, floors, Role.IN_CHARGE, desired, orders, stabilizer);
   }
 
-  State outdated() {
+  /** Returns the state after the end of a deployment, which has refused all orders. */
+  public State unblocked(Moment now) {
+    return withOrders(orders.map(old -> old.unblocked(now)));
+  }
+
+  /** Returns the state in which the kept plan holds only until a new one arrives. */
+  public State outdated() {
     return withKept(kept.map(old -> new KeptPlan(old.plan, old.sinceNanos, old.replicas, true)));
   }
 

@@ -2,10 +2,14 @@ package io.productify.strategy;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.productify.client.Failure;
 import io.productify.client.OptimizerConnection;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.TlsFiles;
 import io.productify.strategy.goplugin.RestartMemory;
+import io.productify.strategy.nomad.HttpNomad;
+import io.productify.strategy.nomad.NomadGroups;
+import io.productify.strategy.nomad.TaskGroups;
 import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.Optimizer;
 import io.productify.strategy.optimizer.OptimizerLanes;
@@ -26,11 +30,13 @@ import io.productify.strategy.wire.PluginType;
 import io.productify.strategy.wire.SetConfigRequest;
 import io.productify.strategy.wire.SetConfigResponse;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +47,10 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
   /** Enough for about thirty mistakes. The agent accepts much longer errors. */
   static final int MAX_MISTAKES_LENGTH = 6_000;
 
+  private static final String INHERIT = "nomad_config_inherit";
+  private static final int NOMAD_THREADS = 4;
+
+  private final Executor nomadThreads = Executors.newFixedThreadPool(NOMAD_THREADS, Main::daemon);
   private final String driver;
   private final AgentConfigParser parser;
   private final Executor httpThreads;
@@ -58,7 +68,7 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
     this.parser = parser;
     this.httpThreads = httpThreads;
     this.log = log;
-    this.settings = settingsFor(parser.parse(Map.of()));
+    this.settings = settingsFor(parser.parse(Map.of()), TaskGroups.UNKNOWN);
   }
 
   /** Returns a supplier of the newest configuration's settings. */
@@ -119,7 +129,7 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
     if (!mistakes.isEmpty()) {
       throw new InvalidConfigException(AgentConfigParser.WHERE, mistakes);
     }
-    settings = settingsFor(next);
+    settings = settingsFor(next, groupsOf(config));
     configured = true;
     log.setThreshold(Level.named(next.logLevel()));
     metrics.listenAt(next.metrics());
@@ -141,7 +151,31 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
     }
   }
 
-  private Settings settingsFor(AgentConfig config) throws InvalidConfigException {
+  /**
+   * The agent has checked its own access to Nomad, so one that the plugin cannot use stops nothing.
+   */
+  private TaskGroups groupsOf(Map<String, String> config) {
+    Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
+    if (!config.containsKey(HttpNomad.ADDRESS)) {
+      if (config.containsKey(INHERIT)) {
+        warn.accept(NomadGroups.UNREAD + "remove " + INHERIT + " from the agent's strategy block");
+      }
+      return TaskGroups.UNKNOWN;
+    }
+    try {
+      return new NomadGroups(
+          new HttpNomad(config, httpThreads, warn),
+          config.getOrDefault("nomad_namespace", "default"),
+          nomadThreads,
+          warn);
+    } catch (Failure | InvalidPathException e) {
+      warn.accept(NomadGroups.UNREAD + e.getMessage() + "; the paths of files must be absolute");
+      return TaskGroups.UNKNOWN;
+    }
+  }
+
+  private Settings settingsFor(AgentConfig config, TaskGroups groups)
+      throws InvalidConfigException {
     Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
     try {
       RenewedHttpClient http =
@@ -151,7 +185,7 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
               lanes,
               deadline -> new OptimizerConnection(http, HttpOptimizer.timeouts(deadline)),
               warn);
-      return new Settings(config, optimizer.countedBy(meter()));
+      return new Settings(config, optimizer.countedBy(meter()), groups);
     } catch (TlsFiles.InvalidException e) {
       throw new InvalidConfigException(AgentConfigParser.WHERE, e.mistakes());
     }
@@ -168,10 +202,16 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
     private final AgentConfig agent;
     private final StrategyConfigParser parser;
     private final Optimizer optimizer;
+    private final TaskGroups groups;
     private final Map<Map<String, String>, StrategyConfig> blocks =
         new LinkedHashMap<>(16, 0.75f, true);
 
     Settings(AgentConfig agent, Optimizer optimizer) {
+      this(agent, optimizer, TaskGroups.UNKNOWN);
+    }
+
+    Settings(AgentConfig agent, Optimizer optimizer, TaskGroups groups) {
+      this.groups = groups;
       this.agent = agent;
       this.parser = new StrategyConfigParser(agent);
       this.optimizer = optimizer;
@@ -180,6 +220,10 @@ final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase 
     /** Returns the optimizer's client, with this configuration's certificates. */
     Optimizer optimizer() {
       return optimizer;
+    }
+
+    TaskGroups groups() {
+      return groups;
     }
 
     /**

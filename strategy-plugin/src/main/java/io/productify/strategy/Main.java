@@ -155,7 +155,7 @@ public final class Main {
     return value;
   }
 
-  private static Thread daemon(Runnable work) {
+  static Thread daemon(Runnable work) {
     Thread thread = new Thread(work, "work");
     thread.setDaemon(true);
     return thread;

@@ -8,12 +8,10 @@ import io.productify.control.Plan;
 import io.productify.control.Result;
 import io.productify.control.State;
 import io.productify.control.Workload;
-import io.productify.control.Workload.Condition;
 import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.nomad.GroupStatus;
 import io.productify.strategy.optimizer.CheckStates;
 import io.productify.strategy.optimizer.CheckStates.Changed;
-import io.productify.strategy.optimizer.OptimizeRequest;
-import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.optimizer.Optimizer;
 import io.productify.strategy.optimizer.PlanReply;
 import io.productify.strategy.optimizer.PlanReply.Failed;
@@ -42,6 +40,9 @@ final class PredictiveStrategy {
 
   private static final Failed LATE =
       new Failed(Kind.RUN_DEADLINE, "optimizer timed out (run_deadline)");
+
+  /** Nomad gets a quarter of the deadline. After that the count of the agent applies. */
+  private static final int NOMADS_PART = 4;
 
   private final Supplier<Settings> settings;
   private final CheckStates states;
@@ -90,22 +91,35 @@ final class PredictiveStrategy {
       log.answered(none);
       return CompletableFuture.completedFuture(none);
     }
-    Workload workload =
-        Workload.running(evaluation.current())
-            .with(Condition.HAS_DEMAND, evaluation.demandPresent())
-            .with(
-                Condition.PAUSED,
-                Boolean.FALSE.equals(config.planning().overrides().get("enabled")));
+    CompletableFuture<Optional<GroupStatus>> status =
+        now.groups().statusOf(identity, evaluation, states.now());
+    Duration deadline = config.planning().runDeadline();
+    Moment begun = states.now();
+    boolean known = status.isDone();
+    return (known ? status : within(deadline.dividedBy(NOMADS_PART), status, Optional.empty()))
+        .thenCompose(
+            group ->
+                follow(
+                    new Question(identity, config, evaluation, group),
+                    now.optimizer(),
+                    known ? deadline : deadline.minus(states.now().since(begun.nanos()))));
+  }
+
+  private CompletableFuture<Answer> follow(
+      Question question, Optimizer optimizer, Duration deadline) {
     Moment seenAt = states.now();
-    State state = observe(identity, config.follower(), workload, seenAt);
-    OptimizeRequest request =
-        new OptimizeRequest(
-            identity, config, evaluation.samples(), replicas(config.follower(), state, workload));
-    if (!state.needsPlan(seenAt)) {
-      return CompletableFuture.completedFuture(answer(request, workload, Optional.empty(), seenAt));
+    if (question.group().filter(GroupStatus::changed).isPresent()) {
+      boolean ended = question.group().flatMap(GroupStatus::deployment).isEmpty();
+      states.update(
+          question.identity(), past -> (ended ? past.unblocked(seenAt) : past).outdated());
     }
-    return ask(request, now.optimizer())
-        .thenApply(reply -> answer(request, workload, Optional.of(reply), states.now()));
+    State state =
+        observe(question.identity(), question.config().follower(), question.workload(), seenAt);
+    if (!state.needsPlan(seenAt)) {
+      return CompletableFuture.completedFuture(answer(question, Optional.empty(), seenAt));
+    }
+    return within(deadline, states.ask(question.request(state), optimizer), LATE)
+        .thenApply(reply -> answer(question, Optional.of(reply), states.now()));
   }
 
   private State observe(CheckIdentity identity, Follower follower, Workload workload, Moment now) {
@@ -122,27 +136,19 @@ final class PredictiveStrategy {
     return after;
   }
 
-  private static Replicas replicas(Follower follower, State state, Workload workload) {
-    int running = workload.running();
-    boolean reset = follower.resetFrom(state, workload).isPresent();
-    return new Replicas(running, state.pending(running), state.orderRefused(), reset);
-  }
-
-  private CompletableFuture<PlanReply> ask(OptimizeRequest request, Optimizer optimizer) {
-    Duration deadline = request.config().planning().runDeadline();
-    CompletableFuture<PlanReply> reply = states.ask(request, optimizer);
+  private <T> CompletableFuture<T> within(Duration deadline, CompletableFuture<T> result, T late) {
     CompletableFuture<Duration> timer = timers.apply(deadline);
-    var unused = timer.thenRun(() -> reply.complete(LATE));
-    return reply.whenComplete((given, failure) -> timer.complete(deadline));
+    var unused = timer.thenRun(() -> result.complete(late));
+    return result.whenComplete((given, failure) -> timer.complete(deadline));
   }
 
   /**
    * @param reply empty if the optimizer was not asked
    */
-  private Answer answer(
-      OptimizeRequest request, Workload workload, Optional<PlanReply> reply, Moment now) {
-    CheckIdentity identity = request.identity();
-    Follower follower = request.config().follower();
+  private Answer answer(Question question, Optional<PlanReply> reply, Moment now) {
+    CheckIdentity identity = question.identity();
+    Follower follower = question.config().follower();
+    Workload workload = question.workload();
     Optional<Failed> failed = reply.filter(Failed.class::isInstance).map(Failed.class::cast);
     failed.ifPresent(failure -> log.failed(identity, failure.words()));
     Source source = reply.isPresent() && failed.isEmpty() ? Source.FRESH : Source.CACHED;
@@ -159,13 +165,13 @@ final class PredictiveStrategy {
                 log.servedFromCache(state.planAge(now));
               }
               Answer given =
-                  step.map(inForce -> Answer.planned(result, inForce, source, workload.running()))
+                  step.map(inForce -> Answer.planned(result, inForce, source, workload.current()))
                       .orElseGet(
-                          () -> Answer.unplanned(result, failure.words(), workload.running()));
+                          () -> Answer.unplanned(result, failure.words(), workload.current()));
               return new Changed<>(
                   withCause(given, follower.resetFrom(state, workload), state), result.next());
             });
-    Answer named = answer.about(namesOf(identity));
+    Answer named = question.forTheAgent(answer).about(namesOf(identity));
     log.answered(named);
     return named;
   }

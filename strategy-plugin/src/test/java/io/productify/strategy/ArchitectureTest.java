@@ -44,7 +44,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "..strategy.optimizer..", "..strategy.source..", "io.productify.strategy")
+              "..strategy.optimizer..",
+              "..strategy.source..",
+              "..strategy.nomad..",
+              "io.productify.strategy")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("java.net.http..");

@@ -12,6 +12,7 @@ import io.productify.control.Floors;
 import io.productify.control.Moment;
 import io.productify.control.Plan;
 import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.nomad.GroupStatus;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.optimizer.PlanReply;
@@ -22,6 +23,7 @@ import io.productify.strategy.plan.Answer.Direction;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.AgentConfig;
+import io.productify.strategy.policy.GroupName;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.Meter;
@@ -329,5 +331,55 @@ class PredictiveStrategyTest {
       }
     }
     return keys;
+  }
+
+  private void nomadShows(int desired, int running, Optional<String> deployment) {
+    GroupStatus status =
+        new GroupStatus(
+            new GroupName("prod", "shop", "web"),
+            desired,
+            running,
+            10,
+            false,
+            deployment.isPresent(),
+            deployment,
+            true);
+    settings =
+        new Settings(
+            AgentConfig.NONE,
+            this::send,
+            (identity, evaluation, at) -> CompletableFuture.completedFuture(Optional.of(status)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, 5, 4, 3, false, NONE", "2, 2, 6, 0, true, UP"})
+  void onlyAFallOfNomadsOwnCountIsAResetAndARolloutLowersNone(
+      int desired, int running, int planned, int pending, boolean reset, Direction direction)
+      throws Exception {
+    nomadShows(8, 8, Optional.empty());
+    var unused = evaluate(8);
+    sent.get(0).complete(new Planned(plan(15, 8)));
+    nomadShows(desired, running, Optional.of("a canary"));
+
+    CompletableFuture<Answer> answer = evaluate(8);
+    sent.get(1).complete(new Planned(plan(15, planned)));
+
+    assertThat(requests.get(1).replicas())
+        .isEqualTo(new Replicas(running, pending, false, reset, true, Optional.of("a canary")));
+    assertThat(answer.join().direction()).isEqualTo(direction);
+  }
+
+  @Test
+  void aNomadThatNeverAnswersLeavesTheCountOfTheAgent() throws Exception {
+    settings =
+        new Settings(
+            AgentConfig.NONE, this::send, (identity, evaluation, at) -> new CompletableFuture<>());
+
+    Answer answer =
+        evaluate(block("http://127.0.0.1", "run_deadline", "100ms"), 3, samples(42))
+            .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
+
+    assertThat(answer.count()).isEqualTo(3);
+    assertThat(requests.get(0).replicas()).isEqualTo(new Replicas(3, 0));
   }
 }

@@ -4,6 +4,7 @@ import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One request for a plan.
@@ -23,8 +24,21 @@ public record OptimizeRequest(
    * @param pending replicas that were asked for and do not run yet, at least 0
    * @param refused whether Nomad starts no replica for the last scale-up
    * @param reset whether the count fell without an order and is not restored yet
+   * @param rollingOut whether a new version or a drain replaces them
+   * @param blockedBy what keeps an order from taking effect, and what ends that
    */
-  public record Replicas(int running, int pending, boolean refused, boolean reset) {
+  public record Replicas(
+      int running,
+      int pending,
+      boolean refused,
+      boolean reset,
+      boolean rollingOut,
+      Optional<String> blockedBy) {
+
+    /** Creates replicas of which only the agent's count is known. */
+    public Replicas(int running, int pending, boolean refused, boolean reset) {
+      this(running, pending, refused, reset, false, Optional.empty());
+    }
 
     /** Creates replicas that follow their orders. */
     public Replicas(int running, int pending) {

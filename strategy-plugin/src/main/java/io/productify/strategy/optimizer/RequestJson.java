@@ -93,6 +93,10 @@ final class RequestJson {
     if (replicas.reset()) {
       json.name("count_reset").value(true);
     }
+    if (replicas.rollingOut()) {
+      json.name("rolling_out").value(true);
+    }
+    writeIfSet(json, "blocked_by", label(replicas.blockedBy().orElse("")));
   }
 
   /** Returns the last {@code most} samples. */

@@ -235,5 +235,19 @@ public record StrategyConfig(
       return new CheckIdentity(
           check, expanded.matches() ? application.completedBy(expanded) : application);
     }
+
+    /** Returns the task group that the query or the block names. */
+    public Optional<GroupName> namedGroup() {
+      Matcher expanded = NOMAD_QUERY.matcher(check.query());
+      if (expanded.matches()) {
+        return Optional.of(new GroupName(expanded.group(3), expanded.group(2), expanded.group(1)));
+      }
+      return Optional.of(
+              new GroupName(
+                  application.namespace.isEmpty() ? "default" : application.namespace,
+                  application.job,
+                  application.group))
+          .filter(name -> !name.job().isEmpty() && !name.group().isEmpty());
+    }
   }
 }
