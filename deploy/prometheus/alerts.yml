@@ -32,6 +32,18 @@ groups:
           summary: 'nobody asks for plans for {{ $labels.app }} any more: it is not scaled'
           runbook: docs/how-to/runbook.md#productifynotevaluated
 
+      - alert: ProductifyScaleUpRefused
+        expr: |
+          max by (group, app) (
+            pfy_optimizer_refused_replicas > 0 and pfy_optimizer_request_due_timestamp_seconds > time()
+          )
+        for: 5m
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $labels.app }} needs {{ $value }} more replicas, and their order has no effect'
+          runbook: docs/how-to/runbook.md#productifyscaleuprefused
+
       - alert: ProductifyMetricsUnavailable
         expr: sum(rate(pfy_optimizer_requests_total{outcome="metrics_unavailable"}[5m])) > 0
         for: 5m

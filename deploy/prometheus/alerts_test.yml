@@ -529,3 +529,29 @@ tests:
             exp_annotations:
               summary: 'the replicas of shop look full: clients may wait or give up, which its own counters do not show'
               runbook: docs/how-to/runbook.md#productifyreplicaslookfull
+
+  - name: a scale-up that stays refused, unless nobody asks this instance any more
+    interval: 1m
+    input_series:
+      - series: 'pfy_optimizer_refused_replicas{group="web", app="canary"}'
+        values: '0 4x8 0'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="canary"}'
+        values: '180+60x10'
+      - series: 'pfy_optimizer_refused_replicas{group="web", app="left"}'
+        values: '4x10'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="left"}'
+        values: '180x10'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ProductifyScaleUpRefused
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: ProductifyScaleUpRefused
+        exp_alerts:
+          - exp_labels: {severity: page, group: web, app: canary}
+            exp_annotations:
+              summary: 'canary needs 4 more replicas, and their order has no effect'
+              runbook: docs/how-to/runbook.md#productifyscaleuprefused
+      - eval_time: 10m
+        alertname: ProductifyScaleUpRefused
+        exp_alerts: []

@@ -30,9 +30,9 @@ final class BoundCount {
   }
 
   /** Returns the part of a reason that names them; empty if none binds. */
-  static String remarks(PlanProblem problem, int step, SafePlan safe) {
+  static String remarks(PlanProblem problem, int step, SafePlan safe, int min) {
     BoundCount bound = new BoundCount(problem, step, safe);
-    List<String> limits = bound.needed > bound.count ? bound.upper() : bound.lower(step);
+    List<String> limits = bound.needed > bound.count ? bound.upper() : bound.lower(step, min);
     return limits.isEmpty() || safe.plan().isEmpty()
         ? ""
         : "; %s, the load needs %d".formatted(String.join(" and ", limits), bound.needed);
@@ -58,13 +58,16 @@ final class BoundCount {
     return limits;
   }
 
-  private List<String> lower(int step) {
+  /**
+   * A schedule or a reset count can lie above the minimum of the policy, and has its own remark.
+   */
+  private List<String> lower(int step, int min) {
     Fleet fleet = problem.fleet();
     if (needed == count) {
       return List.of();
     }
     if (count <= fleet.limits().min()) {
-      return List.of("held at min " + count);
+      return List.of((count <= min ? "held at min " : "held at ") + count);
     }
     boolean fastest = fleet.start() - count >= (long) fleet.ramp().maxDown() * step;
     return fastest && binds(Limit.RAMP_DOWN)

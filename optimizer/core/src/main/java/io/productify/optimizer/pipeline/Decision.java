@@ -80,12 +80,18 @@ public record Decision(
         load.flatMap(expected -> expected.lesson().remarks().note())
             .map(priced::with)
             .orElse(priced);
+    OrderRemarks order = new OrderRemarks(context.request(), plan.desired()[0]);
     String reason =
         load.map(
                 expected ->
-                    Reason.forPlan(expected, problem, served.first(), plan)
-                        + Reason.spare(context.parameters().spareReplicas(), problem, plan))
-            .orElseGet(() -> Reason.withoutLoad(context.request().counts().current(), plan));
+                    Reason.forPlan(
+                            expected, guarded, plan, limits.request().counts().limits().min())
+                        + Reason.spare(context.parameters().spareReplicas(), problem, plan)
+                        + order.text())
+            .orElseGet(
+                () ->
+                    Reason.withoutLoad(context.request().counts().current(), plan)
+                        + order.refusal().map("; "::concat).orElse(""));
     return new Decision(
         limits.request(),
         context.stamp(),
@@ -144,6 +150,13 @@ public record Decision(
         plan,
         Reason.forObserving(plan.desired()[0], reason),
         stageMillis);
+  }
+
+  /** Returns the replicas of the answer that a refused scale-up keeps from running. */
+  public int refusedReplicas() {
+    return request.reported().orderRefused()
+        ? Math.max(0, desired()[0] - request.counts().current())
+        : 0;
   }
 
   /** Returns the answered counts, one for each step. */

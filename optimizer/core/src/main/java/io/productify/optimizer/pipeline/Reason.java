@@ -23,8 +23,10 @@ final class Reason {
 
   private Reason() {}
 
-  /** Explains a plan that was made from the load. */
-  static String forPlan(ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
+  /** Explains a plan that was made from the load, for a policy with a minimum. */
+  static String forPlan(ExpectedLoad expected, PlanGuard.Guarded guarded, SafePlan safe, int min) {
+    PlanProblem problem = guarded.problem();
+    int firstStep = guarded.served().first();
     boolean withinLatency =
         expected.collected().objectives().capacity().filter(LatencyCapacity::isLimit).isPresent();
     Sized sized =
@@ -37,18 +39,17 @@ final class Reason {
             safe.raw()[0],
             withinLatency,
             expected.collected().present().contains(Series.RESPONSE_TIME));
-    return expected.lesson().need().explain(sized) + bounds(expected, problem, firstStep, safe);
+    return expected.lesson().need().explain(sized)
+        + BoundCount.remarks(problem, firstStep, safe, min)
+        + remarks(expected, safe);
   }
 
-  /** Names all that bounds or changes the count, or is in doubt. */
-  private static String bounds(
-      ExpectedLoad expected, PlanProblem problem, int firstStep, SafePlan safe) {
-    return BoundCount.remarks(problem, firstStep, safe)
-        + expected.lesson().remarks().sentences().stream()
+  /** Names all that changes the count, or is in doubt. */
+  private static String remarks(ExpectedLoad expected, SafePlan safe) {
+    return expected.lesson().remarks().sentences().stream()
             .map(remark -> SEPARATOR + remark)
             .collect(Collectors.joining())
         + expected.collected().objectives().missingBound().map(SEPARATOR::concat).orElse("")
-        + starting(problem.fleet().pending())
         + doubt(expected.collected().load(), safe)
         + remarks(safe);
   }
@@ -71,10 +72,6 @@ final class Reason {
             > count
         ? "; too few for all spare_replicas"
         : "; %d are spare_replicas".formatted(spare.within(count));
-  }
-
-  private static String starting(int pending) {
-    return pending == 0 ? "" : "; %d are starting".formatted(pending);
   }
 
   /** Explains a plan that was made without the load: by the engine's notes, or as a held count. */

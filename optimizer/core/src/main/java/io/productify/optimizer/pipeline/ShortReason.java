@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
 import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -24,12 +25,13 @@ public final class ShortReason {
 
   private static final int MAX_LENGTH = 140;
   private static final int MAX_NUMBERS = 4;
-  private static final Pattern NUMBER = Pattern.compile("\\d+(?:[.:e+-]+\\d+)*");
+  private static final Pattern NUMBER =
+      Pattern.compile("(?<=deployment )\\w+|\\d+(?:[.:e+-]+\\d+)*");
 
   /** Room beyond this multiple of the load is what explains a count. */
   private static final double MUCH_ROOM = 1.25;
 
-  /** A capacity within this factor of the proven rate is one that replicas have served. */
+  /** A capacity within this factor of the proven rate is explained by that rate. */
   private static final double NEAR = 1.1;
 
   private final Decision decision;
@@ -52,7 +54,7 @@ public final class ShortReason {
 
   public static String of(Decision decision) {
     ShortReason reason = new ShortReason(decision);
-    return fitted(reason.change() + ": " + reason.cause());
+    return fitted(reason.change() + ": " + reason.refusal().orElseGet(reason::cause));
   }
 
   /** Returns the beginning of a text that fits, up to the end of a clause or of a word. */
@@ -89,9 +91,21 @@ public final class ShortReason {
     return count == running ? "stays at " + counted : running + " to " + counted;
   }
 
+  private Optional<String> refusal() {
+    return new OrderRemarks(decision.request(), count)
+        .refusal()
+        .filter(any -> decision.mode() == Decision.Mode.SERVE);
+  }
+
   private String cause() {
     if (decision.plan().plan().isEmpty()) {
-      return decision.problem().isEmpty() ? "the plan was late" : "no engine has a plan";
+      return decision.problem().isEmpty()
+          ? "the plan was late"
+          : decision.plan().corrections().stream()
+              .filter(one -> one.kind() == Correction.Kind.UNUSABLE)
+              .map(one -> "no plan, as " + one.reason())
+              .findFirst()
+              .orElse("no engine has a plan");
     }
     return decision
         .loadProblem()
@@ -110,6 +124,7 @@ public final class ShortReason {
     return decision.plan().notes().stream()
         .filter(note -> note.kind() == kind)
         .map(note -> note.text().replaceFirst("^reactive: [^:]*: (?:[^;]*score[^;]*; )?", ""))
+        .map(text -> text.replaceFirst("^(node share: .*) is \\d+", "$1"))
         .findFirst();
   }
 
@@ -185,17 +200,16 @@ public final class ShortReason {
       return "may use " + rounded(decision.cpu().get().ceiling().cores());
     }
     double each = problem.replica().requestsPerSecond();
-    String verb =
-        decision
-            .capacity()
-            .filter(learned -> learned.basis() == Capacity.Basis.LOWER_BOUND)
-            .map(
-                learned ->
-                    each <= NEAR * learned.evidence().provenRate()
-                        ? "has served "
-                        : "is taken to serve ")
-            .orElse(problem.replica().guessed() ? "is guessed to serve " : "serves ");
-    return verb + rounded(each);
+    return decision
+        .capacity()
+        .filter(learned -> learned.basis() == Capacity.Basis.LOWER_BOUND)
+        .map(learned -> learned.evidence().provenRate())
+        .map(
+            proven ->
+                each <= NEAR * proven
+                    ? "has served " + rounded(Math.min(each, proven))
+                    : "is taken to serve " + rounded(each))
+        .orElse((problem.replica().guessed() ? "is guessed to serve " : "serves ") + rounded(each));
   }
 
   /** Formats a rate in whole numbers, and below ten with two digits. */

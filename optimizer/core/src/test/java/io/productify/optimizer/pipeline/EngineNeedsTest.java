@@ -128,6 +128,7 @@ class EngineNeedsTest {
     Decision answer = ask(new NodeShareEngine(), 4, 0);
     assertThat(answer.desired()).containsOnly(6);
     assertThat(answer.reason()).isEqualTo("node share: 50 % of 13 eligible nodes is 6");
+    assertThat(ShortReason.of(answer)).endsWith("node share: 50 % of 13 eligible nodes");
     assertThat(answer.fallback()).isFalse();
     assertThat(signalReads).isZero();
   }
@@ -139,6 +140,7 @@ class EngineNeedsTest {
     assertThat(answer.desired()).containsOnly(4);
     assertThat(answer.fallback()).isTrue();
     assertThat(answer.reason()).contains("the nodes cannot be read");
+    assertThat(ShortReason.of(answer)).contains("no plan, as the nodes cannot be read");
   }
 
   @Test

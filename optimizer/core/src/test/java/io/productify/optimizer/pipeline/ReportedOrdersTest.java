@@ -12,6 +12,7 @@ import io.productify.optimizer.plan.request.PlanRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,5 +54,50 @@ class ReportedOrdersTest {
   @CsvSource({"0, 4", "15, 4", "16, 6", "40, 8"})
   void anOrderCoversTheStepsOf15SecondsThatItBlocks(int seconds, int count) {
     assertThat(count(2, false, seconds)).isEqualTo(count);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+    0 | true  | deployment 1a2b3c4d, until it is promoted or failed | 2 to 4 replicas: blocked by deployment 1a2b3c4d, until it is promoted or failed
+    0 | false | deployment 1a2b3c4d, until its replicas are healthy | blocked by deployment 1a2b3c4d, until its replicas are healthy
+    9 | true  |                                                     | no replica starts for this order, as during a deployment or in a full cluster
+    """)
+  void anOrderWithoutEffectIsSaidAndNoReplicaIsCalledStarting(
+      int pending, boolean refused, @Nullable String blocker, String said) {
+    PlanRequest plain =
+        Pipelines.request(
+            2,
+            new Limits(1, 12),
+            new PlanRequest.Options(15, Optional.empty(), Map.of(Parameter.MAX_SCALE_UP, 2)));
+    PlanRequest.Reported facts =
+        new PlanRequest.Reported(
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            0,
+            refused,
+            true,
+            Optional.empty(),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.ofNullable(blocker));
+
+    Decision decision =
+        Pipelines.plan(
+            pipeline,
+            new PlanRequest(
+                plain.target(),
+                plain.check(),
+                new PlanRequest.Counts(2, pending, plain.counts().limits()),
+                plain.options(),
+                facts));
+
+    assertThat(ShortReason.of(decision)).endsWith(said);
+    assertThat(decision.reason()).doesNotContain("starting");
+    assertThat(decision.refusedReplicas()).isEqualTo(refused ? decision.desired()[0] - 2 : 0);
   }
 }

@@ -111,6 +111,12 @@ public record OptimizeRequest(
         @Nullable Boolean orderRefused,
     @Schema(
             description =
+                "What keeps an order from taking effect, and what ends that. The reason repeats it.")
+        @Size(max = 256, message = LENGTH_256)
+        @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+        @Nullable String blockedBy,
+    @Schema(
+            description =
                 "True while new replicas replace the old ones. Their slowness then buys no replica, and nothing is probed.")
         @Nullable Boolean rollingOut,
     @Schema(
@@ -280,7 +286,8 @@ public record OptimizeRequest(
             clusterNodes(),
             Boolean.TRUE.equals(observe),
             account,
-            assisted));
+            assisted,
+            Optional.ofNullable(blockedBy).filter(text -> !text.isBlank())));
   }
 
   /** An empty list is missing data, not a cluster without nodes. */

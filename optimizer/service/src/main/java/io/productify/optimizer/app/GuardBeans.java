@@ -2,8 +2,6 @@ package io.productify.optimizer.app;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.productify.optimizer.adapters.http.Connection;
-import io.productify.optimizer.adapters.nomad.NomadAccess;
 import io.productify.optimizer.adapters.nomad.NomadNodes;
 import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
@@ -19,8 +17,8 @@ import io.productify.optimizer.pipeline.nodes.PoolRules;
 import io.productify.optimizer.pipeline.nodes.ScaleInCheck;
 import io.productify.optimizer.telemetry.DecisionMetrics;
 import io.productify.optimizer.telemetry.PrometheusReadiness;
+import io.productify.optimizer.wiring.NomadWiring;
 import io.productify.optimizer.wiring.PrometheusWiring;
-import io.productify.optimizer.wiring.Secrets;
 import io.productify.optimizer.wiring.Wiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.vertx.mutiny.core.Vertx;
@@ -30,7 +28,6 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.health.Readiness;
@@ -81,16 +78,7 @@ class GuardBeans {
   @Produces
   @Singleton
   NomadNodes nomad(Vertx vertx, Clock clock) {
-    OptimizerConfig.NomadKeys keys = config.nomad();
-    return new NomadNodes(
-        vertx,
-        new NomadAccess(
-            keys.address(),
-            Secrets.nomadToken(keys),
-            new Connection(keys.caFile(), keys.certFile(), keys.keyFile(), Optional.empty()),
-            keys.nodeMeta()),
-        clock,
-        NOMAD_RETRY);
+    return new NomadNodes(vertx, NomadWiring.access(config.nomad()), clock, NOMAD_RETRY);
   }
 
   void close(@Disposes NomadNodes nodes) {

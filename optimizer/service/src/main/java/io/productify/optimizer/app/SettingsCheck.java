@@ -1,5 +1,6 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.adapters.nomad.NomadNodes;
 import io.productify.optimizer.pipeline.SignalCollector;
 import io.productify.optimizer.plan.engine.policy.PolicyCatalog;
 import io.productify.optimizer.wiring.SettingsWarnings;
@@ -8,6 +9,7 @@ import io.quarkus.runtime.StartupEvent;
 import io.smallrye.health.api.Wellness;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.ConfigProvider;
@@ -16,8 +18,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.jboss.logging.Logger;
 
 /**
- * Names the settings that have no effect: in the log at the start, and as a health check. It is
- * always UP, because a restart does not help.
+ * Names the settings that have no effect, or that Nomad refuses: in the log at the start, and as a
+ * health check. It is always UP, because a restart does not help.
  */
 @Wellness
 @Singleton
@@ -27,8 +29,10 @@ public final class SettingsCheck implements HealthCheck {
 
   private final List<String> ofKeys = Configuration.warnings(ConfigProvider.getConfig());
   private final Supplier<PolicyCatalog> policies;
+  private final NomadNodes nomad;
 
-  SettingsCheck(SignalCollector signals) {
+  SettingsCheck(SignalCollector signals, NomadNodes nomad) {
+    this.nomad = nomad;
     this.policies = signals.policies().catalog();
   }
 
@@ -38,7 +42,8 @@ public final class SettingsCheck implements HealthCheck {
 
   @Override
   public HealthCheckResponse call() {
-    List<String> warnings = SettingsWarnings.joined(ofKeys, policies.get());
+    List<String> warnings = new ArrayList<>(SettingsWarnings.joined(ofKeys, policies.get()));
+    nomad.warning().ifPresent(warnings::add);
     return HealthCheckResponse.named("settings")
         .up()
         .withData("warnings", warnings.size())

@@ -20,6 +20,8 @@ enum DecisionGauge {
   DESIRED_REPLICAS("the count to serve now", decision -> decision.desired()[0]),
   PLANNED_REPLICAS(
       "the planned count for now, also in observe mode", decision -> decision.plan().desired()[0]),
+  REFUSED_REPLICAS(
+      "replicas that are needed, and whose order has no effect", Decision::refusedReplicas),
   OBSERVED_REQUESTS_PER_SECOND(
       "the newest measured request rate", load(view -> view.collected().load().latest())),
   FORECAST_REQUESTS_PER_SECOND(

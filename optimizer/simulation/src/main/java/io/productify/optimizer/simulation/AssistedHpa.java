@@ -105,7 +105,8 @@ public final class AssistedHpa implements Autoscaler {
             Optional.empty(),
             false,
             Optional.empty(),
-            Optional.of(new Assist(minimum, "", List.of()))));
+            Optional.of(new Assist(minimum, "", List.of())),
+            Optional.empty()));
   }
 
   private void account(Decision decision, Snapshot snapshot, int count, Instant now) {

@@ -133,6 +133,7 @@ public final class SimulatedPlugin implements Autoscaler {
                     Optional.empty(),
                     false,
                     Optional.empty(),
+                    Optional.empty(),
                     Optional.empty())));
     plans += answer.isPresent() ? 1 : 0;
     fallbacks += answer.filter(Decision::fallback).isPresent() ? 1 : 0;

@@ -1,18 +1,16 @@
 package io.productify.optimizer.adapters.nomad;
 
-import io.productify.optimizer.adapters.http.BoundedBody;
+import io.productify.optimizer.adapters.nomad.NomadClient.RefusedException;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
 import io.productify.timeout.FixedTimeout;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
-import io.vertx.ext.web.client.WebClient;
-import io.vertx.ext.web.client.WebClientOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,24 +28,15 @@ final class NodeApi implements AutoCloseable {
   /** Nomad adds up to a sixteenth of the wait; the rest is for the network. */
   private static final Duration PATIENCE = FixedTimeout.ofSeconds(75);
 
-  private static final int CONNECT_MILLIS = (int) FixedTimeout.ofSeconds(5).toMillis();
-
   private final NomadAccess access;
-  private final WebClient web;
+  private final NomadClient web;
 
   /** Nodes with their meta data, by id. */
   private final Map<String, Entry> known = new ConcurrentHashMap<>();
 
   NodeApi(Vertx vertx, NomadAccess access) {
     this.access = access;
-    WebClientOptions options =
-        new WebClientOptions()
-            .setUserAgent("productify-optimizer")
-            .setFollowRedirects(false)
-            .setConnectTimeout(CONNECT_MILLIS)
-            .setIdleTimeout(1 + (int) PATIENCE.toSeconds());
-    access.connection().configure(options);
-    this.web = WebClient.create(vertx, options);
+    this.web = new NomadClient(vertx, access, PATIENCE);
   }
 
   /**
@@ -73,13 +62,6 @@ final class NodeApi implements AutoCloseable {
    */
   record Listed(List<Entry> entries, long index) {}
 
-  /** Thrown if Nomad's answer cannot be used. */
-  static final class RefusedException extends RuntimeException {
-    RefusedException(String message) {
-      super(message);
-    }
-  }
-
   /**
    * Lists the nodes.
    *
@@ -87,18 +69,11 @@ final class NodeApi implements AutoCloseable {
    *     answer
    */
   Future<Listed> list(long index) {
-    if (access.isSocket()) {
-      return Future.failedFuture(
-          new RefusedException(
-              "its address is a Unix socket: set optimizer.nomad.address to http://host:port"));
-    }
-    HttpRequest<Buffer> request = request("/v1/nodes");
-    if (index > 0) {
-      request.addQueryParam("index", Long.toString(index));
-      request.addQueryParam("wait", WAIT.toSeconds() + "s");
-    }
-    return BoundedBody.read(
-        request, PATIENCE, response -> new Listed(entries(body(response)), indexOf(response)));
+    String wait = index > 0 ? "?index=" + index + "&wait=" + WAIT.toSeconds() + "s" : "";
+    return web.send(
+        HttpMethod.GET,
+        "/v1/nodes" + wait,
+        response -> new Listed(entries(body(response)), indexOf(response)));
   }
 
   /**
@@ -119,8 +94,7 @@ final class NodeApi implements AutoCloseable {
     if (before != null && before.modifyIndex() == entry.modifyIndex()) {
       return Future.succeededFuture(entry.with(before.node().meta()).node());
     }
-    return BoundedBody.read(
-            request("/v1/node/" + entry.id()), PATIENCE, response -> meta(body(response)))
+    return web.send(HttpMethod.GET, "/v1/node/" + entry.id(), response -> meta(body(response)))
         .map(
             meta -> {
               Entry read = entry.with(Optional.of(meta));
@@ -129,18 +103,8 @@ final class NodeApi implements AutoCloseable {
             });
   }
 
-  private HttpRequest<Buffer> request(String path) {
-    HttpRequest<Buffer> request = web.getAbs(access.address() + path).timeout(PATIENCE.toMillis());
-    access.token().get().ifPresent(token -> request.putHeader("X-Nomad-Token", token));
-    return request;
-  }
-
   private static String body(HttpResponse<Buffer> response) {
-    if (response.statusCode() != 200) {
-      throw new RefusedException("status " + response.statusCode());
-    }
-    String body = response.bodyAsString();
-    return body == null ? "" : body;
+    return NomadClient.body(response, "node { policy = \"read\" }");
   }
 
   private static long indexOf(HttpResponse<Buffer> response) {

@@ -13,9 +13,14 @@ import java.util.function.Supplier;
  * @param token ACL token, if the cluster uses them; read again for each request
  * @param connection certificates
  * @param meta whether the meta data of each node is read, one request a node
+ * @param serverName the name in the certificate, if that is not the host of the address
  */
 public record NomadAccess(
-    String address, Supplier<Optional<String>> token, Connection connection, boolean meta) {
+    String address,
+    Supplier<Optional<String>> token,
+    Connection connection,
+    boolean meta,
+    Optional<String> serverName) {
 
   private static final String SOCKET = "unix://";
 
@@ -25,6 +30,11 @@ public record NomadAccess(
     if (mistake.isPresent()) {
       throw new IllegalArgumentException(mistake.get());
     }
+  }
+
+  public NomadAccess(
+      String address, Supplier<Optional<String>> token, Connection connection, boolean meta) {
+    this(address, token, connection, meta, Optional.empty());
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.productify.optimizer.adapters.nomad;
 
-import io.productify.optimizer.adapters.http.BoundedBody;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.NodeSource;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
@@ -9,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jboss.logging.Logger;
@@ -37,7 +37,7 @@ public final class NomadNodes implements NodeSource, AutoCloseable {
   private CompletableFuture<List<ClusterNode>> next = new CompletableFuture<>();
   private long index;
   private boolean watching;
-  private boolean failing;
+  private Optional<String> failure = Optional.empty();
   private boolean closed;
 
   /**
@@ -62,7 +62,12 @@ public final class NomadNodes implements NodeSource, AutoCloseable {
       watching = true;
       ask();
     }
-    return failing ? CompletableFuture.failedStage(unavailable()) : next;
+    return failure.isPresent() ? CompletableFuture.failedStage(unavailable()) : next;
+  }
+
+  /** Returns why the newest read has failed, with the remedy. */
+  public synchronized Optional<String> warning() {
+    return failure.map("Nomad does not list its nodes: "::concat);
   }
 
   private static MetricsUnavailableException unavailable() {
@@ -85,7 +90,7 @@ public final class NomadNodes implements NodeSource, AutoCloseable {
     index = usable ? newIndex : 0;
     known = nodes;
     readAt = clock.instant();
-    failing = false;
+    failure = Optional.empty();
     CompletableFuture<List<ClusterNode>> waiting = next;
     next = new CompletableFuture<>();
     waiting.complete(nodes);
@@ -101,15 +106,11 @@ public final class NomadNodes implements NodeSource, AutoCloseable {
     if (closed) {
       return;
     }
-    if (!failing) {
-      String why =
-          cause instanceof NodeApi.RefusedException
-                  || cause instanceof BoundedBody.TooLargeException
-              ? String.valueOf(cause.getMessage())
-              : "it cannot be reached";
+    String why = NomadClient.explain(cause);
+    if (!failure.equals(Optional.of(why))) {
       LOG.warn("Nomad does not list its nodes, the last list stays in use for 5 minutes: " + why);
     }
-    failing = true;
+    failure = Optional.of(why);
     index = 0;
     CompletableFuture<List<ClusterNode>> waiting = next;
     next = new CompletableFuture<>();

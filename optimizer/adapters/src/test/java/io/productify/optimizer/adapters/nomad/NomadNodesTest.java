@@ -176,11 +176,13 @@ class NomadNodesTest {
     NomadNodes watch = watch(Optional.empty(), false);
     assertThatThrownBy(() -> read(watch, NOW))
         .hasCauseInstanceOf(MetricsUnavailableException.class);
+    assertThat(watch.warning().orElseThrow()).contains("NOMAD_TOKEN", "node { policy = \"read\" }");
     server.stubFor(
         list()
             .withQueryParam("index", absent())
             .willReturn(okJson("[" + READY + "]").withHeader("X-Nomad-Index", "7")));
     await(() -> watch.nodes(NOW).toCompletableFuture().handle((n, e) -> e == null).join());
+    assertThat(watch.warning()).isEmpty();
   }
 
   @Test

@@ -41,6 +41,7 @@ public record PlanRequest(
    * @param observed whether something else scales the application, so that no plan is followed
    * @param observation the caller's account of that time
    * @param assist present if the answer becomes the minimum of another autoscaler
+   * @param blockedBy what keeps an order from taking effect, and what ends that
    */
   public record Reported(
       Optional<SignalReading> signals,
@@ -52,7 +53,8 @@ public record PlanRequest(
       Optional<List<ClusterNode>> nodes,
       boolean observed,
       Optional<Observation> observation,
-      Optional<Assist> assist) {
+      Optional<Assist> assist,
+      Optional<String> blockedBy) {
 
     /** Creates the facts of a caller that follows its plans, without nodes. */
     public Reported(
@@ -70,6 +72,7 @@ public record PlanRequest(
           false,
           Optional.empty(),
           false,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty());
     }
@@ -137,7 +140,8 @@ public record PlanRequest(
             reported.nodes,
             true,
             reported.observation,
-            reported.assist);
+            reported.assist,
+            reported.blockedBy);
     return new PlanRequest(target, check, counts, options, facts);
   }
 

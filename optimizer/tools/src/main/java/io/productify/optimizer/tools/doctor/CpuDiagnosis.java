@@ -30,6 +30,11 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
                 "limit",
                 "none is known; if replicas have one, set %s below it"
                     .formatted(platform.key("max_cpu_utilization"))),
+        new Finding(
+            State.NOTE,
+            "ceiling",
+            "add %s, the highest use that serves well: without it no count falls until a day is known. Until two days are, replicas get at most 60 %% of the ceiling"
+                .formatted(platform.key("max_cpu_utilization"))),
         window.present().contains(Series.READY_REPLICAS)
             ? new Finding(State.OK, "readiness", "found, so replicas that start are no load")
             : new Finding(

@@ -122,6 +122,13 @@ record Diagnosis(
     return findings;
   }
 
+  /** Returns the first fault, or else the load. */
+  Finding load(List<FoundLoad> loads) {
+    settings.series().sources().requireReadable(target.identity().loadOrDefault());
+    List<Finding> all = findings(loads);
+    return all.stream().filter(one -> one.state() == State.FAULT).findFirst().orElse(all.get(0));
+  }
+
   boolean isQueue() {
     return settings.series().sources().isQueue(target.identity().loadOrDefault());
   }
@@ -224,7 +231,7 @@ record Diagnosis(
             State.NOTE, "histogram", "no buckets with requests: export them if you set latency_ms");
   }
 
-  private static Finding allocations(MetricsReading reading) {
+  private Finding allocations(MetricsReading reading) {
     String subject = "Nomad's series";
     return reading
         .sizeDoubt()
@@ -244,6 +251,8 @@ record Diagnosis(
             new Finding(
                 State.NOTE,
                 subject,
-                "none; a plan with requests_per_second_per_replica needs none. For latency_ms and the reactive rules set job and group, and publish_allocation_metrics in Nomad"));
+                target.identity().job().isEmpty()
+                    ? "not tied to this load, because no job is named. For CPU as a witness and the reactive rules, set job and group"
+                    : "none of this job: check namespace, job and group, and set publish_allocation_metrics in Nomad"));
   }
 }

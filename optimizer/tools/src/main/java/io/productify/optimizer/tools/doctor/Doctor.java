@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.doctor;
 
+import io.productify.optimizer.adapters.nomad.NomadPolicies;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.load.ScalingTarget;
@@ -12,6 +13,7 @@ import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.view.advice.Platform;
+import io.productify.optimizer.wiring.NomadWiring;
 import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.SettingsWarnings;
 import io.productify.optimizer.wiring.config.Configuration;
@@ -20,6 +22,8 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,12 +37,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists the loads that Prometheus has under any source, and prints the policy, labels or resource for one. Given one"
           + " application, it says what is missing and which setting mends it.",
-      "It reads the same configuration as the service.",
+      "It reads the same configuration as the service. With NOMAD_ADDR it also checks the token, and the policies in Nomad's jobs.",
       "Exit code: 0; 1 if Prometheus cannot be read, has no load, or a plan would fail; 2 if an"
           + " option is wrong."
     })
 public final class Doctor extends Tool {
 
+  private static final String LOCAL_NOMAD = "http://127.0.0.1:4646";
   private static final String NO_TIME_ZONE =
       "no time zone is set, so daily patterns follow UTC, and are an hour off after the clocks"
           + " change: set %s to that of your users, such as Europe/Berlin or UTC";
@@ -101,9 +106,16 @@ public final class Doctor extends Tool {
     Instant now = clock.instant();
     try {
       List<FoundLoad> loads = PrometheusReader.loads(settings, now);
-      return target
-          .map(one -> report(new Diagnosis(settings, signals, one, now, platform), loads))
-          .orElseGet(() -> list(loads, settings, platform));
+      Function<ScalingTarget, Diagnosis> diagnosis =
+          one -> new Diagnosis(settings, signals, one, now, platform);
+      if (target.isPresent()) {
+        return report(diagnosis.apply(target.get()), loads);
+      }
+      int ofNomad =
+          platform == Platform.NOMAD
+              ? checkNomad(config.nomad(), settings, one -> diagnosis.apply(one).load(loads))
+              : 0;
+      return Math.max(ofNomad, list(loads, settings, platform));
     } catch (IllegalArgumentException e) {
       return failed(String.valueOf(e.getMessage()));
     }
@@ -162,13 +174,7 @@ public final class Doctor extends Tool {
   }
 
   private int report(Diagnosis diagnosis, List<FoundLoad> loads) {
-    List<Diagnosis.Finding> findings = diagnosis.findings(loads);
-    TextTable table = new TextTable(3);
-    findings.forEach(
-        finding ->
-            table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
-    print(table.toString());
-    if (findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
+    if (printsAFault(diagnosis.findings(loads))) {
       return failed(
           diagnosis.isQueue()
               ? "there would be no plan that follows the queue"
@@ -176,5 +182,35 @@ public final class Doctor extends Tool {
     }
     print("\n" + diagnosis.platform().configuration(diagnosis.target(), diagnosis.isQueue()));
     return 0;
+  }
+
+  private int checkNomad(
+      OptimizerConfig.NomadKeys keys,
+      PrometheusSettings settings,
+      Function<ScalingTarget, Diagnosis.Finding> loadOf) {
+    if (Stream.of("NOMAD_ADDR", "NOMAD_TOKEN", "OPTIMIZER_NOMAD_ADDRESS")
+            .allMatch(name -> System.getenv().getOrDefault(name, "").isEmpty())
+        && keys.address().equals(LOCAL_NOMAD)) {
+      print("Set NOMAD_ADDR to check the scaling policies on Nomad too.\n\n");
+      return 0;
+    }
+    try (NomadPolicies nomad =
+        checked(() -> new NomadPolicies(NomadWiring.access(keys), keys.region()))) {
+      boolean fault =
+          printsAFault(
+              new NomadDiagnosis(nomad, PrometheusReader.setup(settings, clock.instant()), loadOf)
+                  .findings(keys.namespace().filter(name -> !name.equals("*"))));
+      print("\n");
+      return fault ? failed("a policy on Nomad gets no plan") : 0;
+    }
+  }
+
+  private boolean printsAFault(List<Diagnosis.Finding> findings) {
+    TextTable table = new TextTable(3);
+    findings.forEach(
+        finding ->
+            table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
+    print(table.toString());
+    return findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT);
   }
 }

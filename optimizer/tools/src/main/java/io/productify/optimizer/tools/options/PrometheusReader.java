@@ -4,6 +4,7 @@ import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
+import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
@@ -133,6 +134,10 @@ public final class PrometheusReader {
             return awaited(source.find(now));
           }
         });
+  }
+
+  public static ScrapedSetup setup(PrometheusSettings settings, Instant now) {
+    return ask(settings, vertx -> awaited(ScrapedSetup.read(vertx, settings, now)));
   }
 
   /** Returns what a plan with a given capacity would read; it may hold no load. */

@@ -378,7 +378,7 @@ public interface OptimizerConfig {
   /** The API of Nomad. */
   interface NomadKeys {
 
-    /** Address of the API of Nomad; used only by {@code node-share}. */
+    /** Address of the API of Nomad; used only by {@code node-share} and {@code doctor}. */
     @WithDefault("${NOMAD_ADDR:http://127.0.0.1:4646}")
     String address();
 
@@ -400,6 +400,18 @@ public interface OptimizerConfig {
     /** PEM file with the key of this certificate. */
     @WithDefault("${NOMAD_CLIENT_KEY:}")
     Optional<Path> keyFile();
+
+    /** Name in Nomad's certificate, if that is not the host of the address. */
+    @WithDefault("${NOMAD_TLS_SERVER_NAME:}")
+    Optional<String> tlsServerName();
+
+    /** The namespace that {@code doctor} checks; all if it is unset or {@code *}. */
+    @WithDefault("${NOMAD_NAMESPACE:}")
+    Optional<String> namespace();
+
+    /** The region that {@code doctor} checks. */
+    @WithDefault("${NOMAD_REGION:}")
+    Optional<String> region();
 
     /**
      * Whether to read the metadata of the nodes, for policies that filter by it; this takes one

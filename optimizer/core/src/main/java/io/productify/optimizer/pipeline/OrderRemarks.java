@@ -1,0 +1,32 @@
+package io.productify.optimizer.pipeline;
+
+import io.productify.optimizer.plan.request.PlanRequest;
+import java.util.Optional;
+
+/** Says what becomes of an order, as far as the caller has told. */
+record OrderRemarks(PlanRequest request, int count) {
+
+  /** Returns why the count will not take effect; empty if it is expected to. */
+  Optional<String> refusal() {
+    PlanRequest.Reported reported = request.reported();
+    int running = request.counts().current();
+    boolean refused = reported.orderRefused() && count > running;
+    return reported
+        .blockedBy()
+        .filter(any -> refused || count < running || count > running + request.counts().pending())
+        .map("blocked by "::concat)
+        .or(
+            () ->
+                Optional.of(
+                        "no replica starts for this order, as during a deployment or in a full cluster")
+                    .filter(any -> refused));
+  }
+
+  /** Returns the last parts of a reason. */
+  String text() {
+    int pending = request.counts().pending();
+    String fate = request.reported().orderRefused() ? "ordered and not running" : "starting";
+    return (pending == 0 ? "" : "; %d %s %s".formatted(pending, pending == 1 ? "is" : "are", fate))
+        + refusal().map("; "::concat).orElse("");
+  }
+}

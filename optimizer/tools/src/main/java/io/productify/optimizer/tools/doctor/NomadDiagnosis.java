@@ -1,0 +1,175 @@
+package io.productify.optimizer.tools.doctor;
+
+import io.productify.optimizer.adapters.nomad.NomadPolicies;
+import io.productify.optimizer.adapters.nomad.NomadPolicies.Check;
+import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
+import io.productify.optimizer.tools.doctor.Diagnosis.State;
+import io.productify.optimizer.view.advice.PolicyBlock;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Checks the rights of a token on Nomad, and each policy inside a job that names the plugin. A
+ * missing right is only a note, because the token may not be the agent's.
+ *
+ * @param loadOf checks the load of an application
+ */
+record NomadDiagnosis(
+    NomadPolicies nomad, ScrapedSetup scraped, Function<ScalingTarget, Finding> loadOf) {
+
+  private static final String STRATEGY = "productify-scaler";
+  private static final String READ_JOB = "read-job";
+  private static final Pattern NOMAD_QUERY =
+      Pattern.compile("(taskgroup_)?(sum|avg|min|max)_(cpu|memory)(-allocated)?(/.*)?");
+
+  /** Checks one namespace, or else all that Nomad or Prometheus shows. */
+  List<Finding> findings(Optional<String> only) {
+    List<Finding> findings = new ArrayList<>();
+    try {
+      Set<String> all = new TreeSet<>(nomad.namespaces());
+      all.addAll(scraped.namespaces());
+      only.map(Set::of).orElse(all).forEach(namespace -> findings.addAll(ofNamespace(namespace)));
+      only.ifPresent(all::remove);
+      if (only.isPresent() && !all.isEmpty()) {
+        findings.add(
+            new Finding(
+                State.NOTE,
+                "namespaces",
+                "NOMAD_NAMESPACE leaves out %s, also for an agent: set it to *"
+                    .formatted(String.join(", ", all))));
+      }
+    } catch (IllegalArgumentException e) {
+      findings.add(new Finding(State.NOTE, "Nomad", "is not checked; " + e.getMessage()));
+    }
+    return findings.isEmpty()
+        ? List.of(
+            new Finding(
+                State.NOTE,
+                "Nomad",
+                "shows no namespace: set NOMAD_TOKEN to the token of the agent"))
+        : findings;
+  }
+
+  private List<Finding> ofNamespace(String namespace) {
+    String subject = "namespace " + namespace;
+    List<String> missing = nomad.missingCapabilities(namespace);
+    List<String> required = missing.stream().filter(name -> !name.equals(READ_JOB)).toList();
+    List<Finding> findings = new ArrayList<>();
+    if (!required.isEmpty()) {
+      findings.add(
+          new Finding(
+              State.NOTE,
+              subject,
+              "the token lacks %s, so an agent with it scales nothing here: add namespace %s { policy = \"scale\" }"
+                  .formatted(String.join(", ", required), PolicyBlock.quoted(namespace))));
+    } else if (!missing.isEmpty()) {
+      findings.add(
+          new Finding(
+              State.NOTE,
+              subject,
+              "the token lacks read-job, so the plugin infers deployments, and sees no drain"));
+    }
+    if (!missing.contains("list-scaling-policies") && !missing.contains("read-scaling-policy")) {
+      List<Check> ours =
+          nomad.checks(namespace).stream().filter(NomadDiagnosis::namesThePlugin).toList();
+      findings.add(
+          new Finding(
+              State.OK, subject, "checks that name %s: %d".formatted(STRATEGY, ours.size())));
+      ours.forEach(check -> findings.add(ofCheck(check)));
+    }
+    return findings;
+  }
+
+  /** An agent may know the plugin under another name. */
+  private static boolean namesThePlugin(Check check) {
+    return check.strategy().equals(STRATEGY)
+        || check.block().containsKey("load")
+        || check.block().containsKey("metric_app_name");
+  }
+
+  private Finding ofCheck(Check check) {
+    String subject = String.join("/", check.namespace(), check.job(), check.group());
+    if (!check.enabled()) {
+      return new Finding(State.NOTE, subject, "the policy is not enabled, or its job is stopped");
+    }
+    try {
+      ScalingTarget target = targetOf(check);
+      Finding load =
+          Set.of("node-share", "reactive", "hold")
+                  .contains(check.block().getOrDefault("engine", ""))
+              ? new Finding(State.OK, "", "its engine needs no load")
+              : loadOf.apply(target);
+      Finding asked = asked(target, load);
+      return new Finding(
+          Collections.max(List.of(load.state(), asked.state())),
+          subject,
+          "%s: %s; %s"
+              .formatted(target.identity().loadOrDefault().text(), load.text(), asked.text()));
+    } catch (IllegalArgumentException e) {
+      return new Finding(State.FAULT, subject, "its load cannot be read: " + e.getMessage());
+    }
+  }
+
+  private Finding asked(ScalingTarget target, Finding load) {
+    if (!scraped.hasOptimizer()) {
+      return new Finding(
+          State.NOTE, "", "let Prometheus scrape the optimizer, to see whether that is asked");
+    }
+    if (scraped.plans(target)) {
+      return new Finding(State.OK, "", "the optimizer is asked for it");
+    }
+    return new Finding(
+        State.FAULT,
+        "",
+        load.state() == State.FAULT
+            ? "the optimizer has no plan for it"
+            : "the optimizer is not asked for it, or refuses it: check the agent's namespace, token and log");
+  }
+
+  /** Names the application as the plugin does, to which a query of Nomad's APM tells the group. */
+  private static ScalingTarget targetOf(Check check) {
+    Map<String, String> block = new HashMap<>(check.block());
+    block.values().removeIf(String::isBlank);
+    Optional<NamedLoad> load =
+        Optional.ofNullable(block.get("load")).map(text -> NamedLoad.parse(text, check.query()));
+    if (NOMAD_QUERY.matcher(check.query()).matches()) {
+      block.putIfAbsent("group", check.group());
+      if (load.filter(NamedLoad::isCpu).isPresent()) {
+        block.putIfAbsent("job", check.job());
+        block.putIfAbsent("namespace", check.namespace());
+      }
+    }
+    UnaryOperator<String> value = key -> block.getOrDefault(key, "").strip();
+    String name =
+        Stream.of("app", "metric_app_name")
+            .map(value)
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .or(() -> load.map(named -> Identity.nameFor(named, value.apply("job"))))
+            .orElseThrow(() -> new IllegalArgumentException("set load in the strategy block"));
+    return ScalingTarget.of(
+        value.apply("group"),
+        new Identity(
+            name,
+            value.apply("namespace"),
+            value.apply("job"),
+            load,
+            LabelMatcher.parseAll(value.apply("load_matchers"))),
+        value.apply("task"));
+  }
+}
