@@ -3,11 +3,9 @@
 #
 # Only one agent may scale a job. For a standby, add a high_availability block to the configuration.
 #
-#   nomad var put nomad/jobs/productify-autoscaler \
-#     optimizer_token="..." nomad_token="..."
+#   nomad var put nomad/jobs/productify-autoscaler optimizer_token="..."
 #
-# With ACLs, the Nomad token needs a policy to read and scale the jobs: namespace "default" { policy
-# = "scale" }. Without ACLs, leave nomad_token out.
+# With ACLs, bind a policy to this job: docs/how-to/secure-nomad.md.
 
 job "productify-autoscaler" {
   datacenters = ["dc1"]
@@ -46,6 +44,11 @@ job "productify-autoscaler" {
         ports = ["http"]
       }
 
+      # The agent reaches Nomad through the Task API, which takes this identity and needs no certificate.
+      identity {
+        env = true
+      }
+
       # The same settings as in policies/agent.hcl, which explains them. Policies come only from the
       # scaling blocks of the jobs.
       template {
@@ -59,7 +62,8 @@ job "productify-autoscaler" {
           }
 
           nomad {
-            address = "http://{{ env "attr.unique.network.ip-address" }}:4646"
+            address   = "unix://{{ env "NOMAD_SECRETS_DIR" }}/api.sock"
+            namespace = "*"
           }
 
           apm "prometheus" {
@@ -80,7 +84,6 @@ job "productify-autoscaler" {
               # Allows sending the token unencrypted between the machines of the cluster. Remove
               # this line if the optimizer uses https.
               optimizer_allow_insecure = "true"
-              nomad_config_inherit     = "false"
             }
           }
         EOT
@@ -92,7 +95,6 @@ job "productify-autoscaler" {
         data        = <<-EOT
           {{ with nomadVar "nomad/jobs/productify-autoscaler" }}
           OPTIMIZER_TOKEN={{ .optimizer_token }}
-          NOMAD_TOKEN={{ .nomad_token }}
           {{ end }}
         EOT
       }

@@ -69,6 +69,39 @@ job "productify-optimizer" {
         data        = "OPTIMIZER_TOKEN={{ with nomadVar \"nomad/jobs/productify-optimizer\" }}{{ .optimizer_token }}{{ end }}\n"
       }
 
+      # The identity and the next templates are only for the engine node-share, which reads the nodes.
+      # With TLS, add its three files to the variable: docs/how-to/secure-nomad.md.
+      identity {
+        env = true
+      }
+
+      template {
+        destination = "secrets/nomad.env"
+        env         = true
+        data        = <<-EOT
+          {{ $client := printf "%s:4646" (env "attr.unique.network.ip-address") }}
+          {{ with nomadVar "nomad/jobs/productify-optimizer" }}{{ if .nomad_ca.Value }}
+          NOMAD_ADDR=https://{{ $client }}
+          NOMAD_TLS_SERVER_NAME=client.{{ env "NOMAD_REGION" }}.nomad
+          NOMAD_CACERT={{ env "NOMAD_SECRETS_DIR" }}/ca.pem
+          NOMAD_CLIENT_CERT={{ env "NOMAD_SECRETS_DIR" }}/client.pem
+          NOMAD_CLIENT_KEY={{ env "NOMAD_SECRETS_DIR" }}/client.pem
+          {{ else }}
+          NOMAD_ADDR=http://{{ $client }}
+          {{ end }}{{ end }}
+        EOT
+      }
+
+      template {
+        destination = "secrets/ca.pem"
+        data        = "{{ with nomadVar \"nomad/jobs/productify-optimizer\" }}{{ .nomad_ca }}{{ end }}"
+      }
+
+      template {
+        destination = "secrets/client.pem"
+        data        = "{{ with nomadVar \"nomad/jobs/productify-optimizer\" }}{{ .nomad_cert }}\n{{ .nomad_key }}{{ end }}"
+      }
+
       resources {
         cpu    = 1000
         memory = 768

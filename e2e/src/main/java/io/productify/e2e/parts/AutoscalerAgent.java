@@ -74,7 +74,8 @@ public final class AutoscalerAgent {
     String text = more.changes().apply(configuration).text() + more.blocks();
     String file = scene.write("agent/agent.hcl", text).toString();
     Map<String, String> environment = new TreeMap<>(more.environment());
-    environment.putAll(Map.of("OPTIMIZER_TOKEN", to.token(), "NOMAD_ADDR", "", "NOMAD_TOKEN", ""));
+    environment.putAll(Map.of("OPTIMIZER_TOKEN", to.token(), "NOMAD_ADDR", ""));
+    environment.putIfAbsent("NOMAD_TOKEN", "");
     ChildProcess process =
         scene.start(
             "agent",

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -102,6 +103,17 @@ public final class PrometheusServer {
       throw new IllegalStateException("promtool made no blocks: " + tool.log().tail(5));
     }
     return start(scene, name, Map.of());
+  }
+
+  /** Adds an entry to its {@code scrape_configs}, and restarts it. */
+  public void addJob(String entry) {
+    try {
+      Files.writeString(scene.path(name + "/prometheus.yml"), entry, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot add a job to " + name, e);
+    }
+    kill();
+    restart();
   }
 
   /** Adds a port to the first job. */

@@ -45,6 +45,22 @@ public record Job(NomadAgent nomad, JobFile file) {
     return !get("deployment").path("Status").asText().equals("successful");
   }
 
+  /** Returns its newest deployment. */
+  public JsonNode deployment() {
+    return get("deployment");
+  }
+
+  /** Returns the node of each replica that runs. */
+  public List<String> nodes() {
+    List<String> nodes = new ArrayList<>();
+    for (JsonNode allocation : get("allocations")) {
+      if (allocation.path("ClientStatus").asText().equals("running")) {
+        nodes.add(allocation.path("NodeName").asText());
+      }
+    }
+    return nodes;
+  }
+
   /** Ends the active deployment at once, by declaring its replicas healthy. */
   public void endDeployment() {
     String deployment = get("deployment").path("ID").asText();

@@ -39,7 +39,7 @@ public final class NomadStand {
   private final PrometheusServer prometheus;
   private final Map<String, String> optimizerSettings;
   private final OptimizerService optimizer;
-  private final Discovery discovery;
+  private final Optional<Discovery> discovery;
   private final AutoscalerAgent agent;
 
   /**
@@ -57,34 +57,61 @@ public final class NomadStand {
    */
   public NomadStand(
       Scene scene, Duration step, Map<String, String> settings, Map<String, Integer> scraped) {
-    this(scene, step, settings, traefik -> withTraefik(scraped, traefik));
+    this(
+        scene,
+        step,
+        settings,
+        new Setup(traefik -> withTraefik(scraped, traefik), Optional.empty()));
   }
 
   /** Starts a stand whose Traefik only balances: Prometheus does not scrape it. */
   public static NomadStand withoutProxyMetrics(
       Scene scene, Duration step, Map<String, String> settings) {
-    return new NomadStand(scene, step, settings, traefik -> Map.of());
+    return new NomadStand(scene, step, settings, new Setup(traefik -> Map.of(), Optional.empty()));
   }
 
-  private NomadStand(
-      Scene scene,
-      Duration step,
-      Map<String, String> settings,
-      Function<Traefik, Map<String, Integer>> ports) {
+  /** Starts a stand around a secured cluster. Prometheus scrapes no replica of it. */
+  public static NomadStand on(SecuredNomad cluster, Duration step, Map<String, String> settings) {
+    return new NomadStand(
+        cluster.api().scene(),
+        step,
+        settings,
+        new Setup(traefik -> withTraefik(Map.of(), traefik), Optional.of(cluster)));
+  }
+
+  private record Setup(
+      Function<Traefik, Map<String, Integer>> ports, Optional<SecuredNomad> secured) {}
+
+  private NomadStand(Scene scene, Duration step, Map<String, String> settings, Setup setup) {
     this.scene = scene;
-    this.nomad = NomadAgent.start(scene);
-    this.traefik = Traefik.start(scene, nomad);
+    this.nomad = setup.secured.map(SecuredNomad::api).orElseGet(() -> NomadAgent.start(scene));
+    this.traefik =
+        Traefik.start(
+            scene, nomad, setup.secured.map(SecuredNomad::traefiksFlags).orElse(List.of()));
     this.prometheus = PrometheusServer.discovering(scene, "prometheus", step);
+    setup.secured.map(SecuredNomad::scrapeJob).ifPresent(prometheus::addJob);
     this.optimizerSettings = new TreeMap<>(settings);
     optimizerSettings.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
     optimizerSettings.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
     this.optimizer = OptimizerService.start(scene, TOKEN, optimizerSettings);
-    this.discovery =
-        scene.own(new Discovery(nomad, prometheus, fixedTargets(ports.apply(traefik))));
+    List<Map<String, String>> targets = fixedTargets(setup.ports.apply(traefik));
+    if (setup.secured.isPresent()) {
+      prometheus.discover(targets);
+      this.discovery = Optional.empty();
+    } else {
+      targets.add(ofNomad());
+      this.discovery = Optional.of(scene.own(new Discovery(nomad, prometheus, targets)));
+    }
     Addresses to = new Addresses(nomad.address(), prometheus.address(), optimizer.address(), TOKEN);
     scene.emptyDirectory("agent/policies");
     // By default the agent reads only the policies of the default namespace.
-    Additions everywhere = new Additions("", Map.of("NOMAD_NAMESPACE", "*"));
+    Additions everywhere =
+        new Additions(
+            "",
+            setup
+                .secured
+                .map(SecuredNomad::agentsVariables)
+                .orElse(Map.of("NOMAD_NAMESPACE", "*")));
     this.agent = AutoscalerAgent.start(scene, to, List.of(), everywhere);
   }
 
@@ -94,11 +121,15 @@ public final class NomadStand {
     return all;
   }
 
-  private List<Map<String, String>> fixedTargets(Map<String, Integer> ports) {
+  private Map<String, String> ofNomad() {
     Map<String, String> ofNomad = new TreeMap<>(Discovery.target("nomad", nomad.port()));
     ofNomad.putAll(Map.of("__metrics_path__", "/v1/metrics", "__param_format", "prometheus"));
+    return ofNomad;
+  }
+
+  private List<Map<String, String>> fixedTargets(Map<String, Integer> ports) {
     List<Map<String, String>> targets =
-        new ArrayList<>(List.of(ofNomad, Discovery.target("optimizer", optimizer.port())));
+        new ArrayList<>(List.of(Discovery.target("optimizer", optimizer.port())));
     ports.forEach((job, port) -> targets.add(Discovery.target(job, port)));
     return targets;
   }
@@ -140,11 +171,14 @@ public final class NomadStand {
   }
 
   /** Runs a job of another text, which has the name, the group and the task of that file. */
-  public Job run(JobFile file, String text) {
+  public Job run(JobFile file, String text, String... flags) {
     Path written =
         scene.write(
             "jobs/%s/%s.nomad.hcl".formatted(file.namespace(), file.name()), withDeadline(text));
-    nomad.command("job", "run", "-detach", written.toString());
+    List<String> command = new ArrayList<>(List.of("job", "run", "-detach"));
+    command.addAll(List.of(flags));
+    command.add(written.toString());
+    nomad.command(command.toArray(String[]::new));
     return new Job(nomad, file);
   }
 
@@ -159,7 +193,7 @@ public final class NomadStand {
 
   /** Stops the scrapes of some replicas of a job, which go on serving. */
   public void loseScrapes(Job job, int replicas) {
-    discovery.lose(job.file(), replicas);
+    discovery.orElseThrow().lose(job.file(), replicas);
   }
 
   /** Waits until a request through Traefik is served. */

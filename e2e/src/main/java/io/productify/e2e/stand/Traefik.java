@@ -6,16 +6,17 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.FreePorts;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * A real Traefik before the services of Nomad's default namespace.
+ * A real Traefik before the services of Nomad; without flags, those of its default namespace.
  *
  * @param webPort takes the requests for the services
  * @param metricsPort serves {@code /metrics}
  */
 record Traefik(int webPort, int metricsPort) {
 
-  static Traefik start(Scene scene, NomadAgent nomad) {
+  static Traefik start(Scene scene, NomadAgent nomad, List<String> flags) {
     Traefik traefik = new Traefik(FreePorts.next(), FreePorts.next());
     String program = scene.parts().traefik().toString();
     List<String> command =
@@ -31,7 +32,7 @@ record Traefik(int webPort, int metricsPort) {
             "--providers.nomad.exposedByDefault=false",
             "--providers.nomad.refreshInterval=2s");
     scene
-        .start("traefik", command, Map.of())
+        .start("traefik", Stream.concat(command.stream(), flags.stream()).toList(), Map.of())
         .awaitReady(
             "served its metrics",
             () -> Http.answers("http://127.0.0.1:" + traefik.metricsPort() + "/metrics"));

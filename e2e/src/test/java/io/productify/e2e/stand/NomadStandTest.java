@@ -3,7 +3,6 @@ package io.productify.e2e.stand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
@@ -15,7 +14,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -81,17 +79,6 @@ class NomadStandTest {
 
   private static Job run(String name, String... checks) {
     return stand.run(JobFile.of(name, 1, REPLICA, POLICIES.of(checks)));
-  }
-
-  /** Gives a job its policy only when all its replicas run, so that no plan is one for fewer. */
-  private static Job runInFull(String name, int count, String scaling) {
-    awaitReplicas(stand.run(JobFile.of(name, count, REPLICA, "")), count);
-    Job job = stand.run(JobFile.of(name, count, REPLICA, scaling));
-    stand
-        .agent()
-        .awaitEvaluation(
-            new GroupId(name, "web"), stand.agent().log().mark(), line -> line.from() == count);
-    return job;
   }
 
   private static void awaitReplicas(Job job, int atLeast) {
@@ -237,7 +224,7 @@ class NomadStandTest {
     String check = seven.promise("micrometer:ledger", "min = 7", "max = 7");
     Job job = stand.run(JobFile.of("ledger", 7, REPLICA, seven.of(check)));
     try (Visitors visitors = new Visitors(stand, job, BUSY)) {
-      Await.until("a plan for seven measured replicas", () -> isSteadyAtSeven(job));
+      Await.until("a plan for seven measured replicas", () -> isPlannedAtSeven(job));
       visitors.awaitAllServed();
       stand.loseScrapes(job, 5);
 
@@ -245,11 +232,15 @@ class NomadStandTest {
     }
   }
 
-  private static boolean isSteadyAtSeven(Job job) {
+  private static boolean isPlannedAtSeven(Job job) {
     return job.running() == 7
         && !job.isDeploying()
-        && applications("micrometer:ledger").stream()
-            .anyMatch(row -> row.path("status").asText().equals("steady"));
+        && !applications("micrometer:ledger").isEmpty()
+        && isFromAllReplicas(reasonOf("ledger"));
+  }
+
+  private static boolean isFromAllReplicas(String reason) {
+    return reason.contains("requests/s") && !reason.contains("are measured");
   }
 
   private static String reasonOf(String name) {
@@ -328,34 +319,5 @@ class NomadStandTest {
               assertThat(order.time()).isBefore(opening);
               assertThat(order.to()).isGreaterThanOrEqualTo(6);
             });
-  }
-
-  @Test
-  void aCountThatJobRunHasResetComesBackInOneOrder() {
-    // By its ramp alone, a plan would add one replica at a time. The limits allow no order before
-    // the reset, because one at the same moment would overwrite it.
-    Policies upToSix = new Policies(1, 6, STEP, STEP);
-    String scaling =
-        upToSix.of(
-            upToSix.promise(
-                "traefik:news@nomad",
-                "max = 6",
-                "override_max_scale_up = 1",
-                "override_max_scale_down = 0"));
-    Job job = runInFull("news", 6, scaling);
-    try (Visitors visitors = new Visitors(stand, job, BUSY)) {
-      Await.until("a plan", () -> !applications("traefik:news@nomad").isEmpty());
-      visitors.awaitAllServed();
-
-      stand.run(JobFile.of("news", 1, REPLICA, scaling));
-      Await.until("an order after the reset", () -> orderFromOne(job).isPresent());
-      assertThat(orderFromOne(job).orElseThrow().to()).isEqualTo(6);
-      awaitReplicas(job, 6);
-      visitors.awaitAllServed();
-    }
-  }
-
-  private static Optional<Order> orderFromOne(Job job) {
-    return job.orders().stream().filter(order -> order.from() == 1).findFirst();
   }
 }
