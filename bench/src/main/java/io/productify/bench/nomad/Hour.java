@@ -7,11 +7,11 @@ import java.util.Random;
 import java.util.function.Supplier;
 
 /**
- * The load of {@link SpringBench}.
+ * A load of about an hour.
  *
  * @param minutes its real length, to which the phases are scaled
  */
-record Hour(Instant begin, int minutes) {
+record Hour(Instant begin, int minutes, List<Phase> phases) {
   static final List<Phase> PHASES =
       List.of(
           new Phase("steady", 0, 25, 14, 14),
@@ -20,7 +20,7 @@ record Hour(Instant begin, int minutes) {
           new Phase("falling", 42, 47, 28, 9.8),
           new Phase("low", 47, 60, 9.8, 9.8));
 
-  /** A part of the 60 minutes, in which the rate follows a straight line. */
+  /** A part of it, in which the rate follows a straight line. */
   record Phase(
       String name, int fromMinute, int toMinute, double fromPerSecond, double toPerSecond) {}
 
@@ -30,13 +30,20 @@ record Hour(Instant begin, int minutes) {
     }
   }
 
+  /** Creates the load of {@link SpringBench}. */
+  Hour(Instant begin, int minutes) {
+    this(begin, minutes, PHASES);
+  }
+
   /** Draws the queries of the requests, always from the same seed. Their mean work is 290 ms. */
   static Supplier<String> mix() {
     Random random = new Random(2);
-    return () -> {
-      int percentile = random.nextInt(100);
-      return "?millis=" + (percentile < 70 ? 80 : percentile < 98 ? 550 : 4000);
-    };
+    return () -> "?millis=" + millis(random);
+  }
+
+  static int millis(Random random) {
+    int percentile = random.nextInt(100);
+    return percentile < 70 ? 80 : percentile < 98 ? 550 : 4000;
   }
 
   Instant after(int realMinutes) {
@@ -48,19 +55,20 @@ record Hour(Instant begin, int minutes) {
   }
 
   Instant startOf(Phase phase) {
-    return begin.plusSeconds((long) minutes * phase.fromMinute());
+    return begin.plusSeconds(60L * minutes * phase.fromMinute() / last().toMinute());
   }
 
   Instant endOf(Phase phase) {
-    return begin.plusSeconds((long) minutes * phase.toMinute());
+    return begin.plusSeconds(60L * minutes * phase.toMinute() / last().toMinute());
+  }
+
+  private Phase last() {
+    return phases.get(phases.size() - 1);
   }
 
   /** Returns the phase of a time, or the nearest one. */
   Phase phaseAt(Instant time) {
-    return PHASES.stream()
-        .filter(phase -> !time.isAfter(endOf(phase)))
-        .findFirst()
-        .orElse(PHASES.get(PHASES.size() - 1));
+    return phases.stream().filter(phase -> !time.isAfter(endOf(phase))).findFirst().orElse(last());
   }
 
   double minuteOf(Instant time) {
@@ -70,7 +78,7 @@ record Hour(Instant begin, int minutes) {
   double requestsPerSecond(Instant time) {
     Phase phase = phaseAt(time);
     double passed =
-        (minuteOf(time) * 60 / minutes - phase.fromMinute())
+        (minuteOf(time) * last().toMinute() / minutes - phase.fromMinute())
             / (phase.toMinute() - phase.fromMinute());
     return phase.fromPerSecond() + passed * (phase.toPerSecond() - phase.fromPerSecond());
   }

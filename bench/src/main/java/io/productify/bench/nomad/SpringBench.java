@@ -58,7 +58,7 @@ public final class SpringBench {
     List<Job> jobs = springs.stream().map(SpringJob::runWithoutPolicy).toList();
     Await.until("the first deployments", () -> jobs.stream().noneMatch(Job::isDeploying));
     Hour hour = new Hour(Instant.now().plus(LEAD), minutes);
-    List<SpringRun> runs = new ArrayList<>();
+    List<JobRun> runs = new ArrayList<>();
     for (int i = 0; i < jobs.size(); i++) {
       runs.add(startClient(springs.get(i), jobs.get(i), hour));
     }
@@ -68,25 +68,25 @@ public final class SpringBench {
     for (int minute = 1; minute <= minutes; minute++) {
       Instant end = hour.after(minute);
       Await.until("the end of a minute", () -> Instant.now().isAfter(end.plus(TIMEOUT)));
-      for (SpringRun run : runs) {
+      for (JobRun run : runs) {
         Await.until("the answers of a minute", () -> run.isAnsweredUntil(end));
         run.readNomad();
         scene.write("changes-" + run.name() + ".txt", run.changes());
       }
       printMinute(hour, minute, runs);
     }
-    runs.forEach(SpringRun::printResult);
+    runs.forEach(JobRun::printResult);
   }
 
   /** The client goes on after the end, so that the optimizer is asked under load. */
-  private static SpringRun startClient(SpringJob spring, Job job, Hour hour) {
+  private static JobRun startClient(SpringJob spring, Job job, Hour hour) {
     Iterator<Instant> arrivals =
         Arrivals.poisson(hour.begin().minus(LEAD), Instant.MAX, hour::requestsPerSecond);
-    return new SpringRun(
-        spring, job, spring.stand().client(job, arrivals, TIMEOUT, Hour.mix()), hour);
+    return new JobRun(
+        spring.optimizer(), job, spring.stand().client(job, arrivals, TIMEOUT, Hour.mix()), hour);
   }
 
-  private static void printMinute(Hour hour, int minute, List<SpringRun> runs) {
+  static void printMinute(Hour hour, int minute, List<JobRun> runs) {
     Instant end = hour.after(minute);
     System.out.printf(
         Locale.ROOT,
@@ -94,7 +94,7 @@ public final class SpringBench {
         minute,
         hour.phaseAt(end).name(),
         runs.get(0).minute(minute).sent() / 60.0);
-    for (SpringRun run : runs) {
+    for (JobRun run : runs) {
       System.out.printf(
           "  | %s: %4d lost, count %2d", run.name(), run.minute(minute).bad(), run.countAt(end));
     }

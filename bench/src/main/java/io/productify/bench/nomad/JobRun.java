@@ -1,6 +1,7 @@
 package io.productify.bench.nomad;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.stand.Client;
 import io.productify.e2e.stand.Job;
 import io.productify.e2e.stand.NomadStand;
@@ -17,23 +18,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What a job's client, Nomad and the optimizer have seen of an {@link Hour}. */
-final class SpringRun {
-  private final SpringJob spring;
+final class JobRun {
+  private final OptimizerService optimizer;
   private final Job job;
   private final Client client;
   private final Hour hour;
   private final NavigableMap<Instant, Job.Order> orders = new TreeMap<>();
   private final Map<Instant, Job.Life> lives = new HashMap<>();
 
-  SpringRun(SpringJob spring, Job job, Client client, Hour hour) {
-    this.spring = spring;
+  JobRun(OptimizerService optimizer, Job job, Client client, Hour hour) {
+    this.optimizer = optimizer;
     this.job = job;
     this.client = client;
     this.hour = hour;
   }
 
   String name() {
-    return spring.name();
+    return job.file().name();
   }
 
   /** Returns whether all requests that were due before a time have ended. */
@@ -58,7 +59,7 @@ final class SpringRun {
 
   int countAt(Instant time) {
     Map.Entry<Instant, Job.Order> last = orders.lowerEntry(time);
-    return last == null ? SpringJob.FIRST_COUNT : last.getValue().to();
+    return last == null ? job.file().count() : last.getValue().to();
   }
 
   /** Returns a line for each change of the count. */
@@ -88,11 +89,11 @@ final class SpringRun {
         claim());
     System.out.printf(
         Locale.ROOT,
-        "  replica-hours  %.2f%n  longest harm   %d minutes%n",
-        whole.replicaSeconds() / 3600,
+        "  replicas       %.0f minutes%n  longest harm   %d minutes%n",
+        whole.replicaSeconds() / 60,
         Score.longestHarm(
             IntStream.rangeClosed(1, hour.minutes()).mapToObj(this::minute).toList()));
-    Hour.PHASES.forEach(this::printPhase);
+    hour.phases().forEach(this::printPhase);
   }
 
   private void printPhase(Hour.Phase phase) {
@@ -108,7 +109,8 @@ final class SpringRun {
     JsonNode level;
     try {
       level =
-          NomadStand.ask(spring.optimizer(), "/applications").at("/applications/0/service_level");
+          NomadStand.ask(optimizer, "/applications?q=" + name())
+              .at("/applications/0/service_level");
     } catch (UncheckedIOException e) {
       // The client's result is worth printing without it.
       return "did not answer: " + e.getCause();

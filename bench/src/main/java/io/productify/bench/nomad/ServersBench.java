@@ -1,0 +1,153 @@
+package io.productify.bench.nomad;
+
+import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.RealParts;
+import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
+import io.productify.e2e.stand.Client;
+import io.productify.e2e.stand.Job;
+import io.productify.e2e.stand.JobFile;
+import io.productify.e2e.stand.NomadStand;
+import io.productify.e2e.stand.Policies;
+import io.productify.e2e.stand.SecuredNomad;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * {@code make bench NAME=servers}: each {@link Server} behind Traefik on a secured Nomad, with a
+ * policy of two lines and three times its need. A second gunicorn gets the same requests under
+ * {@code target-value}.
+ */
+public final class ServersBench {
+
+  private static final Duration SCRAPE = Duration.ofSeconds(15);
+  private static final int MINUTES = 65;
+  private static final int DEPLOY_MINUTE = 52;
+  private static final int LOAD_TEST_SECONDS = 180;
+  private static final double TARGET = 0.7;
+
+  /** Pace and cooldown are the defaults of the shipped agent. */
+  private static final Policies POLICIES =
+      new Policies(1, 30, Duration.ofSeconds(10), Duration.ofSeconds(10));
+
+  /** Requests flow for so long before the policies begin, so that the first rate is a whole one. */
+  private static final Duration LEAD = Duration.ofMinutes(1);
+
+  private final Scene scene;
+  private final NomadStand stand;
+  private final int minutes;
+
+  private record Arm(Server server, String name, int need, String scaling) {}
+
+  private ServersBench(Scene scene, int minutes) {
+    this.scene = scene;
+    this.minutes = minutes;
+    // The empty value gives the key its default again.
+    this.stand =
+        NomadStand.on(
+            new SecuredNomad(scene), SCRAPE, Map.of("OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", ""));
+  }
+
+  /**
+   * Runs the benchmark.
+   *
+   * @param arguments the minutes, to which all phases are scaled
+   */
+  public static void main(String[] arguments) {
+    try (Scene scene = Scene.asShipped(Parts.fromSystemProperties(), "bench-servers")) {
+      ServersBench bench = new ServersBench(scene, Integer.parseInt(arguments[0]));
+      System.out.printf("%s%nreasons: %s%n", RealParts.line(), scene.path("changes-JOB.txt"));
+      bench.play(bench.arms());
+    }
+  }
+
+  private List<Arm> arms() {
+    Map<Server, Integer> needs =
+        new LoadTests(
+                stand,
+                scene.parts(),
+                Duration.ofSeconds((long) LOAD_TEST_SECONDS * minutes / MINUTES))
+            .needs();
+    List<Arm> arms = new ArrayList<>();
+    for (Server server : Server.values()) {
+      int need = Objects.requireNonNull(needs.get(server), "no count has passed the load test");
+      arms.add(
+          new Arm(
+              server,
+              server.label(),
+              need,
+              POLICIES.of(POLICIES.twoLines("traefik:" + server.label() + "@nomad-prod"))));
+    }
+    arms.add(
+        new Arm(
+            Server.GUNICORN,
+            "target-value",
+            arms.get(0).need,
+            POLICIES.of(
+                POLICIES
+                    .targetValue("target-value", TARGET, SCRAPE)
+                    .replace("@nomad", "@nomad-prod"))));
+    return arms;
+  }
+
+  private Job deploy(Arm arm, String scaling, int release) {
+    JobFile file = new JobFile("prod", arm.name, 3 * arm.need, Server.REPLICA, scaling);
+    return stand.run(file, arm.server.job(scene.parts(), file, release), "-preserve-counts");
+  }
+
+  private Hour hour(Instant begin, Server server) {
+    double steady = MixedRequests.PER_WORKER * server.workers();
+    return new Hour(
+        begin,
+        minutes,
+        List.of(
+            new Hour.Phase("steady", 0, 45, steady, steady),
+            new Hour.Phase("rising", 45, 50, steady, 2 * steady),
+            new Hour.Phase("high", 50, 57, 2 * steady, 2 * steady),
+            new Hour.Phase("falling", 57, 59, 2 * steady, 0.7 * steady),
+            new Hour.Phase("low", 59, MINUTES, 0.7 * steady, 0.7 * steady)));
+  }
+
+  private void play(List<Arm> arms) {
+    List<Job> jobs = arms.stream().map(arm -> deploy(arm, "", 1)).toList();
+    Await.until("the first deployments", () -> jobs.stream().noneMatch(Job::isDeploying));
+    Hour clock = hour(Instant.now().plus(LEAD), Server.GUNICORN);
+    List<JobRun> runs =
+        IntStream.range(0, arms.size())
+            .mapToObj(i -> startClient(arms.get(i).server, jobs.get(i), clock.begin()))
+            .toList();
+    Await.until("the beginning", () -> Instant.now().isAfter(clock.begin()));
+    arms.forEach(arm -> deploy(arm, arm.scaling, 1));
+    for (int minute = 1; minute <= minutes; minute++) {
+      Instant end = clock.after(minute);
+      Await.until(
+          "the streams of a minute", () -> Instant.now().isAfter(end.plus(MixedRequests.STREAM)));
+      if (minute == DEPLOY_MINUTE * minutes / MINUTES) {
+        arms.forEach(arm -> deploy(arm, arm.scaling, 2));
+      }
+      for (JobRun run : runs) {
+        Await.until("the answers of a minute", () -> run.isAnsweredUntil(end));
+        run.readNomad();
+        scene.write("changes-" + run.name() + ".txt", run.changes());
+      }
+      SpringBench.printMinute(clock, minute, runs);
+    }
+    runs.forEach(JobRun::printResult);
+  }
+
+  private JobRun startClient(Server server, Job job, Instant begin) {
+    Hour hour = hour(begin, server);
+    Client client =
+        stand.client(
+            job,
+            Arrivals.poisson(begin.minus(LEAD), Instant.MAX, hour::requestsPerSecond),
+            MixedRequests.TIMEOUT,
+            MixedRequests.queries(server, () -> MixedRequests.drift(hour.minuteOf(Instant.now()))));
+    return new JobRun(stand.optimizer(), job, client, hour);
+  }
+}
