@@ -310,6 +310,9 @@ class PredictiveStrategyTest {
     answers.add(evaluate(steady, 0, samples(42)));
     sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
     answers.add(evaluate(steady, 3, samples()));
+    nomadShows(3, 3, Optional.empty());
+    answers.add(evaluate(steady, 3, samples(42)));
+    sent.get(2).complete(new Planned(plan(15, 3)));
 
     Set<String> keys = new TreeSet<>();
     for (CompletableFuture<Answer> answer : answers) {
