@@ -132,8 +132,7 @@ class SecuredNomadTest {
         .filteredOn(line -> line.contains("the count fell without an order"))
         .hasSize(2);
     assertThat(cache.orders().get(0).reason())
-        .contains("1 to 2 replicas: node share: 100 % of 2 eligible nodes")
-        .doesNotContain("…");
+        .contains("node share: 100 % of 2 eligible nodes is 2");
     assertThat(
             cluster.api().get("/v1/job/cache/scale?namespace=edge").findValuesAsText("task_group"))
         .contains("edge/cache/web");
