@@ -9,8 +9,8 @@ import java.util.OptionalLong;
  * The fate of the orders on a platform that does not answer them. Refusals and resets are inferred
  * from the count that the workload is set to, or where that is hidden, from the running replicas.
  *
- * @param seen the replicas that ran at the last evaluation, and its time
- * @param changedNanos when the running count was last seen to change; absent if never
+ * @param seen the count at the last evaluation, and its time
+ * @param changedNanos when that count was last seen to change; absent if never
  * @param pending a scale-up, since the first order of at least its count. It ends when that many
  *     run, with an answer that runs already, or after the startup grace
  * @param lowered the lowest scale-down that may still take effect, and when it was last answered

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param scalesUpInRollout on Swarm a scale would push the update on, and use up its rollback
  * @param actsBeforeFirstPlan whether the minimum applies while it is not known whether the
  *     optimizer only observes. Nomad's agent applies its own minimum in any case
- * @param orders present if the platform does not show the count that a workload is set to
+ * @param orders present if the platform does not answer an order
  */
 public record Platform(
     Restore restore,

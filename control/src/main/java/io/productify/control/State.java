@@ -11,7 +11,7 @@ import java.util.OptionalInt;
  * @param floors the newest that a plan has carried
  * @param role what the newest plan says of who scales the workload
  * @param desired the count that the follower stands for, without replicas that others have added
- * @param orders present if the platform shows only the running replicas
+ * @param orders present if the platform does not answer an order
  * @param stabilizer absent before the first plan
  */
 public record State(
