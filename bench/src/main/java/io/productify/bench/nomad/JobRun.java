@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What a job's client, Nomad and the optimizer have seen of an {@link Hour}. */
+/** The answers, orders and replicas of one job in an {@link Hour}. */
 final class JobRun {
   private final OptimizerService optimizer;
   private final Job job;

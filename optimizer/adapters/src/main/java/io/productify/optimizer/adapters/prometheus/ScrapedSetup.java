@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * What Prometheus knows of Nomad and of the optimizer itself.
+ * The namespaces of Nomad and the plans of the optimizer, as Prometheus has them.
  *
  * @param namespaces those of Nomad that have jobs
  * @param hasOptimizer whether it scrapes one
