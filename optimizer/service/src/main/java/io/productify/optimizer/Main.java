@@ -5,10 +5,12 @@ import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.backtest.Backtest;
 import io.productify.optimizer.tools.calibrate.Calibrate;
 import io.productify.optimizer.tools.decisions.Decisions;
+import io.productify.optimizer.tools.decisions.RecordDecisions;
 import io.productify.optimizer.tools.doctor.Doctor;
 import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.productify.optimizer.tools.report.Report;
 import io.productify.optimizer.tools.selectorder.SelectOrder;
+import io.productify.optimizer.view.Version;
 import io.productify.optimizer.wiring.EngineWiring;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -45,6 +47,7 @@ public final class Main {
         .addSubcommand(new Demo())
         .addSubcommand(new Serve())
         .addSubcommand(Decisions.commandLine(Clock.systemUTC()))
+        .addSubcommand(new RecordDecisions(Clock.systemUTC()))
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))
         .addSubcommand(new Calibrate(Clock.systemUTC()))
         .addSubcommand(new DemoExporter())
@@ -55,7 +58,7 @@ public final class Main {
   @Command(
       name = "optimizer",
       mixinStandardHelpOptions = true,
-      version = "productify-optimizer 0.3.0",
+      version = "productify-optimizer " + Version.NUMBER,
       description = "Plans replicas ahead of the load. Without a command it serves.",
       footer = "optimizer COMMAND --help lists the options of a command.")
   private static final class Optimizer implements Callable<Integer> {

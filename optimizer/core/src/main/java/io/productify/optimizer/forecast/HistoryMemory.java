@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 
 /** A cache for the load of the last weeks of each application. Thread-safe. */
-public final class HistoryMemory {
+public final class HistoryMemory implements Histories {
 
   /** One of so many reads is whole, and finds samples that were imported or deleted. */
   private static final int READS_OF_A_ROUND = 24;
@@ -43,7 +43,7 @@ public final class HistoryMemory {
         new RefreshingCache<>(capacity, history -> settings.refreshSeconds(), patience);
   }
 
-  /** Returns the history of the application; the stage never fails. */
+  @Override
   public CompletionStage<LoadHistory> history(ScalingTarget target, Instant now) {
     if (settings.days() == 0) {
       return CompletableFuture.completedStage(LoadHistory.NONE);
@@ -60,6 +60,7 @@ public final class HistoryMemory {
    * Returns why no count may fall: the first read is under way, so a daily rise would not be
    * foreseen.
    */
+  @Override
   public Optional<String> doubt(ScalingTarget target) {
     return Optional.of("the history is not read yet")
         .filter(why -> histories.awaitsFirstRead(target.loadKey()));

@@ -1,7 +1,7 @@
 package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.forecast.ForecastTask;
-import io.productify.optimizer.forecast.HistoryMemory;
+import io.productify.optimizer.forecast.Histories;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.latency.LatencyBaseline;
@@ -57,7 +57,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
    */
   public record Sources(
       MetricsSource windows,
-      HistoryMemory histories,
+      Histories histories,
       Function<String, LocalCalendar> calendars,
       SignalCollector signals,
       Objectives.Source objectives) {}

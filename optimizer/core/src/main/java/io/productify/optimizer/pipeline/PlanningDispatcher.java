@@ -27,6 +27,7 @@ public final class PlanningDispatcher {
   private final Bounds bounds;
   private final Clocks clocks;
   private final Executor late;
+  private Recorder recorder = Recorder.NONE;
   private final ConcurrentHashMap<PlanRequest, CompletableFuture<Decision>> underWay =
       new ConcurrentHashMap<>();
   private final AtomicInteger admitted = new AtomicInteger();
@@ -73,6 +74,13 @@ public final class PlanningDispatcher {
     this.late = late;
   }
 
+  /** Returns a new dispatcher whose requests pass a recorder. */
+  public PlanningDispatcher through(Recorder inputs) {
+    PlanningDispatcher recording = new PlanningDispatcher(pipeline, bounds, clocks, late);
+    recording.recorder = inputs;
+    return recording;
+  }
+
   /** Answers a request that arrives now. */
   public CompletionStage<Decision> answer(PlanRequest request) {
     return answer(request, clocks.scheduler().nanoTime());
@@ -111,7 +119,7 @@ public final class PlanningDispatcher {
     admit(context);
     CompletableFuture<Decision> planned =
         CompletableFuture.completedFuture(context)
-            .thenCompose(pipeline::plan)
+            .thenCompose(asked -> recorder.plan(pipeline, asked))
             .whenComplete((plan, failure) -> admitted.decrementAndGet());
     return clocks
         .scheduler()

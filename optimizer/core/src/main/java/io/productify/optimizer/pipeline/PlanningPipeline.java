@@ -13,6 +13,7 @@ import io.productify.optimizer.state.ApplicationState;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
 
 /**
  * Answers a planning request. Each line of {@link #decide} is a stage: it reads the state of the
@@ -34,13 +35,16 @@ public record PlanningPipeline(
 
   /**
    * Returns the decision. Fails with {@code MetricsUnavailableException} without metrics, and with
-   * {@code InvalidCapacityException} if the size of a replica is unusable.
+   * {@code InvalidCapacityException} if the size of a replica is unusable. A recorder sees the
+   * loaded state.
    */
-  CompletionStage<Decision> plan(PlanningContext asked) {
+  public CompletionStage<Decision> plan(
+      PlanningContext asked, UnaryOperator<ApplicationState> loaded) {
     PlanningContext context = resolver.withPolicy(committer.inMode(asked));
     context.begin(Stage.METRICS);
     return committer
         .load(context)
+        .thenApply(loaded)
         .thenCompose(state -> collector.collectMetrics(context, state))
         .whenComplete((metrics, failure) -> context.timer().enter(Stage.QUEUE))
         .thenApplyAsync(

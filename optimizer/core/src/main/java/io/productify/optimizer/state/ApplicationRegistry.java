@@ -194,6 +194,25 @@ public final class ApplicationRegistry {
     entry.reactive = entry.reactive.restored(memory);
   }
 
+  /** Returns the state that the last request has left. */
+  public ApplicationState current(ScalingTarget target) {
+    return read(target, UnaryOperator.identity(), true);
+  }
+
+  /** Returns what was learned of an application, as the store would keep it. */
+  public String document(ScalingTarget target) {
+    return entry(target).learned.document();
+  }
+
+  /** Takes over the whole state of a recording. */
+  public synchronized void resume(ScalingTarget target, ApplicationState recorded) {
+    Entry entry = new Entry(new LearnedState(target, recorded));
+    entry.lease = recorded.lease();
+    entry.reactive = recorded.reactive();
+    commit(target, entry, recorded.measurements(), unsaved -> {});
+    entries.put(target, entry);
+  }
+
   /** Saves the documents that have changed, before a shutdown. */
   public void saveAll() {
     List<Entry> all;

@@ -24,7 +24,7 @@ final class LearnedState {
   private final ScalingTarget target;
   private final long author;
   private final StateStore store;
-  private final HeadroomEstimator headroom = new HeadroomEstimator();
+  private final HeadroomEstimator headroom;
   private final AtomicReference<Learned> learned = new AtomicReference<>(Learned.NONE);
   private MemoryByCount memory = MemoryByCount.UNKNOWN;
   private long readVersion;
@@ -35,6 +35,18 @@ final class LearnedState {
   private Optional<Instant> unsaved = Optional.empty();
 
   LearnedState(ScalingTarget target, long author, StateStore store) {
+    this(target, author, store, new HeadroomEstimator());
+  }
+
+  /** Creates the state of a replay, which is never saved. */
+  LearnedState(ScalingTarget target, ApplicationState recorded) {
+    this(target, 0, StateStore.NONE, recorded.learners().headroom());
+    learned.set(recorded.learned());
+  }
+
+  private LearnedState(
+      ScalingTarget target, long author, StateStore store, HeadroomEstimator headroom) {
+    this.headroom = headroom;
     this.target = target;
     this.author = author;
     this.store = store;
@@ -70,16 +82,20 @@ final class LearnedState {
     return Objects.hash(headroom.revision(), memory.before(), current().revision());
   }
 
+  synchronized String document() {
+    Checkpoint state = new Checkpoint();
+    headroom.save(state.part(HEADROOM));
+    current().save(state);
+    if (memory.before().isPresent()) {
+      memory.exchange(state.part(MEMORY));
+    }
+    return state.text();
+  }
+
   synchronized void save() {
     unsaved.ifPresent(
         since -> {
-          Checkpoint state = new Checkpoint();
-          headroom.save(state.part(HEADROOM));
-          current().save(state);
-          if (memory.before().isPresent()) {
-            memory.exchange(state.part(MEMORY));
-          }
-          store.save(new StateRecord.Document(target, readVersion, author, state.text()), since);
+          store.save(new StateRecord.Document(target, readVersion, author, document()), since);
           savedRevision = revision();
         });
     unsaved = Optional.empty();

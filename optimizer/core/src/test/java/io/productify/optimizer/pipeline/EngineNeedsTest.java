@@ -105,8 +105,9 @@ class EngineNeedsTest {
             new Limits(1, 10),
             new PlanRequest.Options(60, Optional.of(engine.name()), Map.of()));
     Instant now = Pipelines.NOW.plusSeconds(second);
-    return pipeline
+    return Recorder.NONE
         .plan(
+            pipeline,
             pipeline
                 .settings()
                 .context(

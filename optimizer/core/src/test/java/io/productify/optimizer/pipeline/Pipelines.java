@@ -216,7 +216,10 @@ final class Pipelines {
   }
 
   static Decision plan(PlanningPipeline pipeline, PlanRequest request, Instant now) {
-    return pipeline.plan(context(pipeline.settings(), request, now)).toCompletableFuture().join();
+    return Recorder.NONE
+        .plan(pipeline, context(pipeline.settings(), request, now))
+        .toCompletableFuture()
+        .join();
   }
 
   static PlanningContext context(PlanningSettings settings, PlanRequest request, Instant now) {

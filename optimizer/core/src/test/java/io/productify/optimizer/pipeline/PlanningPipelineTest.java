@@ -82,7 +82,8 @@ class PlanningPipelineTest {
             .settings()
             .context(
                 Pipelines.request(3, ONE_TO_TWENTY), new DecisionStamp("id", Pipelines.NOW), late);
-    assertThatThrownBy(() -> pipeline.plan(context)).isInstanceOf(LateException.class);
+    assertThatThrownBy(() -> Recorder.NONE.plan(pipeline, context))
+        .isInstanceOf(LateException.class);
   }
 
   @Test

@@ -3,14 +3,20 @@ package io.productify.optimizer.app;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.productify.optimizer.adapters.recording.FlightRecorder;
+import io.productify.optimizer.adapters.recording.FrameStore;
+import io.productify.optimizer.adapters.recording.RecordingWriter;
 import io.productify.optimizer.adapters.sql.Database;
+import io.productify.optimizer.adapters.sql.FrameTable;
 import io.productify.optimizer.adapters.sql.LogWriter;
 import io.productify.optimizer.adapters.sql.SqlDecisionLog;
 import io.productify.optimizer.adapters.sql.SqlStateStore;
 import io.productify.optimizer.adapters.sql.WriterStatus;
+import io.productify.optimizer.api.Evidence;
 import io.productify.optimizer.pipeline.DecisionListener;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
+import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateStore;
@@ -18,6 +24,7 @@ import io.productify.optimizer.time.Scheduler;
 import io.productify.optimizer.view.decisions.DecisionLog;
 import io.productify.optimizer.view.decisions.DecisionRecorder;
 import io.productify.optimizer.wiring.DecisionKeysReader;
+import io.productify.optimizer.wiring.EngineWiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.productify.timeout.FixedTimeout;
 import io.quarkus.runtime.ShutdownEvent;
@@ -36,6 +43,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -84,7 +92,11 @@ class DecisionBeans {
             DecisionKeysReader.password(keys.password(), keys.passwordFile()));
     LogWriter.Settings settings =
         new LogWriter.Settings(
-            keys.queue(), Duration.ofDays(keys.retentionDays()), config.servingCapacity(), FLUSH);
+            keys.queue(),
+            Duration.ofDays(keys.retentionDays()),
+            config.servingCapacity(),
+            FLUSH,
+            config.recording().maxMegabytes());
     return new Store(
         database.map(place -> new LogWriter(place, settings, scheduler, scheduler::nanoTime)));
   }
@@ -100,6 +112,30 @@ class DecisionBeans {
         .writer()
         .<DecisionLog>map(writer -> new SqlDecisionLog(writer.database()))
         .orElse(DecisionLog.OFF);
+  }
+
+  @Produces
+  @Singleton
+  Recorder inputs(Store store) {
+    Set<String> names = config.recording().applications().orElse(Set.of());
+    return store
+        .writer()
+        .filter(any -> config.recording().maxMegabytes() > 0)
+        .<Recorder>map(writer -> new FlightRecorder(names, writer::offer))
+        .orElse(Recorder.NONE);
+  }
+
+  @Produces
+  @Singleton
+  RecordingWriter recordings(Store store, DecisionLog log, Evidence evidence) {
+    return new RecordingWriter(
+        log,
+        store
+            .writer()
+            .<FrameStore>map(writer -> new FrameTable(writer.database()))
+            .orElse(FrameStore.NONE),
+        evidence.store(),
+        EngineWiring::freshForBacktest);
   }
 
   @Produces

@@ -20,6 +20,7 @@ import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.MetricsCollector;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
 import io.productify.optimizer.pipeline.PlanningPipeline;
+import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.pipeline.SignalCollector;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.request.PlanningSettings;
@@ -147,13 +148,15 @@ class PlanningBeans {
       Threads threads,
       Clock clock,
       Scheduler scheduler,
+      Recorder recorder,
       MeterRegistry meters) {
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
-            pipeline,
-            wiring.bounds(),
-            new PlanningDispatcher.Clocks(DecisionBeans.stamps(clock), scheduler),
-            threads.late());
+                pipeline,
+                wiring.bounds(),
+                new PlanningDispatcher.Clocks(DecisionBeans.stamps(clock), scheduler),
+                threads.late())
+            .through(recorder);
     Gauge.builder("pfy_optimizer_requests_under_way", dispatcher, PlanningDispatcher::underWay)
         .description("different planning requests that are not answered yet")
         .register(meters);

@@ -1,6 +1,6 @@
 package io.productify.optimizer.demo;
 
-import io.productify.optimizer.adapters.recorded.Recording;
+import io.productify.optimizer.adapters.recorded.RecordedLoad;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.pipeline.Committer;
@@ -78,7 +78,7 @@ final class Day {
    * @param zone in which the day begins at 07:30
    */
   Day(ZoneOffset zone, boolean outage) {
-    Recording recording = Recording.load("bookshop");
+    RecordedLoad recording = RecordedLoad.load("bookshop");
     double[] rates = new double[HISTORY_STEPS + STEPS];
     Arrays.setAll(
         rates,

@@ -5,6 +5,7 @@ import io.productify.optimizer.api.Planner;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.view.baseline.Comparison;
@@ -31,10 +32,15 @@ public final class DemoShop implements Planner.Optimizer, Evidence {
   private final Replay replay;
   private volatile double[] played = {};
 
-  DemoShop(OptimizerConfig config, Committer committer, @CommandLineArguments String[] arguments) {
+  DemoShop(
+      OptimizerConfig config,
+      Committer committer,
+      Recorder recorder,
+      @CommandLineArguments String[] arguments) {
     this.zone = ZoneOffset.of(config.timezone().orElseThrow());
     this.day = new Day(zone, !List.of(arguments).contains(Demo.NO_OUTAGE));
     this.replay = day.replay(committer);
+    replay.installation(0).record(recorder);
   }
 
   /** Tells whether the service was started by the command {@code demo}. */

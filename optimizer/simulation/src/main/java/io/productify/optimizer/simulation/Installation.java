@@ -16,6 +16,7 @@ import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.DecisionListener;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
 import io.productify.optimizer.pipeline.PlanningPipeline;
+import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.request.DecisionStamp;
@@ -62,6 +63,7 @@ public final class Installation {
   private Optional<Instance> standby = Optional.empty();
   private Optional<Decision> newest = Optional.empty();
   private long decisions;
+  private Recorder recorder = Recorder.NONE;
 
   /**
    * The settings of the optimizers.
@@ -117,6 +119,11 @@ public final class Installation {
               CompletableFuture<LoadWindow> load = read.get();
               var unused = load.whenComplete((window, failure) -> fit.accept(load));
             });
+  }
+
+  /** Lets all further requests pass a recorder. */
+  public void record(Recorder inputs) {
+    recorder = inputs;
   }
 
   public SimulatedStore store() {
@@ -251,9 +258,12 @@ public final class Installation {
             committer,
             setup.forecasts());
     return new Instance(
-        optimizer.dispatcher(
-            pipeline,
-            () -> new DecisionStamp(HexFormat.of().toHexDigits(decisions++), scheduler.instant())),
+        optimizer
+            .dispatcher(
+                pipeline,
+                () ->
+                    new DecisionStamp(HexFormat.of().toHexDigits(decisions++), scheduler.instant()))
+            .through((stages, context) -> recorder.plan(stages, context)),
         committer.states(),
         connection);
   }

@@ -3,6 +3,7 @@ package io.productify.optimizer.tools;
 import io.productify.optimizer.tools.backtest.Backtest;
 import io.productify.optimizer.tools.calibrate.Calibrate;
 import io.productify.optimizer.tools.decisions.Decisions;
+import io.productify.optimizer.tools.decisions.RecordDecisions;
 import io.productify.optimizer.tools.doctor.Doctor;
 import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.productify.optimizer.tools.report.Report;
@@ -41,6 +42,7 @@ public record Outcome(int code, String out, String err) {
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, clock))
         .addSubcommand(new Calibrate(clock))
         .addSubcommand(Decisions.commandLine(clock))
+        .addSubcommand(new RecordDecisions(clock))
         .setParameterExceptionHandler(Tool::explain);
   }
 

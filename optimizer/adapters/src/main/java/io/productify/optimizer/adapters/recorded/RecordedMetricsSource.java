@@ -35,7 +35,7 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
 
   private final RecordedSettings settings;
   private final Instant start;
-  private final Map<String, Recording> recordings = new LinkedHashMap<>();
+  private final Map<String, RecordedLoad> recordings = new LinkedHashMap<>();
 
   /**
    * Loads all recordings, which takes seconds.
@@ -45,13 +45,13 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
   public RecordedMetricsSource(RecordedSettings settings, Instant start) {
     this.settings = settings;
     this.start = start;
-    RECORDINGS.forEach(name -> recordings.put(name, Recording.load(name)));
+    RECORDINGS.forEach(name -> recordings.put(name, RecordedLoad.load(name)));
   }
 
   @Override
   public CompletionStage<MetricsReading> read(MetricsQuery query) {
     TimeGrid grid = TimeGrid.endingAt(query.now(), settings.stepSeconds(), settings.points());
-    Recording recording = recordingOf(query.target());
+    RecordedLoad recording = recordingOf(query.target());
     Map<Series, double[]> columns = new EnumMap<>(Series.class);
     for (Series series : Series.exported()) {
       columns.put(series, column(recording, series, grid));
@@ -72,7 +72,7 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
    */
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
-    Recording recording = recordingOf(target);
+    RecordedLoad recording = recordingOf(target);
     double[] rate = new double[grid.length()];
     double recordedSeconds = grid.stepSeconds() * settings.speed();
     for (int i = 0; i < rate.length; i++) {
@@ -83,12 +83,12 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
         new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rate)));
   }
 
-  private Recording recordingOf(ScalingTarget target) {
-    Recording own = recordings.get(target.name());
+  private RecordedLoad recordingOf(ScalingTarget target) {
+    RecordedLoad own = recordings.get(target.name());
     return own == null ? recordings.values().iterator().next() : own;
   }
 
-  private double[] column(Recording recording, Series series, TimeGrid grid) {
+  private double[] column(RecordedLoad recording, Series series, TimeGrid grid) {
     double[] column = new double[grid.length()];
     for (int i = 0; i < column.length; i++) {
       column[i] = recording.value(series, position(grid.epochSecondAt(i)));

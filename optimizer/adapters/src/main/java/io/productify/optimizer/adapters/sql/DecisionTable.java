@@ -7,6 +7,7 @@ import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.pipeline.Decision.Mode;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ErrorCode;
@@ -295,6 +296,7 @@ final class DecisionTable {
   /** The log does not keep the text of a query. */
   private static ScalingTarget target(ResultSet row) throws SQLException {
     String app = row.getString("app");
+    String source = row.getString("check_source");
     Identity identity =
         row.getString("app_name") == null
             ? Identity.named(app)
@@ -304,10 +306,16 @@ final class DecisionTable {
                 row.getString("job"),
                 Optional.of(row.getString("named_load"))
                     .filter(text -> !text.isEmpty())
-                    .map(text -> text.split(":", 2))
-                    .map(parts -> new NamedLoad(parts[0], parts.length > 1 ? parts[1] : "")),
+                    .map(text -> namedLoad(text, source)),
                 LabelMatcher.parseAll(row.getString("load_matchers")));
     return new ScalingTarget(row.getString("task_group"), app, row.getString("task"), identity);
+  }
+
+  private static NamedLoad namedLoad(String text, String checkSource) {
+    String[] parts = text.split(":", 2);
+    return text.equals(NamedLoad.CPU)
+        ? NamedLoad.cpu(Orchestrator.ofSource(checkSource))
+        : new NamedLoad(parts[0], parts.length > 1 ? parts[1] : "");
   }
 
   private static DecisionSummary.Method method(ResultSet row) throws SQLException {

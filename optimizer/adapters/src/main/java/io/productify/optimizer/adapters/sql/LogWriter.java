@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.sql;
 
+import io.productify.optimizer.adapters.recording.FrameStore;
 import io.productify.optimizer.adapters.sql.DecisionTable.Row;
 import io.productify.optimizer.adapters.sql.LastKnownTable.Known;
 import io.productify.optimizer.pipeline.DecisionSummary;
@@ -56,6 +57,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   private final WaitingFacts facts;
   private final WriterStatus status;
+  private final WaitingFrames frames = new WaitingFrames();
   private final CountDownLatch restored = new CountDownLatch(1);
   private final CountDownLatch stopping = new CountDownLatch(1);
   private final Semaphore woken = new Semaphore(0);
@@ -73,10 +75,20 @@ public final class LogWriter implements LogQueue, AutoCloseable {
    * @param retention age at which decisions are deleted, at least a day
    * @param facts largest number of facts of a kind, at least 1
    * @param flush time to write the waiting rows when the service stops
+   * @param frameMegabytes the room of the frames of recordings
    */
-  public record Settings(int queue, Duration retention, int facts, Duration flush) {
+  public record Settings(
+      int queue, Duration retention, int facts, Duration flush, int frameMegabytes) {
+    /** Creates the limits of a log without frames. */
+    public Settings(int queue, Duration retention, int facts, Duration flush) {
+      this(queue, retention, facts, flush, 0);
+    }
 
     public Settings {
+      if (frameMegabytes < 0) {
+        throw new IllegalArgumentException(
+            "optimizer.recording.max-megabytes must be at least 0, was " + frameMegabytes);
+      }
       if (queue < 1) {
         throw new IllegalArgumentException(
             "optimizer.decisions.queue must be at least 1, was " + queue);
@@ -150,6 +162,11 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     } else if (rows.size() == Math.min(BATCH, (settings.queue() + 1) / 2)) {
       woken.release();
     }
+  }
+
+  /** Takes a frame of a recording, and tells whether it had room. */
+  public boolean offer(FrameStore.Row frame) {
+    return frames.offer(frame);
   }
 
   /**
@@ -230,6 +247,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
       try {
         restore();
         write(rows.stream().limit(BATCH).toList());
+        frames.writeTo(store);
         if (last && rows.isEmpty()) {
           return;
         }
@@ -281,7 +299,9 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   private void deleteOldRows() {
     long now = now();
     if (now - deleteDueNanos >= 0) {
-      boolean more = store.deleteBefore(clock.millis() - settings.retention().toMillis());
+      long before = clock.millis() - settings.retention().toMillis();
+      boolean more = store.trimFrames(before, 1_000_000L * settings.frameMegabytes());
+      more |= store.deleteBefore(before);
       deleteDueNanos = more ? now : now + DELETE_NANOS;
     }
   }

@@ -19,7 +19,7 @@ import java.util.Set;
 final class Schema {
 
   /** Number of the newest file. */
-  static final int VERSION = 10;
+  static final int VERSION = 11;
 
   /** Key of the lock that lets only one instance create tables at a time. */
   private static final long LOCK = 7_265_113_004L;
@@ -68,7 +68,7 @@ final class Schema {
     }
   }
 
-  private static int version(Statement statement) throws SQLException {
+  static int version(Statement statement) throws SQLException {
     try (ResultSet result =
         statement.executeQuery("select coalesce(max(version), 0) from decision_log_version")) {
       result.next();

@@ -111,7 +111,7 @@ public final class SqlDecisionLog implements DecisionLog {
     return shadows;
   }
 
-  private static PreparedStatement prepared(Connection connection, String sql, List<?> values)
+  static PreparedStatement prepared(Connection connection, String sql, List<?> values)
       throws SQLException {
     PreparedStatement statement = connection.prepareStatement(sql);
     statement.setQueryTimeout((int) TIMEOUT.toSeconds());

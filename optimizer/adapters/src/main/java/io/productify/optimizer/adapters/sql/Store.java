@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.sql;
 
+import io.productify.optimizer.adapters.recording.FrameStore;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
@@ -167,6 +168,15 @@ final class Store implements AutoCloseable {
   /** Deletes a batch of decisions from before a time, and returns whether there may be more. */
   boolean deleteBefore(long millis) {
     return transaction(connection -> DecisionTable.deleteBefore(connection, millis));
+  }
+
+  void writeFrames(List<FrameStore.Row> rows) {
+    transaction(connection -> FrameTable.write(connection, rows));
+  }
+
+  /** Deletes a batch of old frames, and returns whether there may be more. */
+  boolean trimFrames(long beforeMillis, long maxBytes) {
+    return transaction(connection -> FrameTable.trim(connection, beforeMillis, maxBytes));
   }
 
   /** Closes the connection; the next use opens a new one. */

@@ -57,9 +57,14 @@ public final class Intervals {
   private final Gaps gaps;
   private final Reads reads;
 
-  private Intervals(long first, long until, ServingReplicas serving, Gaps gaps, Reads reads) {
-    this.firstEpochSecond = first;
-    this.untilEpochSecond = until;
+  private Intervals(
+      long firstEpochSecond,
+      long untilEpochSecond,
+      ServingReplicas serving,
+      Gaps gaps,
+      Reads reads) {
+    this.firstEpochSecond = firstEpochSecond;
+    this.untilEpochSecond = untilEpochSecond;
     this.serving = serving;
     this.gaps = gaps;
     this.reads = reads;

@@ -31,10 +31,18 @@ public record LastWeek(UsageHistory hours) {
   /** Reads it, and blocks meanwhile. */
   public static LastWeek read(
       FleetSource source, ScalingTarget target, Orchestrator orchestrator, Instant now) {
+    return new LastWeek(history(source, target, orchestrator, hoursUntil(now)));
+  }
+
+  /** Reads the means of other steps. */
+  public static UsageHistory history(
+      FleetSource source, ScalingTarget target, Orchestrator orchestrator, TimeGrid steps) {
     Identity identity = target.identity();
     Workload named = named(target, orchestrator);
     List<Workload> listed =
-        source.workloads(now).stream().filter(each -> isNamed(each, named)).toList();
+        source.workloads(Instant.ofEpochSecond(steps.endEpochSecond())).stream()
+            .filter(each -> isNamed(each, named))
+            .toList();
     Optional<Workload> workload =
         listed.size() == 1
             ? Optional.of(listed.get(0))
@@ -47,7 +55,7 @@ public record LastWeek(UsageHistory hours) {
             Double.NaN,
             OptionalInt.empty(),
             false);
-    return new LastWeek(source.history(load, workload, hoursUntil(now)));
+    return source.history(load, workload, steps);
   }
 
   /** Returns a week of which nothing is known. */

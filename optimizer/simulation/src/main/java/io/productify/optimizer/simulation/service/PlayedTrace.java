@@ -1,7 +1,10 @@
 package io.productify.optimizer.simulation.service;
 
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.view.baseline.Autoscaler;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -18,6 +21,7 @@ public final class PlayedTrace {
   private final double[] requestsPerSecond;
   private final double perReplica;
   private final int first;
+  private Optional<UsageHistory> recorded = Optional.empty();
 
   /**
    * @param name its name in reports
@@ -44,6 +48,26 @@ public final class PlayedTrace {
       throw new IllegalArgumentException(
           "capacity must be above 0 requests/s and finite, was " + perReplica);
     }
+  }
+
+  /**
+   * Returns this trace with the response times, errors and replicas that a real service had in its
+   * steps.
+   */
+  public PlayedTrace with(UsageHistory service) {
+    PlayedTrace noisy =
+        new PlayedTrace(name, new Trace(grid, requestsPerSecond), first, perReplica);
+    noisy.recorded = Optional.of(service);
+    return noisy;
+  }
+
+  public boolean hasRecordedNoise() {
+    return recorded.isPresent();
+  }
+
+  /** Returns a value of that service; {@code NaN} if it is not known. */
+  public double recorded(Usage usage, int step) {
+    return recorded.map(service -> service.at(usage, step)).orElse(Double.NaN);
   }
 
   public String name() {

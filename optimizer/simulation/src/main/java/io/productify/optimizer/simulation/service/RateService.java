@@ -1,5 +1,6 @@
 package io.productify.optimizer.simulation.service;
 
+import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.view.baseline.Snapshot;
@@ -80,11 +81,29 @@ public final class RateService implements SimulatedService {
         .at(played.rate(step), ready);
   }
 
-  /** Returns the counters of a step of which only the load is known. */
+  /** Returns the counters of a step that is not played. */
   public Traffic.Counted recorded(int step) {
     double rate = played.rate(step);
     return new Traffic.Counted(
-        rate, Double.NaN, replicas.counted() ? Double.NaN : rate, new double[0]);
+        rate,
+        played.hasRecordedNoise() ? rate * recordedErrors(step) : Double.NaN,
+        replicas.counted() ? rate * played.recorded(Usage.RESPONSE_SECONDS, step) : rate,
+        new double[0]);
+  }
+
+  /** A counter of errors has no series before the first one. */
+  private double recordedErrors(int step) {
+    double share = played.recorded(Usage.FAILED_SHARE, step);
+    return share > 0 ? Math.min(1, share) : 0;
+  }
+
+  /** Returns the factor that makes the recorded response time of an unloaded one. */
+  private double recordedTime(int step) {
+    return played.hasRecordedNoise() && played.rate(step) > 0
+        ? played.recorded(Usage.RESPONSE_SECONDS, step)
+            * played.requestsPerSecondPerReplica()
+            / replicas.kind().workers
+        : 1;
   }
 
   @Override
@@ -106,7 +125,7 @@ public final class RateService implements SimulatedService {
             rate * seconds,
             Math.max(
                 events.mean(Fault.FAILING_DEPENDENCY, epochSecond, seconds),
-                PARTNER_ERRORS * noise(NoiseProfile.Of.ERRORS, epochSecond)),
+                PARTNER_ERRORS * noise(NoiseProfile.Of.ERRORS, epochSecond) + recordedErrors(step)),
             epochSecond);
     double[] within =
         replicas.latencySeconds().isPresent()
@@ -117,7 +136,7 @@ public final class RateService implements SimulatedService {
             rate,
             rate * seen.failedShare(),
             rate
-                * (seen.responseSeconds()
+                * (seen.responseSeconds() * recordedTime(step)
                     + PARTNER_SECONDS * noise(NoiseProfile.Of.AWAITING, epochSecond)),
             within),
         rate,

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.backtest;
 
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.recording.Recording;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.plan.engine.Engine;
@@ -18,6 +19,7 @@ import io.productify.optimizer.tools.replay.QueueReplay;
 import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.tools.replay.ReplayReport;
 import io.productify.optimizer.tools.traces.UnreadableTraceException;
+import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.wiring.config.Configuration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
@@ -68,7 +71,7 @@ public final class Backtest extends Tool {
       paramLabel = "FILE|prometheus",
       description = {
         "Exports of the load: CSV with times and values, the JSON of a metrics store, or - for standard input;",
-        "or prometheus, to read the load of --load or --app from there."
+        "a file of optimizer record; or prometheus, to read the load of --load or --app from there."
       })
   private @Nullable List<String> sources;
 
@@ -126,6 +129,8 @@ public final class Backtest extends Tool {
       description = "Show progress on standard error even if it is no terminal.")
   private boolean progress;
 
+  private Optional<RecordedWeek> week = Optional.empty();
+
   /**
    * @param engines creates the engines on offer, {@code exact} among them
    * @param clock gives the end of a load in Prometheus
@@ -139,6 +144,18 @@ public final class Backtest extends Tool {
   @Override
   public Integer call() {
     List<String> read = sources == null ? List.of() : sources;
+    try {
+      week =
+          read.stream()
+              .map(Path::of)
+              .filter(file -> file.toString().endsWith(Recording.SUFFIX) || Recording.isOne(file))
+              .findAny()
+              .map(RecordedWeek::read);
+    } catch (IllegalArgumentException e) {
+      return failed(e.getMessage());
+    }
+    week.ifPresent(
+        recorded -> tell("the recording sets " + checked(() -> recorded.setDefaults(command()))));
     List<Contender> contenders = checked(() -> contenders(read));
     checked(conditions::doubts).forEach(doubt -> tell("warning: " + doubt));
     BacktestReport report;
@@ -184,6 +201,9 @@ public final class Backtest extends Tool {
 
   /** Checks all options, and returns the autoscalers. */
   private List<Contender> contenders(List<String> read) {
+    require(
+        week.isEmpty() || read.size() == 1,
+        "a recording has its own policy, so give it as the only --trace");
     if (cpuRequest != null) {
       require(
           cpuRequest > 0 && cpuRequest < Double.POSITIVE_INFINITY,
@@ -251,6 +271,11 @@ public final class Backtest extends Tool {
   }
 
   private PlayedTrace trace(String source) throws UnreadableTraceException {
+    if (week.isPresent()) {
+      PlayedTrace played =
+          played(Excerpt.line(week.get().summary().application()), week.get().trace());
+      return week.get().hasNoise() ? played.with(week.get().minutes()) : played;
+    }
     if (source.equals(PROMETHEUS)) {
       TimeGrid steps = prometheus.steps(files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS));
       PrometheusSettings settings = prometheus.settings(Configuration.read());

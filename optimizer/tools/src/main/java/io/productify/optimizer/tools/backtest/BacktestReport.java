@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -102,6 +103,9 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
                       "  good requests: %s with %s\n"
                           .formatted(percent(row.ledger().goodShare(), 3), row.name())));
     }
+    replay.rows().stream()
+        .filter(row -> row.ledger().isCounted() && row.planning().isPresent())
+        .forEach(row -> text.append(trials(row, played)));
     for (ForecastScore.AtHorizon at : replay.forecasts().horizons()) {
       text.append(
           "  forecast %2d steps ahead: MASE %s, bias %s, under the band %s (above zero %s)\n"
@@ -113,6 +117,15 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
                   percent(at.underTheBandAboveZero(), 1)));
     }
     return text.append('\n').toString();
+  }
+
+  private static String trials(Row row, PlayedTrace played) {
+    int trials = row.planning().orElseThrow().trials().size();
+    return "  trials: %d with %s, which is %s a day\n"
+        .formatted(
+            trials,
+            row.name(),
+            decimal(86_400.0 * trials / played.steps() / played.stepSeconds(), 1));
   }
 
   /** Returns the autoscalers, and at last the cheapest counts in hindsight. */
@@ -222,6 +235,7 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
             planning -> {
               json.put("plans", planning.plans());
               json.put("fallbacks", planning.fallbacks());
+              json.put("trials", planning.trials().stream().map(Instant::toString).toList());
             });
     return json;
   }

@@ -1,6 +1,5 @@
 package io.productify.optimizer.tools.decisions;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.adapters.json.DecisionsResponse;
 import io.productify.optimizer.view.decisions.DecisionQuery;
@@ -47,20 +46,34 @@ final class RemoteLog {
    * @throws LogUnavailableException if the optimizer does not answer with decisions
    */
   static DecisionsResponse find(String url, DecisionQuery query) {
+    try {
+      return new ObjectMapper()
+          .readValue(get(url, "/decisions?" + text(query), PATIENCE), DecisionsResponse.class);
+    } catch (IOException e) {
+      throw new LogUnavailableException(url + " answered no decisions", e);
+    }
+  }
+
+  /** Returns the bytes of a recording, or fails as {@link #find} does. */
+  static byte[] recording(String url, DecisionQuery query, boolean anonymous) {
+    return get(
+        url, "/recording?" + text(query) + "&anonymous=" + anonymous, FixedTimeout.ofSeconds(300));
+  }
+
+  private static byte[] get(String url, String path, Duration patience) {
     UsedKeys.note("optimizer.token");
     String token = Secrets.token(Configuration.keys()).orElse("");
     try {
       HttpRequest request =
-          HttpRequest.newBuilder(
-                  URI.create(url.replaceFirst("/+$", "") + "/decisions?" + text(query)))
-              .timeout(PATIENCE)
+          HttpRequest.newBuilder(URI.create(url.replaceFirst("/+$", "") + path))
+              .timeout(patience)
               .header("Authorization", "Bearer " + token)
               .build();
-      HttpResponse<String> answer =
+      HttpResponse<byte[]> answer =
           HttpClient.newBuilder()
               .connectTimeout(PATIENCE)
               .build()
-              .send(request, HttpResponse.BodyHandlers.ofString());
+              .send(request, HttpResponse.BodyHandlers.ofByteArray());
       if (answer.statusCode() == 401) {
         throw new LogUnavailableException(
             url
@@ -69,11 +82,12 @@ final class RemoteLog {
       }
       if (answer.statusCode() != 200) {
         throw new LogUnavailableException(
-            "%s answered %d: %s".formatted(url, answer.statusCode(), answer.body()), null);
+            "%s answered %d: %s"
+                .formatted(
+                    url, answer.statusCode(), new String(answer.body(), StandardCharsets.UTF_8)),
+            null);
       }
-      return new ObjectMapper().readValue(answer.body(), DecisionsResponse.class);
-    } catch (JsonProcessingException e) {
-      throw new LogUnavailableException(url + " answered no decisions", e);
+      return answer.body();
     } catch (ConnectException e) {
       throw new LogUnavailableException(url + " cannot be reached", e);
     } catch (IOException | IllegalArgumentException e) {

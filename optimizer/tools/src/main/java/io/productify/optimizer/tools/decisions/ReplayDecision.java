@@ -1,5 +1,8 @@
 package io.productify.optimizer.tools.decisions;
 
+import io.productify.optimizer.adapters.recording.Frame;
+import io.productify.optimizer.adapters.recording.Player;
+import io.productify.optimizer.adapters.recording.Recording;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -11,8 +14,11 @@ import io.productify.optimizer.tools.options.ApplicationOptions;
 import io.productify.optimizer.tools.options.EngineSettings;
 import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
+import io.productify.optimizer.wiring.EngineWiring;
 import io.productify.optimizer.wiring.Replanner;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +29,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Command {@code decisions replay}: plans a logged decision again from the load in Prometheus. */
+/** Command {@code decisions replay}: plans a recording, or one logged decision, again. */
 @Command(
     name = "replay",
     description = {
-      "Plans a decision again from the load that Prometheus has of its time, and compares the plans.",
+      "Plans the decisions of a recording again, without Prometheus or the store, and compares them.",
+      "Given an id, it plans that decision from its inputs in the store, or else from the load that Prometheus has of its time.",
       "Exit code: 0 for the same plan; 1 for another one, or if there is nothing to plan from; 2 if"
           + " an option is wrong."
     })
@@ -41,9 +49,9 @@ final class ReplayDecision extends Tool {
           + " and the overrides of that time; --set gives those overrides.\n";
 
   @Parameters(
-      paramLabel = "ID",
+      paramLabel = "FILE|ID",
       showDefaultValue = Visibility.NEVER,
-      description = "decision_id of an answer, or id from the list.")
+      description = "A file of optimizer record, or the id of a decision.")
   private String id = "";
 
   @Mixin private final StoreOption store = new StoreOption();
@@ -67,8 +75,48 @@ final class ReplayDecision extends Tool {
       description = "The query of a policy with load = \"query\"; the log does not keep it.")
   private @Nullable String query;
 
+  @Option(
+      names = "--all",
+      description = "Print each decision of a recording, with its long reason.")
+  private boolean all;
+
   @Override
   public Integer call() {
+    return id.matches(".*[./].*") || Files.exists(Path.of(id))
+        ? ofRecording(Path.of(id))
+        : ofDecision();
+  }
+
+  private int ofRecording(Path file) {
+    refuse(List.of("--store", "--prometheus", "--set", "--query"), "a recording");
+    try {
+      Recording recording = Recording.open(file);
+      require(
+          recording.summary().frames() > 0,
+          file + " has no decision to replay: " + String.join("; ", recording.summary().remarks()));
+      print(
+          "%s, recorded by version %s\n"
+              .formatted(Excerpt.line(recording.summary().application()), recording.optimizer()));
+      ReplayText text = new ReplayText(this::print, all);
+      recording.replay(EngineWiring.freshForBacktest(), text);
+      print(text.result());
+      return text.isSame() ? 0 : 1;
+    } catch (IllegalArgumentException e) {
+      return failed(e.getMessage());
+    }
+  }
+
+  private void refuse(List<String> options, String input) {
+    for (String option : options) {
+      if (command().getParseResult().hasMatchedOption(option)) {
+        throw new ParameterException(
+            command(), "%s has no effect on %s, so leave it out".formatted(option, input));
+      }
+    }
+  }
+
+  private int ofDecision() {
+    refuse(List.of("--all"), "one decision");
     OptimizerConfig config = configuration();
     Replanner planner =
         checked(() -> new Replanner(config, ApplicationOptions.settings(config, url)));
@@ -80,11 +128,20 @@ final class ReplayDecision extends Tool {
       }
       DecisionSummary logged = found.get();
       require(logged.answer().isPresent(), "nothing was planned: " + logged.reason());
+      Optional<Player.Played> recorded =
+          given.isEmpty() && url == null && query == null
+              ? Player.upTo(logged, store.frames(), EngineWiring.freshForBacktest())
+              : Optional.empty();
+      if (recorded.isPresent()) {
+        return compare(logged, recorded.get().answer(), "");
+      }
       require(
           !logged.method().route().engine().equals("node-share"),
           "node-share plans from the nodes, and those of that time are not kept");
       return compare(
-          logged, DecisionSummary.of(planner.plan(request(logged, given), logged.stamp())));
+          logged,
+          Frame.Answer.of(planner.plan(request(logged, given), logged.stamp())),
+          MAY_DIFFER);
     } catch (LogUnavailableException | IllegalArgumentException e) {
       return failed(e.getMessage());
     } catch (CompletionException e) {
@@ -104,7 +161,7 @@ final class ReplayDecision extends Tool {
         .ifPresent(slo -> overrides.put(Parameter.SERVICE_LEVEL_WINDOW_DAYS, slo.windowDays()));
     logged
         .load()
-        .filter(load -> load.capacity() > 0)
+        .filter(load -> load.capacity() > 0 && !logged.target().isCpu())
         .ifPresent(load -> overrides.put(Parameter.CAPACITY_PER_REPLICA, load.capacity()));
     overrides.putAll(given);
     DecisionSummary.Answer answer = logged.answer().orElseThrow();
@@ -133,9 +190,9 @@ final class ReplayDecision extends Tool {
         logged.task());
   }
 
-  private int compare(DecisionSummary logged, DecisionSummary again) {
+  private int compare(DecisionSummary logged, Frame.Answer again, String remark) {
     List<Integer> before = logged.answer().orElseThrow().planned();
-    List<Integer> now = again.answer().orElseThrow().planned();
+    List<Integer> now = again.counts();
     print(
         "logged    %s  %s\nreplayed  %s  %s\n%s\n%s"
             .formatted(
@@ -144,7 +201,7 @@ final class ReplayDecision extends Tool {
                 now,
                 Excerpt.line(again.reason()),
                 before.equals(now) ? "The plan is the same." : "The plan is another one.",
-                MAY_DIFFER));
+                remark));
     return before.equals(now) ? 0 : 1;
   }
 }

@@ -1,5 +1,8 @@
 package io.productify.optimizer.tools.decisions;
 
+import io.productify.optimizer.adapters.recording.FrameStore;
+import io.productify.optimizer.adapters.sql.Database;
+import io.productify.optimizer.adapters.sql.FrameTable;
 import io.productify.optimizer.adapters.sql.SqlDecisionLog;
 import io.productify.optimizer.view.decisions.DecisionLog;
 import io.productify.optimizer.wiring.DecisionKeysReader;
@@ -30,6 +33,14 @@ final class StoreOption {
    * @throws IllegalArgumentException if the address is invalid
    */
   DecisionLog log() {
+    return database().<DecisionLog>map(SqlDecisionLog::new).orElse(DecisionLog.OFF);
+  }
+
+  FrameStore frames() {
+    return database().<FrameStore>map(FrameTable::new).orElse(FrameStore.NONE);
+  }
+
+  private Optional<Database> database() {
     UsedKeys.note("optimizer.decisions");
     Config config = Configuration.keys();
     String url =
@@ -41,9 +52,7 @@ final class StoreOption {
     Secrets.Source password =
         DecisionKeysReader.password(
             text(config, "password"), text(config, "password-file").map(Path::of));
-    return DecisionKeysReader.store(url, text(config, "user"), password)
-        .<DecisionLog>map(SqlDecisionLog::new)
-        .orElse(DecisionLog.OFF);
+    return DecisionKeysReader.store(url, text(config, "user"), password);
   }
 
   private static Optional<String> text(Config config, String key) {

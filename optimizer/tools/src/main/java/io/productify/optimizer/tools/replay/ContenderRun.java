@@ -9,6 +9,9 @@ import io.productify.optimizer.simulation.Simulation;
 import io.productify.optimizer.simulation.Step;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.view.baseline.Autoscaler;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -22,6 +25,8 @@ final class ContenderRun {
   private final Ledger ledger;
   private final int ticks;
   private long planningNanos;
+  private final List<Instant> trials = new ArrayList<>();
+  private boolean trying;
 
   ContenderRun(Contender contender, Replay replay) {
     Replay.Setup setup = replay.setup();
@@ -69,6 +74,10 @@ final class ContenderRun {
       ledger.changed(part.change(), part.epochSecond());
       ledger.served(step, part.ready(), 1.0 / ticks);
       ledger.lost(part.traffic(), 1.0 / ticks);
+      if (!trying && part.tries().orElse(false)) {
+        trials.add(Instant.ofEpochSecond(part.epochSecond()));
+      }
+      trying = part.tries().orElse(trying);
     }
   }
 
@@ -87,6 +96,7 @@ final class ContenderRun {
                     planned.plans(),
                     planningNanos / 1e6 / Math.max(1, planned.plans()),
                     planned.fallbacks(),
-                    planned.serviceLevel())));
+                    planned.serviceLevel(),
+                    List.copyOf(trials))));
   }
 }

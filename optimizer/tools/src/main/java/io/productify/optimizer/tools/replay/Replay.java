@@ -4,6 +4,7 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.engine.Prices;
@@ -161,9 +162,15 @@ public final class Replay {
       return ramps;
     }
 
-    /** Returns the replicas at the start: as many as the last known load needs. */
+    /**
+     * Returns the replicas at the start: those that ran, or as many as the last known load needs.
+     */
     int replicasAtStart(PlayedTrace played) {
       int known = played.newestKnown(played.first() - 1).orElseThrow();
+      double ran = played.recorded(Usage.RUNNING, known);
+      if (ran >= 1) {
+        return limits.clamp((int) Math.round(ran));
+      }
       return limits.clamp(
           Autoscaler.wholeReplicas(
               played.demand(known)
@@ -325,7 +332,7 @@ public final class Replay {
     policy.put(Parameter.LEARN_CAPACITY, setup.service().learned());
     if (!setup.service().learned()) {
       policy.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, played.requestsPerSecondPerReplica());
-    } else if (level > 0 && latency.isPresent()) {
+    } else if (level > 0 && latency.isPresent() && !played.hasRecordedNoise()) {
       policy.put(Parameter.LATENCY_MS, 1000 * latency.getAsDouble());
       policy.put(Parameter.LATENCY_PERCENT, level);
     }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.replay;
 
 import io.productify.optimizer.simulation.service.PlayedTrace;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +46,10 @@ public record ReplayReport(
    *     run
    * @param fallbacks how often the safety shell or the fallback policy answered instead
    * @param serviceLevel share of the load that was promised, percent; 0 if prices decided
+   * @param trials the times at which more replicas were tried
    */
-  public record Planning(int plans, double millisEach, int fallbacks, double serviceLevel) {}
+  public record Planning(
+      int plans, double millisEach, int fallbacks, double serviceLevel, List<Instant> trials) {}
 
   public ReplayReport {
     rows = List.copyOf(rows);

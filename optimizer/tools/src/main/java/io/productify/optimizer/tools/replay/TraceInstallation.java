@@ -4,6 +4,7 @@ import io.productify.optimizer.adapters.prometheus.WindowSettings;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.simulation.Installation;
@@ -86,7 +87,7 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
     return Configuration.of(keys);
   }
 
-  /** A trace does not tell the replicas of its history, so they have no series. */
+  /** Only a recording tells the replicas of its history. */
   private Scrapes history(Events events) {
     RateService service = setup.service().playing(played, false);
     TimeGrid grid = played.grid();
@@ -103,7 +104,8 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
             events);
     scrapes.count(service.recorded(0), grid.stepSeconds());
     for (int step = 1; step < played.first(); step++) {
-      scrapes.scrape(service.snapshot(grid.epochSecondAt(step), 0, 0));
+      int ran = (int) Math.round(played.recorded(Usage.RUNNING, step));
+      scrapes.scrape(service.snapshot(grid.epochSecondAt(step), ran, ran));
       scrapes.count(service.recorded(step), grid.stepSeconds());
     }
     return scrapes;

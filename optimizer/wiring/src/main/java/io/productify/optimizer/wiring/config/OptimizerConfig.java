@@ -69,6 +69,9 @@ public interface OptimizerConfig {
   /** The decision log. */
   DecisionKeys decisions();
 
+  /** The inputs of decisions, for recordings. */
+  RecordingKeys recording();
+
   /** Time limit of a request in milliseconds; after it, the response keeps the current count. */
   @WithDefault("1800")
   long requestTimeoutMs();
@@ -515,6 +518,23 @@ public interface OptimizerConfig {
     /** Largest number of rows that wait while the database is down. */
     @WithDefault("10000")
     int queue();
+  }
+
+  /** The keys below {@code optimizer.recording}. */
+  interface RecordingKeys {
+
+    /**
+     * Room in the store for the inputs of decisions, which a <a
+     * href="how-to/report-a-fault.md">recording</a> replays. The oldest go first; 0 keeps none.
+     */
+    @WithDefault("200")
+    int maxMegabytes();
+
+    /**
+     * Names of the applications whose inputs are kept, at most 100. Without it, the first 100 that
+     * ask.
+     */
+    Optional<Set<String>> applications();
   }
 
   /** The keys of {@link #series}. */

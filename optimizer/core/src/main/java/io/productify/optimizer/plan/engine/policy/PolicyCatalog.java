@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The content of the policy file: values by key, not yet checked.
@@ -72,6 +73,25 @@ public record PolicyCatalog(
     putLegal("request of " + target.app(), overrides, policy, warnings);
     narrow(policy, limits);
     return policy;
+  }
+
+  /** Returns a file that gives one application the same policy, and names nothing else. */
+  public PolicyCatalog narrowedTo(ScalingTarget target, Map<String, Object> requested) {
+    Map<String, Object> template =
+        Optional.ofNullable(requested.get(TEMPLATE))
+            .map(String::valueOf)
+            .or(() -> assigned(target))
+            .map(templates::get)
+            .orElse(Map.of());
+    Map<String, Object> legal = new HashMap<>();
+    Stream.concat(defaults.entrySet().stream(), template.entrySet().stream())
+        .filter(
+            each ->
+                PolicyField.of(each.getKey())
+                    .flatMap(field -> field.parse(each.getValue()))
+                    .isPresent())
+        .forEach(each -> legal.put(each.getKey(), each.getValue()));
+    return new PolicyCatalog(legal, Map.of(), Map.of());
   }
 
   /** Returns one sentence for each mistake in the file. */

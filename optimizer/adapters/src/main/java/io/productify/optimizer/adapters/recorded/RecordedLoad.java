@@ -21,7 +21,7 @@ import tech.tablesaw.io.csv.CsvReadOptions;
  *
  * <p>An empty cell is a missing sample.
  */
-public final class Recording {
+public final class RecordedLoad {
 
   private static final int ROW_SECONDS = 60;
 
@@ -29,7 +29,7 @@ public final class Recording {
   private final double[] cpuMhz;
   private final double[] memoryBytes;
 
-  private Recording(Table table) {
+  private RecordedLoad(Table table) {
     for (Series series : Series.exported()) {
       columns.put(
           series, table.doubleColumn(series.name().toLowerCase(Locale.ROOT)).asDoubleArray());
@@ -42,9 +42,9 @@ public final class Recording {
   }
 
   /** Loads {@code recorded/<name>.csv} from the class path; slow the first time. */
-  public static Recording load(String name) {
+  public static RecordedLoad load(String name) {
     String path = "/recorded/" + name + ".csv";
-    try (InputStream in = Recording.class.getResourceAsStream(path)) {
+    try (InputStream in = RecordedLoad.class.getResourceAsStream(path)) {
       if (in == null) {
         throw new IllegalStateException(path + " is not on the class path");
       }
@@ -52,7 +52,7 @@ public final class Recording {
           CsvReadOptions.builder(new InputStreamReader(in, StandardCharsets.UTF_8))
               .columnTypes(column -> ColumnType.DOUBLE)
               .build();
-      return new Recording(Table.read().usingOptions(options));
+      return new RecordedLoad(Table.read().usingOptions(options));
     } catch (IOException e) {
       throw new UncheckedIOException(path + " cannot be read", e);
     }

@@ -1,0 +1,8 @@
+package io.productify.optimizer.view;
+
+/** The version of this release. */
+public final class Version {
+  public static final String NUMBER = "0.3.0";
+
+  private Version() {}
+}
