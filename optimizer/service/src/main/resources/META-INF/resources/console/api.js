@@ -2,6 +2,7 @@
 
 const STORED_TOKEN = 'productify.token';
 const PATIENCE_MILLIS = 10_000;
+const FILE_MILLIS = 300_000;
 
 /** A request without a usable answer. Status 0: the optimizer could not be reached. */
 export class ApiError extends Error {
@@ -33,22 +34,28 @@ export const get = (path, query = {}) => request('GET', withQuery(path, query));
 
 export const post = (path, query, body) => request('POST', withQuery(path, query), body);
 
+/** Returns a file, which may take minutes to make. */
+export const download = (path, query) => request('GET', withQuery(path, query), undefined, true);
+
 function withQuery(path, query) {
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== null);
   return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`;
 }
 
-async function request(method, path, body) {
+async function request(method, path, body, isFile = false) {
   let answer;
   try {
     answer = await fetch(path, {
       method,
       headers: { Authorization: `Bearer ${token.get()}`, ...(body && { 'Content-Type': 'application/json' }) },
       body: body && JSON.stringify(body),
-      signal: AbortSignal.timeout(PATIENCE_MILLIS),
+      signal: AbortSignal.timeout(isFile ? FILE_MILLIS : PATIENCE_MILLIS),
     });
   } catch {
     throw new ApiError(0, {});
+  }
+  if (isFile && answer.ok) {
+    return answer.blob();
   }
   const read = await answer.json().catch(() => ({}));
   if (!answer.ok) {

@@ -9,6 +9,7 @@ import * as decisions from './decisions.js';
 import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, rateUnit, render, seconds, unit } from './format.js';
 import * as observation from './observation.js';
 import * as queue from './queue.js';
+import * as recording from './recording.js';
 import * as week from './week.js';
 import * as whatIf from './what-if.js';
 import * as words from './words.js';
@@ -17,7 +18,7 @@ const HOUR = 3600;
 const DAY = 24 * HOUR;
 
 const WORDS = {
-  requests: { excess: 'Not served', promise: 'load is served' },
+  requests: { excess: 'Above the capacity', promise: 'load is served' },
   items: { excess: 'Adds to the backlog', promise: 'items are done in time' },
   cpu: { excess: 'Above the ceiling', promise: 'work stays below the ceiling' },
 };
@@ -48,6 +49,9 @@ export function show(newest) {
   render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
   element('picture').hidden = !summary.past;
+  if (another) {
+    render('recorded', '');
+  }
   whatIf.follow(page, another);
   decisions.follow(page, another).then(draw);
   draw();
@@ -160,5 +164,6 @@ export function listen() {
     draw();
   });
   onButton('answers', (needed) => whatIf.tryMaximum(Number(needed)));
+  onButton('recording', (names) => recording.download(page.summary, names === 'replaced'));
   whatIf.listen(draw);
 }

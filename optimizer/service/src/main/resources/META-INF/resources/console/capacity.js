@@ -57,13 +57,14 @@ export function card(capacity, promised, timed) {
     return '';
   }
   const { drop, evidence, points } = capacity;
+  const estimated = capacity.basis !== 'typed' && capacity.requests_per_second > evidence.proven_requests_per_second;
   const allowed = 1 - promised / 100;
   const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);
   // Far slower responses stay at the top, so that the bend remains visible.
   const top = Math.min(2 * evidence.knee_ms, Math.max(1.2 * evidence.knee_ms, ...points.map((point) => point.response_ms ?? 0)));
-  return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
+  return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}${estimated ? ' (estimate)' : ''}</p>
     <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
-    <p>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
+    <p ${capacity.basis === 'typed' ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
       ${clock(seconds(evidence.since))}${timed ? `: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting` : ''}.</p>
     <div class="two" ${points.length > 0 ? '' : 'hidden'}>${!timed ? '' : plot(capacity, 'Mean response time, by requests/s of one replica',
       ({ response_ms: ms }) => (ms === null ? null : [Math.min(1, ms / top), `${number(ms)} ms`, ms > evidence.knee_ms ? 'short' : 'day']),
@@ -81,7 +82,7 @@ export function withoutProbes(capacity) {
     return '';
   }
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
-    <p>${capacity.basis === 'typed' ? 'As typed.' : 'This is what its history or a typed capacity has shown, with room to spare.'}
+    <p>${capacity.basis === 'typed' ? 'As typed.' : 'This is estimated from its history or a typed capacity, with room to spare.'}
       The requests are counted inside the replicas, where no overload shows, so no probe tries fewer replicas.</p>
     <p>The load of a proxy in front of them would save more: <code>optimizer doctor</code> names it.
       If the server takes every request at once, set <code>sees_overload = true</code>.</p>`;

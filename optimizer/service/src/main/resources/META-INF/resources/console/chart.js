@@ -26,7 +26,9 @@ export function sceneOf(summary, now, back, whatIf) {
     .filter((step) => step.from >= from && step.from < split)
     .map((step) => ({ ...step, to: Math.min(step.to, split) }));
   const tried = stepsOf(whatIf, each).filter((step) => step.to <= to);
-  return { from, now, to, past, ahead, tried, steps: [...past, ...ahead] };
+  // Where requests are counted, load above the capacity is often served, as in a probe.
+  const marksExcess = !summary.service_level?.measured || summary.status === 'short';
+  return { from, now, to, past, ahead, tried, marksExcess, steps: [...past, ...ahead] };
 }
 
 /** Splits steps where one of some values is unknown, so that nothing is drawn there. */
@@ -62,7 +64,7 @@ function filledStairs(draw, { steps, tried }, key) {
 }
 
 function loadAndCapacity(draw, scene) {
-  const short = scene.steps.map((step) => (step.load > (step.capacity ?? Infinity) ? step : {}));
+  const short = scene.steps.map((step) => (scene.marksExcess && step.load > (step.capacity ?? Infinity) ? step : {}));
   return [
     filledStairs(draw, scene, 'capacity'),
     draw('band', runs(scene.ahead, 'low').map((run) => [...curve(run, 'high'), ...curve(run, 'low').reverse()])),

@@ -3,7 +3,8 @@
 import * as api from './api.js';
 import * as chart from './chart.js';
 import { bar, clock, counted, element, figure, html, level, number, onButton, percent, render, seconds, whole } from './format.js';
-import { badge, covered, DAY_SECONDS, nameOf, placeOf, STATUS, TROUBLE } from './words.js';
+import * as week from './week.js';
+import { badge, brokenLastWeek, covered, DAY_SECONDS, isWhole, nameOf, placeOf, STATUS, TROUBLE } from './words.js';
 
 const PAGE = 50;
 const BACK_SECONDS = 7200;
@@ -22,6 +23,7 @@ export async function read() {
   if (answer.totals.applications === 0 && Date.now() - search.at > SEARCH_MILLIS) {
     search = { ...(await api.get('/loads').catch((problem) => ({ problem }))), at: Date.now() };
   }
+  week.readNext(answer.applications.filter(({ service_level: promise, good_last_week: good }) => promise?.measured && !isWhole(promise) && good === undefined));
   return { ...answer, search };
 }
 
@@ -97,15 +99,19 @@ function filters(totals) {
     <button id="filter-${key}" type="button" value="${key}" aria-pressed="${key === status}">${word} <span class="calm">${whole(count)}</span></button>`);
 }
 
-function budget(promise) {
+function budget({ service_level: promise, good_last_week: good }) {
   if (!promise) {
     return html`<small>no promise</small>`;
   }
   if (promise.served === undefined) {
     return html`<small>not known</small>`;
   }
+  if (brokenLastWeek(promise, { good })) {
+    return html`${bar(0, 'warn')} <span class="bad">used up</span><small>${level(good)} good in the last week</small>`;
+  }
   const left = promise.error_budget_left;
-  return html`${bar(left, left < 0.25 ? 'warn' : 'good')} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
+  const kept = isWhole(promise) || good >= promise.promised ? 'good' : 'calm';
+  return html`${bar(left, left < 0.25 ? 'warn' : kept)} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
     <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'} in ${covered(promise)}${promise.counted_inside ? ', counted inside the replicas' : ''}</small>`;
 }
 
@@ -121,10 +127,10 @@ function counts({ replicas, mode }) {
 function row(summary, now) {
   return html`<tr>
     <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${nameOf(summary)}</a><small>${placeOf(summary)}</small></th>
-    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0]}</small></td>
+    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0] ?? (brokenLastWeek(summary.service_level, { good: summary.good_last_week }) ? html`<span class="bad">promise broken</span>` : '')}</small></td>
     <td class="count">${counts(summary)}</td>
     <td class="spark">${chart.small(chart.sceneOf(summary, now, BACK_SECONDS))}</td>
-    <td class="wide">${budget(summary.service_level)}</td>
+    <td class="wide">${budget(summary)}</td>
     <td class="wide">${summary.saved === null ? '–' : percent(summary.saved)}</td></tr>`;
 }
 

@@ -9,7 +9,8 @@ import { duration, html, level, number, rateUnit, seconds } from './format.js';
 /** @typedef {{ week?: Week, problem?: { message: string } }} Read */
 
 /** A week costs Prometheus far more than a plan, and changes slowly. */
-const AGAIN_MILLIS = 300_000;
+const AGAIN_MILLIS = 1_800_000;
+const RETRY_MILLIS = 300_000;
 const HEIGHT = 64;
 
 let path = '';
@@ -24,7 +25,7 @@ let newest = {};
  */
 export function follow(application, changed) {
   const wanted = `/applications${api.pathOf(application)}/week`;
-  if (wanted !== path || Date.now() - readAt > AGAIN_MILLIS) {
+  if (wanted !== path || Date.now() - readAt > (newest.problem ? RETRY_MILLIS : AGAIN_MILLIS)) {
     newest = wanted === path ? newest : {};
     [path, readAt] = [wanted, Date.now()];
     api.get(wanted).then((week) => ({ week }), (problem) => ({ problem })).then((read) => {
@@ -35,6 +36,24 @@ export function follow(application, changed) {
     });
   }
   return newest;
+}
+
+/** @type {Map<string, number>} */
+const askedAt = new Map();
+let reading = false;
+
+/**
+ * Reads the week of one of some applications, whose good share the optimizer then shows in the overview.
+ * @param {{ group: string, app: string }[]} applications
+ */
+export async function readNext(applications) {
+  const next = applications.map(api.pathOf).find((each) => Date.now() - (askedAt.get(each) ?? 0) > AGAIN_MILLIS);
+  if (next && !reading) {
+    reading = true;
+    askedAt.set(next, Date.now());
+    await Promise.allSettled([api.get(`/applications${next}/week`)]);
+    reading = false;
+  }
 }
 
 /**

@@ -111,8 +111,9 @@ function result(ahead) {
   // Another startup time changes the length of the plan.
   const steps = Math.min(ahead.replicas.length, current.replicas.length);
   const hours = ({ replicas }) => number(replicas.slice(0, steps).reduce((sum, count) => sum + count) * ahead.step_seconds / 3600);
-  return html`<p><b class="tried">Next ${duration(steps * ahead.step_seconds)}:</b> ${hours(ahead)} replica-hours (now ${hours(current)}),
-    ${level(ahead.served)} served (now ${level(current.served)}).</p>
+  // The backlog of a queue takes the items above the capacity.
+  const served = page.queue ? '' : `, ${level(ahead.served)} served (now ${level(current.served)})`;
+  return html`<p><b class="tried">Next ${duration(steps * ahead.step_seconds)}:</b> ${hours(ahead)} replica-hours (now ${hours(current)})${served}.</p>
     <p class="quiet">${place()}:</p><pre id="lines">${lines()}</pre>
     <div><button id="copy" type="button" value="copy">Copy</button> <button id="reset" type="button" value="reset">Reset</button></div>`;
 }

@@ -61,6 +61,9 @@ function decisive({ ahead, replicas }) {
   return { at: seconds(ahead.from) + step * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed };
 }
 
+/** The last sentence of a short reason, which says whether to act; none if all is in order. */
+const advice = (brief) => brief?.match(/\. ([A-Z][^.]*)$/)?.[1];
+
 export function headline({ summary, observing, queue, measured_at: measured, short_reason: brief }) {
   const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
   const running = counted(now, 'replica');
@@ -73,7 +76,7 @@ export function headline({ summary, observing, queue, measured_at: measured, sho
   if (status === 'off') {
     return 'No replica is running, and none is planned.';
   }
-  if (!trouble) {
+  if (!trouble || (trouble === 'overloaded' && !queue && advice(brief))) {
     return `${observing ? 'It ' : brief[0].toUpperCase()}${observing ? brief : brief.slice(1)}.`;
   }
   const change = summary.mode === 'serve' ? `${running} now, ${next} at ${clock(seconds(at))}` : `${running} now, ${next} recommended`;
@@ -156,10 +159,10 @@ export function served({ served: share, measured, lost, latency, counted_inside:
 /** The time that a served share is known for. */
 export const covered = ({ covered_seconds: length }) => (length >= 2 * DAY_SECONDS ? counted(Math.floor(length / DAY_SECONDS), 'day') : duration(length));
 
-const isWhole = (promise) => promise.covered_seconds >= promise.window_days * DAY_SECONDS;
+export const isWhole = (promise) => promise.covered_seconds >= promise.window_days * DAY_SECONDS;
 
 /** Until its own share covers the window, the week in Prometheus says more. */
-const brokenLastWeek = (promise, week) => promise && !isWhole(promise) && week?.good !== null && week?.good < promise.promised;
+export const brokenLastWeek = (promise, week) => promise && !isWhole(promise) && week?.good !== null && week?.good < promise.promised;
 
 function kept(promise, week) {
   if (!promise) {
@@ -185,7 +188,7 @@ function kept(promise, week) {
   return isWhole(promise) ? ['Yes', detail, 'good'] : ['So far', detail, 'calm'];
 }
 
-function action({ summary, observing }, week) {
+function action({ summary, observing, short_reason: brief }, week) {
   const { trouble, status, replicas: { max } } = summary;
   const needed = mostNeeded(summary);
   if (trouble === 'at_max' && needed > max) {
@@ -197,6 +200,9 @@ function action({ summary, observing }, week) {
   }
   if (trouble) {
     return [...TROUBLE[trouble].slice(2), STATUS[status][1]];
+  }
+  if (advice(brief)) {
+    return [advice(brief), 'The reason below has the details.', 'warn'];
   }
   const promise = summary.service_level;
   if (brokenLastWeek(promise, week)) {

@@ -150,6 +150,8 @@ public final class UsageHistory {
     FAILED_SHARE,
     /** The CPU that all replicas use together. */
     CORES,
+    /** The bytes that the largest container of a replica uses, in the mean of the replicas. */
+    MEMORY_BYTES,
     /** The items of a queue that are not done. */
     BACKLOG,
     /** Items of a queue per second that all workers have finished. */

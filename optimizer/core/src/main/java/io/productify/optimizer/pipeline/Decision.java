@@ -155,7 +155,7 @@ public record Decision(
         load,
         problem,
         plan,
-        Reason.forObserving(plan.desired()[0], reason),
+        Reason.forObserving(plan.desired()[0], recommended(), reason),
         stageMillis);
   }
 

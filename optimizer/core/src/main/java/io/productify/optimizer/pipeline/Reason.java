@@ -93,8 +93,12 @@ final class Reason {
   }
 
   /** Explains an answer in observe mode. */
-  static String forObserving(int planned, String reason) {
-    return "observe mode: would have answered %d; %s".formatted(planned, reason);
+  static String forObserving(int planned, int recommended, String reason) {
+    return "observe mode: would have answered %d; %s%s"
+        .formatted(
+            planned,
+            reason,
+            planned == recommended ? "" : "; further steps would lead to " + recommended);
   }
 
   private static String remarks(SafePlan safe) {

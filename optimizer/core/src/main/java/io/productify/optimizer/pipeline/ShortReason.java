@@ -8,8 +8,10 @@ import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import java.util.Arrays;
@@ -54,11 +56,26 @@ public final class ShortReason {
 
   public static String of(Decision decision) {
     ShortReason reason = new ShortReason(decision);
-    return fitted(reason.change() + ": " + reason.refusal().orElseGet(reason::cause));
+    Named named = reason.refusal().or(reason::incident).orElseGet(reason::cause);
+    String action = named.cause.action();
+    return fitted(
+            reason.change() + ": " + named.text.replaceAll("\\breplica(?=s?\\b)", reason.replica),
+            MAX_LENGTH - action.length())
+        + action;
+  }
+
+  private record Named(Cause cause, String text) {}
+
+  private static Named named(Cause cause, Object... figures) {
+    return new Named(cause, cause.text(figures));
   }
 
   /** Returns the beginning of a text that fits, up to the end of a clause or of a word. */
   static String fitted(String text) {
+    return fitted(text, MAX_LENGTH);
+  }
+
+  private static String fitted(String text, int length) {
     String first = text.split("; ", 2)[0];
     int end =
         NUMBER
@@ -68,10 +85,10 @@ public final class ShortReason {
             .mapToInt(MatchResult::start)
             .findFirst()
             .orElse(first.length());
-    if (end == first.length() && end <= MAX_LENGTH) {
+    if (end == first.length() && end <= length) {
       return first;
     }
-    String cut = first.substring(0, Math.min(end, MAX_LENGTH - 1));
+    String cut = first.substring(0, Math.min(end, length - 1));
     int clause = Math.max(cut.lastIndexOf(", "), cut.lastIndexOf(" ("));
     return clause > cut.indexOf(": ")
         ? cut.substring(0, clause)
@@ -91,32 +108,60 @@ public final class ShortReason {
     return count == running ? "stays at " + counted : running + " to " + counted;
   }
 
-  private Optional<String> refusal() {
-    return new OrderRemarks(decision.request(), count)
-        .refusal()
-        .filter(any -> decision.mode() == Decision.Mode.SERVE);
+  private Optional<Incident> harm() {
+    return decision.load().flatMap(load -> load.lesson().remarks().incident());
   }
 
-  private String cause() {
+  private Optional<Named> refusal() {
+    String symptom = harm().map(harm -> harm.symptom() + ", and ").orElse("");
+    return new OrderRemarks(decision.request(), count)
+        .refusal()
+        .filter(any -> decision.mode() == Decision.Mode.SERVE)
+        .map(text -> named(Cause.BLOCKED, symptom + text));
+  }
+
+  /** A harm comes before whatever has set the count. */
+  private Optional<Named> incident() {
+    return harm()
+        .filter(any -> decision.plan().plan().isPresent())
+        .map(harm -> named(harm.inVain() ? Cause.NO_RELIEF : remedy(), harm.symptom()));
+  }
+
+  private Cause remedy() {
+    if (running >= decision.load().orElseThrow().lesson().need().mostUseful()) {
+      return Cause.PARTITIONS;
+    }
+    if (running >= decision.problem().orElseThrow().fleet().limits().ceiling()) {
+      return Cause.HARM_AT_MAXIMUM;
+    }
+    if (decision.mode() == Decision.Mode.OBSERVE
+        || (decision.request().reported().assist().isPresent() && count <= running)) {
+      return Cause.NOT_SCALED;
+    }
+    return decision.queue().isPresent() ? Cause.CATCHING_UP : Cause.TRIAL;
+  }
+
+  private Named cause() {
     if (decision.plan().plan().isEmpty()) {
       return decision.problem().isEmpty()
-          ? "the plan was late"
-          : decision.plan().corrections().stream()
-              .filter(one -> one.kind() == Correction.Kind.UNUSABLE)
-              .map(one -> "no plan, as " + one.reason())
-              .findFirst()
-              .orElse("no engine has a plan");
+          ? named(Cause.LATE)
+          : named(
+              Cause.NO_PLAN,
+              decision.plan().corrections().stream()
+                  .filter(one -> one.kind() == Correction.Kind.UNUSABLE)
+                  .map(one -> "no plan, as " + one.reason())
+                  .findFirst()
+                  .orElse("no engine has a plan"));
     }
-    return decision
-        .loadProblem()
-        .map(
-            problem ->
-                note(Plan.Note.Kind.GROUNDS)
-                    .or(() -> bound(problem))
-                    .orElseGet(() -> load(problem)))
-        .or(() -> note(Plan.Note.Kind.GROUNDS))
-        .or(() -> note(Plan.Note.Kind.NO_CHANGE))
-        .orElse("scaling is on hold");
+    return note(Plan.Note.Kind.GROUNDS)
+        .map(text -> named(Cause.RULE, text))
+        .or(
+            () ->
+                decision
+                    .loadProblem()
+                    .map(problem -> bound(problem).orElseGet(() -> load(problem))))
+        .orElseGet(
+            () -> named(Cause.RULE, note(Plan.Note.Kind.NO_CHANGE).orElse("scaling is on hold")));
   }
 
   /** The rules of an engine begin their note with their name and their verdict. */
@@ -129,7 +174,7 @@ public final class ShortReason {
   }
 
   /** Returns the floor, the limit or the rule that has set another count than the load needs. */
-  private Optional<String> bound(PlanProblem problem) {
+  private Optional<Named> bound(PlanProblem problem) {
     int need = decision.served().needOfTheLoad(problem);
     Limits limits = problem.fleet().limits();
     Optional<Floor> floor =
@@ -138,24 +183,27 @@ public final class ShortReason {
             .highestFloor()
             .filter(one -> count > need && limits.clamp(one.replicas()) >= count);
     if (count > need && count == limits.min()) {
-      return Optional.of("that is the minimum, and the load needs " + need);
+      return Optional.of(named(Cause.MINIMUM, need));
     }
     if (floor.isPresent()) {
-      return floor.map(Floor::reason);
+      return floor.map(
+          one ->
+              switch (one.cause()) {
+                case PROVEN_RATE -> named(one.cause(), loadNow(), need);
+                case TRIAL -> named(Cause.OVERLOADED);
+                case CATCHING_UP -> load(problem);
+                default -> new Named(one.cause(), one.reason());
+              });
     }
     if (count < need) {
-      return Optional.of(
-          count == limits.ceiling()
-              ? "that is the maximum, and the load needs " + need
-              : "the ramp or the budget allows no more, and the load needs " + need);
+      return Optional.of(named(count == limits.ceiling() ? Cause.MAXIMUM : Cause.STEP_UP, need));
     }
     if (decision.load().orElseThrow().lesson().need().probes()
         && count <= running
         && isProbed(problem)) {
-      return Optional.of("a probe tries whether so few are enough");
+      return Optional.of(named(Cause.PROBE));
     }
-    return Optional.of("one step on the way to the %d that the load needs".formatted(need))
-        .filter(any -> count > need && count < running);
+    return Optional.of(named(Cause.STEP_DOWN, need)).filter(any -> count > need && count < running);
   }
 
   private boolean isProbed(PlanProblem problem) {
@@ -164,23 +212,32 @@ public final class ShortReason {
         .anyMatch(grounds -> grounds.startsWith(RequestNeed.PROBING));
   }
 
-  private String load(PlanProblem problem) {
+  private String loadNow() {
+    return rounded(decision.load().orElseThrow().collected().load().latest())
+        + " "
+        + decision
+            .cpu()
+            .map(CpuFigures::unit)
+            .orElse(decision.queue().isPresent() ? "items/s" : "requests/s");
+  }
+
+  private Named load(PlanProblem problem) {
     double now = decision.load().orElseThrow().collected().load().latest();
     double each = problem.replica().requestsPerSecond();
     if (decision.queue().isPresent()) {
       QueueState.Figures queue = decision.queue().get();
       return queue.backlog() > count * each
-          ? "%s items/s, and a backlog of %d".formatted(rounded(now), queue.backlog())
-          : "%s items/s, and a %s does %s".formatted(rounded(now), replica, rounded(each));
+          ? named(Cause.BACKLOG, loadNow(), queue.backlog())
+          : named(
+              queue.basis() == Capacity.Basis.LOWER_BOUND ? Cause.ESTIMATED : Cause.TYPED,
+              loadNow(),
+              rounded(each));
     }
-    String load = rounded(now) + " " + decision.cpu().map(CpuFigures::unit).orElse("requests/s");
     double room = room(problem);
     if (room > MUCH_ROOM * now && Math.ceil(now / each) < count) {
-      return "%s now, and room is kept for %s".formatted(load, rounded(room));
+      return named(Cause.HEADROOM, loadNow(), rounded(room));
     }
-    return Double.isFinite(each)
-        ? "%s, and a %s %s".formatted(load, replica, serves(problem))
-        : load;
+    return Double.isFinite(each) ? serves(problem) : named(Cause.LOAD, loadNow());
   }
 
   /** Returns the highest load of the plan that the count is enough for. */
@@ -195,21 +252,25 @@ public final class ShortReason {
         Arrays.stream(loads).max().orElse(0), count * problem.replica().requestsPerSecond());
   }
 
-  private String serves(PlanProblem problem) {
+  private Named serves(PlanProblem problem) {
     if (decision.cpu().isPresent()) {
-      return "may use " + rounded(decision.cpu().get().ceiling().cores());
+      return named(Cause.CEILING, loadNow(), rounded(decision.cpu().get().ceiling().cores()));
     }
     double each = problem.replica().requestsPerSecond();
     return decision
         .capacity()
-        .filter(learned -> learned.basis() == Capacity.Basis.LOWER_BOUND)
+        .filter(learned -> learned.basis() != Capacity.Basis.TYPED)
         .map(learned -> learned.evidence().provenRate())
         .map(
             proven ->
                 each <= NEAR * proven
-                    ? "has served " + rounded(Math.min(each, proven))
-                    : "is taken to serve " + rounded(each))
-        .orElse((problem.replica().guessed() ? "is guessed to serve " : "serves ") + rounded(each));
+                    ? named(Cause.SERVED, loadNow(), rounded(Math.min(each, proven)))
+                    : named(Cause.ESTIMATED, loadNow(), rounded(each)))
+        .orElse(
+            named(
+                problem.replica().guessed() ? Cause.GUESSED : Cause.TYPED,
+                loadNow(),
+                rounded(each)));
   }
 
   /** Formats a rate in whole numbers, and below ten with two digits. */

@@ -42,7 +42,10 @@ class ObserveModeTest {
     assertThat(served.desired()).containsExactly(7, 5, 3, 3);
     assertThat(observed.desired()).containsExactly(9, 9, 9, 9);
     assertThat(observed.reason())
-        .isEqualTo("observe mode: would have answered 7; " + served.reason());
+        .isEqualTo(
+            "observe mode: would have answered 7; "
+                + served.reason()
+                + "; further steps would lead to 3");
     assertThat(observed.price()).isEqualTo(served.price());
     assertThat(observed.fallback()).isFalse();
     assertThat(observed.noChange()).as("nobody's change is undone").isTrue();
@@ -84,7 +87,7 @@ class ObserveModeTest {
     assertThat(observed.fallback()).isFalse();
     assertThat(observed.reason())
         .startsWith("observe mode: would have answered 1; ")
-        .endsWith("out of time; holding 1");
+        .endsWith("out of time; holding 1; further steps would lead to 3");
     assertThat(observed.plan().fallback()).as("inside it is").isTrue();
   }
 

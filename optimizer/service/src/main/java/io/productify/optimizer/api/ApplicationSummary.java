@@ -61,6 +61,11 @@ public record ApplicationSummary(
     ReplicasBody replicas,
     @Nullable Double requestsPerSecondPerReplica,
     @Nullable ServiceLevelBody serviceLevel,
+    @Schema(
+            description =
+                "Good requests of the last week, percent; missing unless its week was read in the last six hours.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Double goodLastWeek,
     @Nullable Double saved,
     @Nullable PastBody past,
     @Nullable AheadBody ahead) {
@@ -136,6 +141,7 @@ public record ApplicationSummary(
         ReplicasBody.of(state, now),
         view.map(told -> Nullables.orNull(told.perReplica())).orElse(null),
         state.slo().map(ServiceLevelBody::of).orElse(null),
+        Nullables.orNull(state.goodLastWeek()),
         view.filter(any -> state.scales())
             .map(told -> known(told.totals(now).saved()))
             .orElse(null),

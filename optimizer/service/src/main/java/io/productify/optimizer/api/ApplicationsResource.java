@@ -216,10 +216,12 @@ public final class ApplicationsResource {
     ServingState state =
         book.find(group.equals("-") ? "" : group, app).orElseThrow(NotFoundException::new);
     Orchestrator orchestrator = Orchestrator.ofSource(state.newest().check().source());
-    return WeekBody.of(
+    LastWeek week =
         evidence
             .store()
             .map(store -> LastWeek.read(store, state.target(), orchestrator, clock.instant()))
-            .orElseGet(() -> LastWeek.unknown(clock.instant())));
+            .orElseGet(() -> LastWeek.unknown(clock.instant()));
+    book.read(state.target(), week, clock.instant());
+    return WeekBody.of(week);
   }
 }

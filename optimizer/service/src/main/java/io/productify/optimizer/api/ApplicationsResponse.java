@@ -37,7 +37,8 @@ public record ApplicationsResponse(
    * Sums over all applications.
    *
    * @param byStatus number of applications with each status
-   * @param brokenPromises number of applications whose error budget is overspent
+   * @param brokenPromises number of applications whose error budget is overspent, also by the last
+   *     week
    * @param notAsked number of applications whose policy is no longer evaluated
    * @param notScaled number of applications in observe or assist mode
    * @param replicasNext with their running count

@@ -43,7 +43,9 @@ class ShortReasonTest {
         };
 
     assertThat(reasons(run, 160))
-        .isNotEmpty()
+        .as("the symptom, and whether to act")
+        .anyMatch(
+            text -> text.matches(".*: .*\\d (%|ms|s|cores|GHz).*\\. (No action yet|Raise it)"))
         .allMatch(
             text ->
                 text.length() <= 140
@@ -66,10 +68,12 @@ class ShortReasonTest {
         .anyMatch(
             text ->
                 text.matches(
-                    ".*: \\d+ requests/s, and a replica (has served|is taken to serve|serves) \\d+"))
-        .anyMatch(text -> text.endsWith(": requests suffer, and a trial needs them"))
+                    ".*: \\d+ requests/s, and a replica (has served|is estimated to serve|serves) \\d+"))
         .anyMatch(
-            text -> text.matches(".* 20 replicas: that is the maximum, and the load needs \\d+"));
+            text ->
+                text.matches(".*: \\d+ % of the requests fail, so more are tried. No action yet"))
+        .anyMatch(
+            text -> text.matches(".* 20 replicas: .*\\d.*, and that is the maximum. Raise it"));
   }
 
   @Test

@@ -3,12 +3,17 @@ package io.productify.optimizer.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.productify.optimizer.plan.safety.Cause;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The reference pages agree with the code. */
@@ -108,5 +113,22 @@ class ConfigurationReferenceTest {
         .as("docs/reference/%s is written from the code by: make docs", name)
         .isEqualTo(written);
     return written;
+  }
+
+  @Test
+  void thePageOfTheReasonsHasEveryCause() throws IOException {
+    Path page = Path.of("../../docs/reference/reasons.md");
+    String table =
+        Arrays.stream(Cause.values())
+            .map(cause -> "| `%s` | %s |\n".formatted(cause.example(), cause.meaning()))
+            .collect(Collectors.joining("", "| after the count | meaning |\n|---|---|\n", "\n"));
+    if (Boolean.getBoolean("docs.write")) {
+      Files.writeString(
+          page,
+          Files.readString(page)
+              .replaceFirst("(?s)\\| after the count .*?\n\n", Matcher.quoteReplacement(table)));
+    }
+
+    assertThat(page).as("run make docs").content(StandardCharsets.UTF_8).contains(table);
   }
 }

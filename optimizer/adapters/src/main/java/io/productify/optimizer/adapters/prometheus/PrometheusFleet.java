@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a fleet from Prometheus. Each call sends one query after the other, at a limited rate, and
@@ -81,7 +82,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   @Override
   public Map<String, String> owners(Instant at) {
-    return whole(client.instant(List.of("kube_pod_owner"), WorkloadQueries.owners(scope), at))
+    return whole(client.instant(List.of(WorkloadQueries.OWNERS), WorkloadQueries.owners(scope), at))
         .series()
         .stream()
         .map(WorkloadQueries::ownerOf)
@@ -100,8 +101,14 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
                     cpu.with(cpu.series(), cpu.spans().scrapedEvery(SLOWEST_SCRAPE_SECONDS)),
                     TimeGrid.endingAt(at, CpuQueries.SAMPLE_SECONDS, WindowReader.NEWEST_POINTS)))
             .window();
+    PrometheusAnswer size =
+        whole(client.instant(List.of("the size of a replica"), queries.spec(), at));
+    PrometheusAnswer bounds =
+        whole(
+            client.instant(
+                List.of("the memory of a replica"), queries.bounds(containers(queries)), at));
     return WorkloadQueries.specOf(
-        whole(client.instant(List.of("the size of a replica"), queries.spec(), at)),
+        size.with(Stream.concat(size.series().stream(), bounds.series().stream()).toList()),
         replicas.roster(queries.cpu()).staying(),
         newest
             .level(Series.USABLE_CPU_REQUEST)
@@ -164,6 +171,8 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     int span = Math.max(grid.stepSeconds(), load.spans().seconds());
     Map<Usage, String> asked = queries(ofLoad, workload, span);
     workload.ifPresent(known -> asked.put(Usage.CORES, cores(known, span)));
+    workload.ifPresent(
+        known -> asked.put(Usage.MEMORY_BYTES, WorkloadQueries.memory(containers(known))));
     if (ofLoad instanceof QueueQueries queue) {
       asked.put(Usage.BACKLOG, queue.meanBacklog(span));
       asked.put(Usage.FINISHED, queue.finished(span));
@@ -182,6 +191,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         .forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
     return withFailed(
         new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+  }
+
+  private CpuSeries containers(WorkloadQueries workload) {
+    return new CpuSeries(settings.series(), List.of(workload.cpu()));
   }
 
   private String cores(WorkloadQueries workload, int span) {
@@ -203,15 +216,21 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     int span = Math.max(grid.stepSeconds(), cpu.rates().spans().seconds());
     Map<String, String> named = new LinkedHashMap<>(cpu.means(span));
     named.put(Usage.RUNNING.label(), workload.ready(span));
+    named.put(Usage.MEMORY_BYTES.label(), WorkloadQueries.memory(cpu.series()));
     workload.desired(span).ifPresent(query -> named.put(Usage.ASKED.label(), query));
     PrometheusAnswer answer = whole(client.range(cpu.counterNames(), named, grid));
     double[] load = cpu.load(answer, grid);
     return new UsageHistory(
             grid,
             Map.of(
-                Usage.REQUEST_RATE, load,
-                Usage.RUNNING, SampleSeries.sum(answer.series(Usage.RUNNING.label()), grid),
-                Usage.ASKED, SampleSeries.sum(answer.series(Usage.ASKED.label()), grid)))
+                Usage.REQUEST_RATE,
+                load,
+                Usage.MEMORY_BYTES,
+                SampleSeries.sum(answer.series(Usage.MEMORY_BYTES.label()), grid),
+                Usage.RUNNING,
+                SampleSeries.sum(answer.series(Usage.RUNNING.label()), grid),
+                Usage.ASKED,
+                SampleSeries.sum(answer.series(Usage.ASKED.label()), grid)))
         .with(Usage.CORES, step -> load[step] * coresPerUnit(workload));
   }
 

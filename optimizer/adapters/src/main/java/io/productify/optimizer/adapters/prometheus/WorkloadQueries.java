@@ -34,6 +34,11 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   private static final String CORES = "cores";
   private static final String BYTES = "bytes";
   private static final String STARTUP = "startup";
+  private static final String MEMORY_LIMIT = "memory limit";
+  private static final String MEMORY_PERCENT = "memory percent";
+  private static final String MEMORY_TARGET = "memory target";
+  private static final String ON_EACH_NODE = "on each node";
+  static final String OWNERS = "kube_pod_owner";
 
   private static final String SWARM_SERVICE = "container_label_com_docker_swarm_service_name";
   private static final String SWARM_TASK = "container_label_com_docker_swarm_task_id";
@@ -47,6 +52,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     return switch (kind) {
       case DEPLOYMENT -> "deployment";
       case STATEFULSET -> "statefulset";
+      case DAEMONSET, JOB -> "owner_name";
       case NOMAD -> "job";
       case SWARM -> SWARM_SERVICE;
     };
@@ -59,6 +65,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
       case STATEFULSET -> "kube_statefulset_status_replicas_ready";
       case NOMAD -> NOMAD_SUMMARY + "running";
       case SWARM -> "container_last_seen";
+      case DAEMONSET, JOB -> OWNERS;
     };
   }
 
@@ -98,7 +105,14 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     return (kind == Kind.NOMAD
             ? Stream.of(readyMetric(kind), MetricNames.ALLOCS_CPU_ALLOCATED)
             : Stream.of(readyMetric(kind)))
-        .map(metric -> new Selector(metric, scope).where(List.of(new LabelMatcher(name, "!=", ""))))
+        .map(
+            metric ->
+                new Selector(metric, scope)
+                    .where(
+                        List.of(
+                            kind.isScalable()
+                                ? new LabelMatcher(name, "!=", "")
+                                : equal("owner_kind", kind == Kind.JOB ? "Job" : "DaemonSet"))))
         .map(series -> "count %s (%s)".formatted(by, PromQl.selector(series)))
         .collect(Collectors.joining(" or "));
   }
@@ -106,8 +120,8 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   /** Returns the query that lists the pods with their owners. */
   static String owners(List<LabelMatcher> scope) {
     Selector owned =
-        new Selector("kube_pod_owner", scope)
-            .where(List.of(PromQl.matching("owner_kind", "ReplicaSet|StatefulSet")));
+        new Selector(OWNERS, scope)
+            .where(List.of(PromQl.matching("owner_kind", "ReplicaSet|StatefulSet|DaemonSet|Job")));
     return "count %s (%s)"
         .formatted(
             PromQl.by(
@@ -121,9 +135,13 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     String namespace = ownLabel(series, NomadSeries.NAMESPACE);
     String owner = series.label("owner_name");
     Workload workload =
-        series.label("owner_kind").equals("StatefulSet")
-            ? new Workload(Kind.STATEFULSET, "", namespace, owner, "")
-            : new Workload(Kind.DEPLOYMENT, "", namespace, owner.replaceFirst("-[^-]+$", ""), "");
+        switch (series.label("owner_kind")) {
+          case "StatefulSet" -> new Workload(Kind.STATEFULSET, "", namespace, owner, "");
+          case "DaemonSet" -> workloadOf(Kind.DAEMONSET, series);
+          case "Job" -> workloadOf(Kind.JOB, series);
+          default ->
+              new Workload(Kind.DEPLOYMENT, "", namespace, owner.replaceFirst("-[^-]+$", ""), "");
+        };
     return Map.entry(namespace + "/" + ownLabel(series, "pod"), workload.id());
   }
 
@@ -147,14 +165,17 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         "");
   }
 
-  /** Reads a series of the list of workloads. */
+  /** Reads a series of the list of workloads. All runs of a scheduled job are one workload. */
   static Workload workloadOf(Kind kind, SampleSeries series) {
     UnaryOperator<String> own = label -> ownLabel(series, label);
+    String name = own.apply(nameLabel(kind));
+    String parent =
+        name.replaceFirst(kind == Kind.JOB ? "-\\d{8,}$" : "/(periodic|dispatch)-.*", "");
     return new Workload(
-        kind,
+        parent.equals(name) ? kind : Kind.JOB,
         series.label(CLUSTER),
         kind == Kind.SWARM ? "" : own.apply(NomadSeries.NAMESPACE),
-        own.apply(nameLabel(kind)),
+        parent,
         kind == Kind.NOMAD ? series.label(MetricNames.TASK_GROUP_LABEL) : "");
   }
 
@@ -163,6 +184,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     String metric = readyMetric(workload.kind());
     return switch (workload.kind()) {
       case DEPLOYMENT, STATEFULSET -> mean(metric, span);
+      case DAEMONSET, JOB -> throw new IllegalStateException(workload.id() + " has no count");
       case NOMAD ->
           mean(metric, span)
               + " or "
@@ -182,7 +204,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
           Stream.of("running", "starting", "queued")
               .map(state -> mean(NOMAD_SUMMARY + state, span))
               .reduce("%s + %s"::formatted);
-      case SWARM -> Optional.empty();
+      case SWARM, DAEMONSET, JOB -> Optional.empty();
     };
   }
 
@@ -191,7 +213,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     return PromQl.together(
         new TreeMap<>(
             switch (workload.kind()) {
-              case DEPLOYMENT, STATEFULSET ->
+              case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB ->
                   Map.of(
                       MIN,
                       ofHpa("spec_min_replicas"),
@@ -250,7 +272,57 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         value.applyAsDouble(CORES),
         usableShare * value.applyAsDouble(CORES),
         value.applyAsDouble(BYTES) / (1 << 30),
-        value.applyAsDouble(STARTUP));
+        value.applyAsDouble(STARTUP),
+        value.applyAsDouble(MEMORY_LIMIT),
+        value.applyAsDouble(MEMORY_TARGET) > 0
+            ? value.applyAsDouble(MEMORY_TARGET)
+            : value.applyAsDouble(MEMORY_PERCENT) / 100 * value.applyAsDouble(BYTES),
+        value.applyAsDouble(ON_EACH_NODE) > 0);
+  }
+
+  /** Returns the query of the further values that {@link #specOf} reads. */
+  String bounds(CpuSeries containers) {
+    Map<String, String> queries = new TreeMap<>();
+    queries.put(
+        MEMORY_LIMIT,
+        "max by (%s) (%s)".formatted(containers.replicaLabel(), containers.memoryLimits()));
+    switch (workload.kind()) {
+      case NOMAD ->
+          queries.put(
+              ON_EACH_NODE,
+              "(%s == %s) == %s"
+                      .formatted(
+                          count("alloc_id", own(MetricNames.ALLOCS_CPU_ALLOCATED)),
+                          count("host", own(MetricNames.ALLOCS_CPU_ALLOCATED)),
+                          count(
+                              "host",
+                              PromQl.selector(
+                                  new Selector(MetricNames.ALLOCS_CPU_ALLOCATED, scope))))
+                  + " > 1");
+      // The name of such a task has the id of its node in place of a slot.
+      case SWARM ->
+          queries.put(
+              ON_EACH_NODE,
+              "count"
+                  + inNamespace(
+                      readyMetric(Kind.SWARM),
+                      PromQl.matching(
+                          "name", PromQl.literal(workload.name()) + "[.][a-z0-9]{25}[.].+")));
+      default -> {
+        queries.put(MEMORY_PERCENT, memoryTarget("utilization"));
+        queries.put(MEMORY_TARGET, memoryTarget("average"));
+      }
+    }
+    return PromQl.together(queries);
+  }
+
+  private String memoryTarget(String type) {
+    return ofHpa(
+        "spec_target_metric", equal("metric_name", "memory"), equal("metric_target_type", type));
+  }
+
+  static String memory(CpuSeries containers) {
+    return "max(avg by (%s) (%s))".formatted(containers.containerLabel(), containers.memory());
   }
 
   private String requested(String resource) {
@@ -262,10 +334,10 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
             "container"));
   }
 
-  private String ofHpa(String gauge) {
+  private String ofHpa(String gauge, LabelMatcher... further) {
     return "max(%s and on (horizontalpodautoscaler) %s)"
         .formatted(
-            inNamespace(HPA + gauge),
+            inNamespace(HPA + gauge, further),
             inNamespace(
                 HPA + "info",
                 equal("scaletargetref_name", workload.name()),
@@ -278,7 +350,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     boolean stateful = workload.kind() == Kind.STATEFULSET;
     String owned =
         inNamespace(
-            "kube_pod_owner",
+            OWNERS,
             equal("owner_kind", stateful ? "StatefulSet" : "ReplicaSet"),
             PromQl.matching(
                 "owner_name", PromQl.literal(workload.name()) + (stateful ? "" : "-[^-]+")));

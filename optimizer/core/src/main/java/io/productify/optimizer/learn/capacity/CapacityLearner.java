@@ -524,6 +524,11 @@ public final class CapacityLearner {
         : 0;
   }
 
+  /** Returns the requests that the open trial answers. */
+  public Sample triedHarm() {
+    return shortage.harm();
+  }
+
   /** Returns the share of a safe rate that plans use after a harm. The rest is a margin already. */
   public double usedShare() {
     return model.hasBegun() ? model.usedShare() : 1;
@@ -537,7 +542,7 @@ public final class CapacityLearner {
 
   /** Tells whether a probe would gain nothing by taking the margin after losses. */
   public boolean keepsMargin() {
-    return model.hasSeenTheKnee();
+    return model.hasSeenTheKnee() || model.limit().backoff().holds(model.now());
   }
 
   /** Tells whether a trial is open, and the limits leave it no room. */

@@ -35,18 +35,23 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
   /** Begins anew with what a history has shown. */
   LearnedReplica recalling(PastCapacity past, double usualSeconds) {
     LatencyCapacity shown = past.capacity();
-    double rate = Math.max(shown.requestsPerSecond(), shown.isLimit() ? 0 : proven());
+    double rate = Math.max(shown.safeRate(), shown.isLimit() ? 0 : proven());
     double median = past.hours().medianSeconds() > 0 ? past.hours().medianSeconds() : usualSeconds;
     double seconds = past.hours().secondsAt(now()) > 0 ? past.hours().secondsAt(now()) : median;
     return with(baseline.with(past.hours()).withSeconds(seconds))
         .with(
             new ProvenRate(
                 rate,
-                Math.max(past.concurrency(), rate * Math.min(seconds, median)),
+                Math.max(
+                    past.concurrency() * shown.safeRate() / shown.requestsPerSecond(),
+                    rate * Math.min(seconds, median)),
                 shown.isLimit() ? rate : capacity(),
                 stretch(),
                 now(),
-                limit()));
+                shown.isLimit()
+                    ? new Limit(
+                        shown.requestsPerSecond(), shown.requestsPerSecond(), seconds, Backoff.NONE)
+                    : limit()));
   }
 
   /** Goes on to the time of a plan. The cap of a document without a time begins now. */

@@ -36,6 +36,8 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
   /** A quarter of an hour of slow answers proves a limit. */
   private static final int MIN_SLOW = 3;
 
+  private static final double BELOW_LIMIT = 0.9;
+
   /** Largest change from one estimate to the next, as a factor. */
   private static final double PACE = 1.1;
 
@@ -147,6 +149,14 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
     return fast.size() < MIN_FAST
         ? Optional.empty()
         : Optional.of(new LatencyCapacity(rates[fast.get(MIN_FAST - 1)], aboveLimit > 0));
+  }
+
+  /**
+   * Returns the rate to begin with. It keeps a distance to one that did harm, for the noise within
+   * a point.
+   */
+  public double safeRate() {
+    return isLimit ? BELOW_LIMIT * requestsPerSecond : requestsPerSecond;
   }
 
   /**

@@ -2,7 +2,6 @@ package io.productify.optimizer.learn.objectives;
 
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
@@ -16,19 +15,24 @@ public record PastWork(UsageHistory history) {
   private static final int MIN_STEPS = 200;
 
   /** Returns the items per second that are proven for a worker; empty if none are. */
-  public Optional<LatencyCapacity> capacity() {
+  public Optional<LatencyCapacity> proven() {
     double[] rates =
         IntStream.range(0, history.grid().length())
             .mapToDouble(step -> history.at(Usage.FINISHED, step) / history.at(Usage.RUNNING, step))
             .filter(Double::isFinite)
             .toArray();
-    double[] seconds =
-        Arrays.stream(history.points(Usage.RESPONSE_SECONDS)).filter(Double::isFinite).toArray();
+
     return Optional.of(new Percentile(PROVEN_PERCENTILE).evaluate(rates))
         .filter(rate -> rate > 0 && rates.length >= MIN_STEPS)
+        .map(rate -> new LatencyCapacity(rate, false));
+  }
+
+  /** Returns that rate, or the higher estimate at which a worker is half busy. */
+  public Optional<LatencyCapacity> capacity() {
+    return proven()
         .map(
             rate ->
-                new LatencyCapacity(rate, false)
-                    .withoutWaiting(new Percentile(50).evaluate(seconds)));
+                rate.withoutWaiting(
+                    new Percentile(50).evaluate(history.points(Usage.RESPONSE_SECONDS))));
   }
 }

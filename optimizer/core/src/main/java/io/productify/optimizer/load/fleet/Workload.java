@@ -23,11 +23,18 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
   public enum Kind {
     DEPLOYMENT,
     STATEFULSET,
+    DAEMONSET,
+    JOB,
     NOMAD,
     SWARM;
 
+    /** Tells whether it has a count that can be set. */
+    public boolean isScalable() {
+      return this != DAEMONSET && this != JOB;
+    }
+
     public boolean isOfKubernetes() {
-      return this == DEPLOYMENT || this == STATEFULSET;
+      return this != NOMAD && this != SWARM;
     }
   }
 
@@ -38,6 +45,10 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
    * @param cores the processor that one replica requests
    * @param usableCores those without the room of idle sidecars
    * @param startupSeconds the median time from the creation of a replica until it was ready
+   * @param memoryLimitBytes that of its largest container
+   * @param memoryTargetBytes the use of a replica at which its HPA aims
+   * @param onEachNode whether it is a global service of Swarm, or runs as a system job of Nomad
+   *     does
    */
   public record Spec(
       double minReplicas,
@@ -45,16 +56,45 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
       double cores,
       double usableCores,
       double gibibytes,
-      double startupSeconds) {
+      double startupSeconds,
+      double memoryLimitBytes,
+      double memoryTargetBytes,
+      boolean onEachNode) {
+
+    /** Creates a spec without a limit or a target for memory. */
+    public Spec(
+        double minReplicas,
+        double maxReplicas,
+        double cores,
+        double usableCores,
+        double gibibytes,
+        double startupSeconds) {
+      this(
+          minReplicas,
+          maxReplicas,
+          cores,
+          usableCores,
+          gibibytes,
+          startupSeconds,
+          Double.NaN,
+          Double.NaN,
+          false);
+    }
+
     public static final Spec UNKNOWN =
         new Spec(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+
+    /** Returns the limit of the memory, or else its request. */
+    public double memoryBytes() {
+      return memoryLimitBytes > 0 ? memoryLimitBytes : gibibytes * (1 << 30);
+    }
   }
 
   /** Returns its CPU as a load. */
   public FoundLoad cpu() {
     Orchestrator orchestrator =
         switch (kind) {
-          case DEPLOYMENT, STATEFULSET -> Orchestrator.KUBERNETES;
+          case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB -> Orchestrator.KUBERNETES;
           case NOMAD -> Orchestrator.NOMAD;
           case SWARM -> Orchestrator.SWARM;
         };

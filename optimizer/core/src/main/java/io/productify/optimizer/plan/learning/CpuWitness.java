@@ -161,4 +161,11 @@ public final class CpuWitness {
             next.saturation().remark(cpu))
         .flatMap(Optional::stream);
   }
+
+  Optional<Incident> incident() {
+    return Incident.ofCpu(
+        next.saturation(),
+        cpu,
+        Orchestrator.ofSource(context.request().check().source()).cpuUnit());
+  }
 }

@@ -42,7 +42,8 @@ public record Lesson(
       Optional<Plan.Note> note,
       List<String> sentences,
       List<String> blindSpots,
-      double rateLimited) {}
+      double rateLimited,
+      Optional<Incident> incident) {}
 
   /** Returns the requests for the error budget, which go straight to the commit. */
   public Optional<Booking> booking() {

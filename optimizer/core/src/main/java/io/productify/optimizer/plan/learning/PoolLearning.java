@@ -355,19 +355,23 @@ final class PoolLearning {
                 bound.stream(), Stream.of(limited).filter(rate -> rate > 0).map(Symptoms::limiter))
             .toList(),
         read.reading.blindSpots(),
-        limited);
+        limited,
+        Incident.of(note(pool, full), () -> symptom(pool, full)).or(witness::incident));
+  }
+
+  private String symptom(LearnedPool pool, boolean full) {
+    return (!full && pool.full().sign() == FullPool.Sign.FAILING) || !work.isTimed()
+        ? new Symptoms(objective, read.times).of(newest.requests())
+        : "a replica has %s busy workers"
+            .formatted(
+                ResponseTimes.twoDigits(
+                    pool.full().replicas() > 0
+                        ? pool.full().before().workers()
+                        : work.newest().workers()));
   }
 
   private Optional<Plan.Note> note(LearnedPool pool, boolean full) {
-    String symptom =
-        (!full && pool.full().sign() == FullPool.Sign.FAILING) || !work.isTimed()
-            ? new Symptoms(objective, read.times).of(newest.requests())
-            : "a replica has %s busy workers"
-                .formatted(
-                    ResponseTimes.twoDigits(
-                        pool.full().replicas() > 0
-                            ? pool.full().before().workers()
-                            : work.newest().workers()));
+    String symptom = symptom(pool, full);
     if (pool.full().replicas() > 0) {
       return Optional.of(
           Plan.Note.responseTime(

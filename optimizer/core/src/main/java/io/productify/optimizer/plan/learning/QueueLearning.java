@@ -168,7 +168,8 @@ final class QueueLearning {
                 true,
                 1,
                 Optional.empty())),
-        new Lesson.Remarks(Optional.empty(), remarks(), items.blindSpots(), 0));
+        new Lesson.Remarks(
+            Optional.empty(), remarks(), items.blindSpots(), 0, Incident.ofQueue(queue)));
   }
 
   /** Returns the time that is not booked yet. It waits for the older steps that it needs. */

@@ -246,7 +246,13 @@ final class RequestLearning {
                     parameters.learnsCapacity() ? learner.usedShare() : 1,
                     parameters.latency())),
             new Lesson.Remarks(
-                note(tried).or(slow::note), sentences(), read.blindSpots, learner.limited()))
+                note(tried).or(slow::note),
+                sentences(),
+                read.blindSpots,
+                learner.limited(),
+                incident(tried, knownGood)
+                    .or(() -> slow.incident(read.times))
+                    .or(witness::incident)))
         .with(survival);
   }
 
@@ -390,13 +396,30 @@ final class RequestLearning {
         .orElse(before);
   }
 
+  /** Returns the newest requests, without those that a rate limiter has refused. */
+  private Optional<Interval> seen() {
+    return newest
+        .requests()
+        .or(() -> read.outcomes.map(again -> newest.alone(again, again.spanSeconds())))
+        .map(each -> each.withRefused(Math.max(0, each.refused() - learner.limited())));
+  }
+
+  private Optional<Incident> incident(int tried, int knownGood) {
+    Symptoms symptoms = new Symptoms(conditions.objective(), read.times);
+    Optional<Interval> harmed = seen().filter(symptoms::isDegraded);
+    return Incident.of(
+            note(tried),
+            () -> harmed.isPresent() ? symptoms.of(harmed) : symptoms.before(learner.triedHarm()))
+        .or(
+            () ->
+                harmed
+                    .filter(any -> knownGood > running)
+                    .map(any -> new Incident(symptoms.of(harmed), false)));
+  }
+
   private Optional<Plan.Note> note(int tried) {
     Symptoms symptoms = new Symptoms(conditions.objective(), read.times);
-    Optional<Interval> seen =
-        newest
-            .requests()
-            .or(() -> read.outcomes.map(again -> newest.alone(again, again.spanSeconds())))
-            .map(each -> each.withRefused(Math.max(0, each.refused() - learner.limited())));
+    Optional<Interval> seen = seen();
     if (tried > 0) {
       return Optional.of(
           Plan.Note.responseTime(

@@ -89,15 +89,14 @@ public record RequestNeed(
 
   /**
    * The usual headroom alone adds no replica to those of a successful probe, or while the capacity
-   * is only the highest rate seen. Neither does the margin of losses from before that probe, unless
-   * requests wait.
+   * is only the highest rate seen. Neither does the margin of losses from before that probe.
    */
   private Headroom withinTheCount(Headroom headroom, Forecast forecast, Fleet fleet) {
     boolean hasRoom =
         !keepsMargin
             && headroom.leastRoom() == 0
             && capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent();
-    if (!(hasRoom || provenLoad > 0) || (keepsMargin && headroom.leastRoom() > 0)) {
+    if (!(hasRoom || provenLoad > 0)) {
       return headroom;
     }
     double served = serving(fleet) * perReplica().orElse(0.0);

@@ -68,7 +68,11 @@ public final class SlowResponses {
    * @param minReplicas 0 if the load alone decides
    * @param quality saturated if more requests may be waiting than are answered
    */
-  record Finding(Optional<Plan.Note> note, int minReplicas, DataQuality quality, Memory next) {}
+  record Finding(Optional<Plan.Note> note, int minReplicas, DataQuality quality, Memory next) {
+    Optional<Incident> incident(ResponseTimes times) {
+      return Incident.of(note.filter(any -> !quality.isComplete()), times::comparison);
+    }
+  }
 
   private final PlanningContext context;
   private final ResponseTimes times;

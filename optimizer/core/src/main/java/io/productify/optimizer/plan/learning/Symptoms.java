@@ -1,6 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.capacity.Objective;
+import io.productify.optimizer.learn.capacity.Sample;
 import io.productify.optimizer.learn.outcomes.Interval;
 import java.util.Optional;
 
@@ -38,6 +39,16 @@ record Symptoms(Objective objective, ResponseTimes times) {
                     .map(read -> percent(read.slowShare()) + " of the answers exceed latency_ms"))
         .or(() -> outcomes.filter(this::isDegraded).map(read -> times.comparison()))
         .orElse("replicas seemed short");
+  }
+
+  /** Describes a harm that the newest requests no longer show. */
+  String before(Sample harm) {
+    return harm.failedShare() > objective.allowed()
+        ? percent(harm.failedShare()) + " of the requests failed"
+        : "answers took %s instead of %s"
+            .formatted(
+                ResponseTimes.millis(harm.responseSeconds()),
+                ResponseTimes.millis(times.baselineSeconds()));
   }
 
   static String limiter(double requestsPerSecond) {

@@ -26,17 +26,18 @@ record UncountedRequests(PlanningContext asked, Learned learned) implements Load
                     lesson(
                             context,
                             new SlowResponses(context, times, learned.slowResponses())
-                                .judge(fleet, cpu))
+                                .judge(fleet, cpu),
+                            times)
                         .holdingAVanishedLoad(context, fleet, load, times.capacity()));
   }
 
-  private Lesson lesson(PlanningContext context, SlowResponses.Finding found) {
+  private Lesson lesson(PlanningContext context, SlowResponses.Finding found, ResponseTimes times) {
     return new Lesson(
         learned.with(found.next()),
         RequestNeed.unlearned(context.parameters()),
         List.of(Floor.ofSlowResponses(found.minReplicas())),
         found.quality(),
         Optional.empty(),
-        new Lesson.Remarks(found.note(), List.of(), List.of(), 0));
+        new Lesson.Remarks(found.note(), List.of(), List.of(), 0, found.incident(times)));
   }
 }

@@ -149,7 +149,11 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             saturation.hidesLoad(read.cpu) ? DataQuality.SATURATED : DataQuality.COMPLETE,
             Optional.empty(),
             new Lesson.Remarks(
-                Optional.empty(), saturation.remark(read.cpu).stream().toList(), List.of(), 0))
+                Optional.empty(),
+                saturation.remark(read.cpu).stream().toList(),
+                List.of(),
+                0,
+                Incident.ofCpu(saturation, read.cpu, unit)))
         .holdingAVanishedLoad(
             read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
@@ -170,8 +174,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             && parameters.targetCpuShare().isEmpty()
             && next.ceilingCores() == 0;
     return Stream.concat(
-            Stream.of(Floor.inDoubt(fleet, "less than a day of CPU is known"))
-                .filter(any -> guessed),
+            Stream.of(Floor.ofTheFirstDay(fleet)).filter(any -> guessed),
             Stream.of(
                 Floor.ofFullCpu(
                     Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet))),

@@ -10,75 +10,85 @@ import java.util.List;
  * @param kind the label of the correction in metrics
  * @param reason why, for an operator
  */
-public record Floor(int replicas, Correction.Kind kind, String reason) {
+public record Floor(int replicas, Correction.Kind kind, Cause cause, String reason) {
+
+  private Floor(int replicas, Correction.Kind kind, Cause cause) {
+    this(replicas, kind, cause, cause.text());
+  }
 
   /** No replica goes while there may be more load than is known. */
   public static Floor inDoubt(Fleet fleet, String doubt) {
-    return new Floor(fleet.withPending(), Correction.Kind.DOUBT, doubt);
+    return new Floor(fleet.withPending(), Correction.Kind.DOUBT, Cause.DOUBT, doubt);
+  }
+
+  public static Floor ofTheFirstDay(Fleet fleet) {
+    return new Floor(fleet.withPending(), Correction.Kind.DOUBT, Cause.FIRST_DAY);
   }
 
   public static Floor ofATrial(int replicas) {
     return new Floor(
-        replicas, Correction.Kind.SLOW_ANSWERS, "requests suffer, and a trial needs them");
+        replicas,
+        Correction.Kind.SLOW_ANSWERS,
+        Cause.TRIAL,
+        "requests suffer, and a trial needs them");
   }
 
   public static Floor ofTheProvenRate(int replicas) {
-    return new Floor(replicas, Correction.Kind.SLOW_ANSWERS, "fewer are not known to be enough");
-  }
-
-  public static Floor ofSlowResponses(int replicas) {
     return new Floor(
         replicas,
         Correction.Kind.SLOW_ANSWERS,
-        "fewer were overloaded, or are not known to be enough");
+        Cause.PROVEN_RATE,
+        "fewer are not known to be enough");
+  }
+
+  public static Floor ofSlowResponses(int replicas) {
+    return new Floor(replicas, Correction.Kind.SLOW_ANSWERS, Cause.OVERLOADED);
   }
 
   public static Floor ofABacklog(int workers) {
-    return new Floor(workers, Correction.Kind.SLOW_ANSWERS, "they work off a backlog");
+    return new Floor(
+        workers, Correction.Kind.SLOW_ANSWERS, Cause.CATCHING_UP, "they work off a backlog");
   }
 
   public static Floor ofDroppedItems(int workers) {
-    return new Floor(
-        workers, Correction.Kind.SLOW_ANSWERS, "with fewer, the broker might drop items");
+    return new Floor(workers, Correction.Kind.SLOW_ANSWERS, Cause.DROPPED_ITEMS);
   }
 
   public static Floor ofFullCpu(int replicas) {
-    return new Floor(replicas, Correction.Kind.SLOW_ANSWERS, "the CPU limit hides the true load");
+    return new Floor(
+        replicas, Correction.Kind.SLOW_ANSWERS, Cause.TRIAL, "the CPU limit hides the true load");
   }
 
   public static Floor ofTheCeiling(int replicas) {
-    return new Floor(replicas, Correction.Kind.REMOVAL, "fewer would exceed the ceiling now");
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ABOVE_THE_CEILING);
   }
 
   public static Floor ofExpensiveRequests(int replicas) {
-    return new Floor(
-        replicas, Correction.Kind.REMOVAL, "requests took more CPU at this time on earlier days");
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.EXPENSIVE_HOUR);
   }
 
   public static Floor ofARollback(int replicas) {
-    return new Floor(
-        replicas, Correction.Kind.ROLLBACK, "requests failed, and this count last served well");
+    return new Floor(replicas, Correction.Kind.ROLLBACK, Cause.ROLLBACK);
   }
 
   public static Floor ofADeath(int replicas) {
-    return new Floor(
-        replicas, Correction.Kind.ROLLBACK, "with fewer, a replica died or was restarted");
+    return new Floor(replicas, Correction.Kind.ROLLBACK, Cause.DEATH);
   }
 
   public static Floor ofMemory(int replicas) {
-    return new Floor(
-        replicas, Correction.Kind.REMOVAL, "fewer might use over 90 % of their memory");
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.MEMORY);
   }
 
   public static Floor ofFullReplicas(int replicas) {
     return new Floor(
         replicas,
         Correction.Kind.SLOW_ANSWERS,
+        Cause.TRIAL,
         "replicas look full, and may hide waiting requests");
   }
 
   public static Floor ofRecentWork(int replicas) {
-    return new Floor(replicas, Correction.Kind.REMOVAL, "the work of the last minutes needed them");
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.RECENT_WORK);
   }
 
   /** Returns the highest count of some floors of a kind; 0 without one. */

@@ -136,6 +136,7 @@ public record VanishedLoad(int replicas, double load, long epochSecond, boolean 
         new Floor(
             (int) Math.ceil(count * (STEPS - steps) / STEPS),
             Correction.Kind.VANISHED_LOAD,
+            Cause.VANISHED_LOAD,
             "the load vanished at %s and may come back at once, so the usual count %s"
                 .formatted(
                     since,

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The state of one application that is served.
@@ -25,6 +26,8 @@ import java.util.Optional;
  * @param shadows the newest plan of each shadow engine, by engine name
  * @param view the last day and the plan; empty if every request failed
  * @param pause time between the last two requests; zero before the second
+ * @param goodLastWeek the good requests of the last week in the store of metrics, percent; empty
+ *     until the console has read it
  */
 public record ServingState(
     ScalingTarget target,
@@ -35,7 +38,8 @@ public record ServingState(
     Optional<DecisionSummary> failure,
     List<ShadowPlan> shadows,
     Optional<ApplicationView> view,
-    Duration pause) {
+    Duration pause,
+    OptionalDouble goodLastWeek) {
 
   /** Longest time after the end of a plan in which the next request must come. */
   static final int LONGEST_WAIT_SECONDS = 900;
@@ -63,8 +67,15 @@ public record ServingState(
     return load.flatMap(DecisionSummary::slo);
   }
 
+  /** Until its own share covers the window, the last week counts too. */
   public boolean breaksItsPromise() {
-    return slo().filter(slo -> slo.budgetLeft() < 0).isPresent();
+    return slo()
+        .filter(
+            slo ->
+                slo.budgetLeft() < 0
+                    || (slo.coveredSeconds() < Duration.ofDays(slo.windowDays()).toSeconds()
+                        && goodLastWeek.orElse(100) < slo.serviceLevel()))
+        .isPresent();
   }
 
   /** Returns the time by which the next request must come. A slow caller gets more time. */

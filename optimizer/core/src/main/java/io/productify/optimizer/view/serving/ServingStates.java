@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class ServingStates implements DecisionListener {
 
   private static final Duration SAME_EVALUATION = Duration.ofSeconds(3);
+
+  private static final Duration WEEK_LIFETIME = Duration.ofHours(6);
 
   private final Map<Key, Application> applications;
   private final ApplicationRegistry registry;
@@ -43,6 +46,8 @@ public final class ServingStates implements DecisionListener {
     private @Nullable ApplicationView view;
     private @Nullable Instant askedAt;
     private Duration pause = Duration.ZERO;
+    private OptionalDouble goodLastWeek = OptionalDouble.empty();
+    private Instant weekReadAt = Instant.EPOCH;
 
     Application(ScalingTarget target) {
       this.target = target;
@@ -72,6 +77,15 @@ public final class ServingStates implements DecisionListener {
       Duration since = askedAt == null ? Duration.ZERO : Duration.between(askedAt, now);
       pause = since.compareTo(SAME_EVALUATION) > 0 ? since : pause;
       askedAt = now;
+      goodLastWeek =
+          Duration.between(weekReadAt, now).abs().compareTo(WEEK_LIFETIME) < 0
+              ? goodLastWeek
+              : OptionalDouble.empty();
+    }
+
+    synchronized void read(LastWeek week, Instant now) {
+      goodLastWeek = week.goodPercent();
+      weekReadAt = now;
     }
 
     synchronized void shadowed(ShadowPlan shadow) {
@@ -93,7 +107,8 @@ public final class ServingStates implements DecisionListener {
           Optional.ofNullable(failure),
           List.copyOf(shadows.values()),
           Optional.ofNullable(view),
-          pause);
+          pause,
+          goodLastWeek);
     }
   }
 
@@ -137,6 +152,14 @@ public final class ServingStates implements DecisionListener {
   public void shadowed(ShadowPlan shadow) {
     known(shadow.target().group(), shadow.target().app())
         .ifPresent(application -> application.shadowed(shadow));
+  }
+
+  /**
+   * Keeps the good share of a week that was read, so that the overview judges a promise as its page
+   * does.
+   */
+  public void read(ScalingTarget target, LastWeek week, Instant now) {
+    known(target.group(), target.app()).ifPresent(application -> application.read(week, now));
   }
 
   /** Returns the state of an application; empty if it is not served. */

@@ -60,6 +60,14 @@ final class ReportFlags {
   private @Nullable List<String> matches;
 
   @Option(
+      names = "--include",
+      split = ",",
+      paramLabel = "WORKLOAD",
+      description =
+          "Workloads that scale although they seem to hold state, as in statefulset/prod/search.")
+  private @Nullable List<String> included;
+
+  @Option(
       names = "--service-level",
       paramLabel = "PERCENT",
       description =
@@ -111,7 +119,7 @@ final class ReportFlags {
     ZoneId zone = zone(config.timezone().orElse("UTC").strip());
     return new ReportOptions(
         period(new TypedTime(now, zone)),
-        new ReportOptions.Selection(given(namespaces), given(names), matches()),
+        new ReportOptions.Selection(given(namespaces), given(names), matches(), given(included)),
         serviceLevel == null ? OptionalDouble.empty() : OptionalDouble.of(serviceLevel),
         min == null ? OptionalInt.empty() : OptionalInt.of(min),
         startupSeconds == null ? OptionalInt.empty() : OptionalInt.of(startupSeconds),

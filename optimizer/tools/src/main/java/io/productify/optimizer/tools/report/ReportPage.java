@@ -39,7 +39,8 @@ record ReportPage(FleetReport report) {
                             "<p>%s %s</p>"
                                 .formatted(tag("strong", line.figure()), text(line.text()))))
             + table(words)
-            + each(words.legend(), line -> tag("p class=\"dim\"", line));
+            + each(words.legend(), line -> tag("p class=\"dim\"", line))
+            + notToScale();
     // Text cannot hold these marks, since its angle brackets are escaped.
     return template()
         .replace("<!--overview-->", overview)
@@ -68,9 +69,27 @@ record ReportPage(FleetReport report) {
                         .formatted(
                             id,
                             text(service.name()),
-                            badge(service),
+                            badge(service)
+                                + each(ReportWords.notes(service), note -> tag("small", note)),
                             tag("td", ReportWords.counts(service)),
                             each(columns, column -> tag("td", column.cell().apply(service))))));
+  }
+
+  private String notToScale() {
+    return report.apart(true).isEmpty()
+        ? ""
+        : "<section><h2>Do not scale</h2><ul>%s</ul></section>"
+            .formatted(
+                each(
+                    report.apart(true),
+                    service ->
+                        "<li>%s%s: %s</li>"
+                            .formatted(
+                                tag("b", service.name()),
+                                Double.isNaN(service.use().replicas().most())
+                                    ? ""
+                                    : ", " + ReportWords.counts(service),
+                                text(ReportWords.whyNotToScale(service)))));
   }
 
   private String section(ReportWords words, ServiceReport service, String id) {
@@ -85,6 +104,8 @@ record ReportPage(FleetReport report) {
         past == null || planned == null
             ? ""
             : tag("p", words.finding(service, past, planned))
+                + each(
+                    service.notes().doubts(), doubt -> tag("p class=\"notice\"", "Check: " + doubt))
                 + new ReportChart(planned.chart(), ZoneId.of(report.timeZone()))
                     .figure(100 - planned.serviceLevel()));
     if (past != null) {
@@ -96,6 +117,10 @@ record ReportPage(FleetReport report) {
                       fact -> tag("dt", fact.getKey()) + tag("dd", fact.getValue()))));
     }
     if (planned != null) {
+      html.append(
+          service.notes().changedLimits().isEmpty()
+              ? ""
+              : tag("p", String.join(" ", service.notes().changedLimits())));
       html.append(
           "<details>%s<pre>%s</pre></details>"
               .formatted(
@@ -117,6 +142,7 @@ record ReportPage(FleetReport report) {
 
   private String eachService(BiFunction<ServiceReport, String, String> html) {
     return IntStream.range(0, report.services().size())
+        .filter(i -> report.services().get(i).verdict() != Verdict.NOT_TO_SCALE)
         .mapToObj(i -> html.apply(report.services().get(i), "service-" + (i + 1)))
         .collect(Collectors.joining());
   }

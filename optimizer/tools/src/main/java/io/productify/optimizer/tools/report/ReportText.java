@@ -23,9 +23,24 @@ record ReportText(FleetReport report) {
             lines(Stream.of(words.origin())),
             matches(),
             overview(words),
-            lines(words.waysToProbes()),
             lines(
                 report.services().stream()
+                    .flatMap(
+                        each ->
+                            ReportWords.notes(each).stream()
+                                .map(note -> each.name() + ": " + note))),
+            lines(
+                report.apart(true).stream()
+                    .map(
+                        each ->
+                            "%s: %s: %s"
+                                .formatted(
+                                    each.name(),
+                                    each.verdict().label(),
+                                    ReportWords.whyNotToScale(each)))),
+            lines(words.waysToProbes()),
+            lines(
+                report.apart(false).stream()
                     .filter(each -> !each.cause().isEmpty())
                     .map(
                         each ->
@@ -47,7 +62,7 @@ record ReportText(FleetReport report) {
   private String matches() {
     TextTable table = new TextTable(2);
     table.row("load", "its replicas", "minimum", "startup");
-    for (ServiceReport each : report.services()) {
+    for (ServiceReport each : report.apart(false)) {
       Optional<Past> past = Optional.ofNullable(each.past());
       table.row(
           Excerpt.line(each.load()),
@@ -69,7 +84,7 @@ record ReportText(FleetReport report) {
     row.accept(List.of("", "", ""), ReportWords.Column::title);
     row.accept(List.of("service", "finding", "replicas"), ReportWords.Column::unit);
     report
-        .services()
+        .apart(false)
         .forEach(
             each ->
                 row.accept(

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.source.Sight;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.tools.report.survey.CountedInside;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -126,12 +128,20 @@ record ReportWords(FleetReport report) {
             lines.add(new Headline(services(count), text));
           }
         };
-    counted.accept(report.count(Verdict.TOO_FEW), "lost too many requests for lack of replicas.");
+    if (report.count(Verdict.TOO_FEW) > 0) {
+      lines.add(
+          0,
+          new Headline(
+              services(report.count(Verdict.TOO_FEW)),
+              "lost too many requests for lack of replicas."));
+    }
+    counted.accept(
+        report.count(Verdict.NOT_TO_SCALE), "should not be scaled. No saving is counted there.");
     counted.accept(
         report.count(Verdict.SERVES_LESS),
         "would serve less than today. No saving is counted there.");
     counted.accept(
-        (long) report.services().size() - totals.services(),
+        (long) report.apart(false).size() - totals.services(),
         "could not be compared, or need a match.");
     return lines;
   }
@@ -149,24 +159,44 @@ record ReportWords(FleetReport report) {
   List<Column> columns() {
     List<Column> columns = new ArrayList<>();
     columns.add(new Column("CPU", "used", each -> share(each.use().cpuPercent())));
+    columns.add(new Column("memory", "at peaks", each -> share(each.use().memoryPercent())));
     columns.add(new Column("ran", "h/week", each -> whole(each.ran(Past::replicaHoursPerWeek))));
+    columns.add(new Column("saves", "at least", each -> saving(each, Planned::savedHoursPerWeek)));
     columns.add(
-        new Column("saves", "at least", each -> down(each.replayed(Planned::savedHoursPerWeek))));
-    columns.add(
-        new Column(
-            "likely", "estimate", each -> down(each.replayed(Planned::likelySavedHoursPerWeek))));
+        new Column("likely", "estimate", each -> saving(each, Planned::likelySavedHoursPerWeek)));
     currency()
         .ifPresent(
             name ->
                 columns.add(
                     new Column(
-                        name,
-                        "a month",
-                        each -> down(each.replayed(Planned::savedMoneyPerMonth)))));
+                        name, "a month", each -> saving(each, Planned::savedMoneyPerMonth))));
     columns.add(
         new Column("good", "as it ran", each -> mark(each) + good(each.ran(Past::goodPercent))));
     columns.add(new Column("lacked", "replicas", each -> percent(lostPercent(each))));
     return columns;
+  }
+
+  /** The table shows no saving that the sums leave out. */
+  private static String saving(ServiceReport service, ToDoubleFunction<Planned> figure) {
+    return service.cause().isEmpty() && service.verdict() != Verdict.SERVES_LESS
+        ? down(service.replayed(figure))
+        : "-";
+  }
+
+  /** Returns the lines below the finding of a row: its cause, and the doubts about it. */
+  static List<String> notes(ServiceReport service) {
+    return Stream.concat(
+            Stream.of(service.notes().why()).filter(why -> !why.isEmpty()),
+            service.notes().doubts().stream().map("check: "::concat))
+        .toList();
+  }
+
+  /** Returns why a service is left alone, after its losses if it had any. */
+  static String whyNotToScale(ServiceReport service) {
+    return (lostPercent(service) >= LEAST_SHOWN_PERCENT
+            ? percent(lostPercent(service)) + " of its requests lacked capacity, but "
+            : "")
+        + service.cause();
   }
 
   private static String mark(ServiceReport service) {
@@ -185,7 +215,7 @@ record ReportWords(FleetReport report) {
 
   /** Returns a line for each service whose requests are counted inside its replicas. */
   Stream<String> waysToProbes() {
-    return report.services().stream()
+    return report.apart(false).stream()
         .flatMap(
             each ->
                 inside(each)
@@ -215,10 +245,10 @@ record ReportWords(FleetReport report) {
             || service.workload().startsWith("statefulset/");
     String now = range(ran) + (pods ? " pod" : " replica") + (ran.most() == 1 ? "" : "s");
     Planned planned = service.planned();
-    if (planned == null) {
+    if (planned == null || !service.cause().isEmpty() || service.verdict() == Verdict.SERVES_LESS) {
       return now;
     }
-    if (hasEstimate(service)) {
+    if (hasEstimate(service) && service.verdict() != Verdict.TOO_FEW) {
       return "%s, %s would do (estimate)".formatted(now, range(planned.likelyReplicas()));
     }
     return switch (service.verdict()) {
@@ -268,11 +298,9 @@ record ReportWords(FleetReport report) {
                     ? "at least %s fewer".formatted(down(saved))
                     : "up to %s more".formatted(whole(Math.ceil(-saved))),
                 money(planned.savedMoneyPerMonth()));
-    return cost
+    return promise(service, past, planned)
+        + cost
         + switch (service.verdict()) {
-          case TOO_FEW ->
-              " It had too few replicas for %s of its requests."
-                  .formatted(percent(past.lostPercent()));
           case SERVES_LESS ->
               " But the plan would have missed the service level, and lost more requests than today's replicas. Keep them, or try a higher --min.";
           case MAY_COST_MORE, NO_SAVING ->
@@ -281,6 +309,20 @@ record ReportWords(FleetReport report) {
                   : " Its replicas were never near a limit, so only the running optimizer can find out whether fewer are enough.";
           default -> "";
         };
+  }
+
+  /** Returns the sentences before the cost: a broken promise, and the cause of the counts. */
+  private static String promise(ServiceReport service, Past past, Planned planned) {
+    String why = service.notes().why();
+    if (service.verdict() == Verdict.TOO_FEW) {
+      return "It had too few replicas for %s of its requests: %s. "
+          .formatted(percent(past.lostPercent()), why);
+    }
+    return (past.goodPercent() < planned.serviceLevel()
+            ? "Only %s of its requests were good, which breaks a promise of %s %%. "
+                .formatted(good(past.goodPercent()), planned.serviceLevel())
+            : "")
+        + (why.isEmpty() ? "" : "Today " + why + ". ");
   }
 
   /** Returns the facts of a service, by their titles. */
@@ -341,6 +383,10 @@ record ReportWords(FleetReport report) {
             + (service.otherLoads().isEmpty()
                 ? ""
                 : "; not counted again: " + String.join(", ", service.otherLoads())));
+    if (service.use().openRequests() >= 1) {
+      facts.put(
+          "Open requests", whole(service.use().openRequests()) + " in a replica at the peaks");
+    }
     facts.put("Replicas", match(service));
     facts.put("Measured", TextTable.decimal(past.days(), 1) + " days with data");
     return facts;
@@ -355,11 +401,12 @@ record ReportWords(FleetReport report) {
       return "a replica is planned with %s, which leaves room where it may have been full"
           .formatted(rate);
     }
-    return "a replica is known to serve %s well; %s"
+    return "a replica has served %s well; %s"
         .formatted(
             rate,
             past.capacityReached()
-                ? "higher rates overloaded a replica"
+                ? "higher rates overloaded it, so it is planned with "
+                    + rate(new LatencyCapacity(past.provenRate(), true).safeRate())
                 : "its limit was never approached");
   }
 }

@@ -21,7 +21,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.util.Precision;
 
 /**
@@ -39,11 +41,6 @@ final class Assessment {
    * chance.
    */
   private static final double CLEAR_MISS = 2;
-
-  /**
-   * The running optimizer keeps a distance to a rate that did harm, for the noise within a step.
-   */
-  private static final double BELOW_LIMIT = 0.9;
 
   /**
    * A replay shows neither the probes of a first week nor the losses within a step, and these can
@@ -65,6 +62,7 @@ final class Assessment {
   private final double serviceLevel;
   private final Optional<LatencyCapacity> capacity;
   private final PastOutcomes outcomes;
+  private final LowerBounds bounds;
 
   Assessment(Match match, ServiceHistory whole, Workload.Spec spec, ReportOptions options) {
     this.match = match;
@@ -83,6 +81,7 @@ final class Assessment {
                             ? ServiceHistory.DAY
                             : ServiceHistory.WEEK));
     this.unit = LoadUnit.of(match.load());
+    this.bounds = new LowerBounds(judged, spec, options.selection().scales(match));
     this.terms = new ReplayTerms(whole, judged, spec, options);
     this.serviceLevel = terms.serviceLevel(unit);
     this.capacity =
@@ -95,15 +94,12 @@ final class Assessment {
   /** Full replicas count only good requests, so these prove no rate. Errors still set a limit. */
   private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
     return PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown().usualRate().stream()
-        .mapToObj(
-            rate ->
-                proven.isLimit() && BELOW_LIMIT * proven.requestsPerSecond() < rate
-                    ? proven
-                    : new LatencyCapacity(rate, false))
+        .mapToObj(rate -> proven.safeRate() < rate ? proven : new LatencyCapacity(rate, false))
         .findAny();
   }
 
-  ServiceReport report() {
+  /** Returns the row, which has no replay if there is a reason not to scale the service. */
+  ServiceReport report(Optional<String> unscalable) {
     Past past =
         new Past(
             judged.days(),
@@ -115,11 +111,13 @@ final class Assessment {
             capacity.filter(LatencyCapacity::isLimit).isPresent(),
             judged.slowdown(),
             terms.startup(),
-            terms.minimum(),
+            terms.minimum(bounds),
             spec.cores(),
             spec.gibibytes());
-    return obstacle()
-        .map(cause -> ServiceReport.of(match, Verdict.NOT_REPLAYED, cause).with(past, null))
+    return unscalable
+        .map(cause -> ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause))
+        .or(() -> obstacle().map(cause -> ServiceReport.of(match, Verdict.NOT_REPLAYED, cause)))
+        .map(row -> row.with(past, null))
         .orElseGet(() -> replayed(past))
         .with(Use.of(judged.usage(), spec));
   }
@@ -147,11 +145,12 @@ final class Assessment {
   private ServiceReport replayed(Past past) {
     // By Little's law, a release whose responses take longer serves as much less.
     double rate = past.provenRate() / past.slowdown();
+    double safe = capacity.orElseThrow().safeRate() / past.slowdown();
     ServiceReplay replay =
         new ServiceReplay(
-            past.capacityReached() ? BELOW_LIMIT * rate : rate,
+            safe,
             serviceLevel,
-            terms.limits(past.minReplicas().value()),
+            terms.limits(past.minReplicas().value(), wasShort(past) ? 0 : safe),
             past.startupSeconds().value(),
             options.zone());
     double[] load = offeredLoad();
@@ -167,7 +166,9 @@ final class Assessment {
             proven,
             match.load().isCountedInside()
                 ? CpuEstimate.WITHOUT_PROBES
-                : CpuEstimate.of(judged, spec.usableCores(), past.capacityReached()));
+                : CpuEstimate.of(judged, spec.usableCores(), past.capacityReached())
+                    .withheldFor(bounds.against(terms.minimum().value())),
+            bounds);
     boolean keptUp = !(past.lostPercent() > 100 - serviceLevel);
     Savings.Saving atLeast = savings.atLeast(keptUp);
     Optional<Savings.Saving> likely = savings.likely(atLeast);
@@ -179,6 +180,8 @@ final class Assessment {
                 step -> Math.max(0, load[skipped + step] - proven[step] * replay.provenRate()))
             / judged.sum(step -> load[skipped + step]);
     Platform platform = options.on(match.workloads()).platform();
+    PresentScaling present = new PresentScaling(judged, spec);
+    List<String> changes = present.changesBy(replay.limits());
     Planned planned =
         new Planned(
             serviceLevel,
@@ -200,9 +203,30 @@ final class Assessment {
             platform.instruction()
                 + " "
                 + (unit == LoadUnit.CORES ? match.name() : match.load().load().text()),
-            configuration(platform, replay),
+            changes.stream().map("# %s\n"::formatted).collect(Collectors.joining())
+                + configuration(platform, replay),
             chart(atLeast.counts(), rate));
-    return ServiceReport.of(match, verdict(past, atLeast, lostPercent), "").with(past, planned);
+    return ServiceReport.of(match, verdict(past, atLeast, lostPercent), "")
+        .with(past, planned)
+        .with(
+            new ServiceReport.Notes(
+                wasShort(past) ? present.causeOfLosses(outcomes) : present.causeOfSurplus(),
+                doubts(),
+                changes));
+  }
+
+  private boolean wasShort(Past past) {
+    return past.lostPercent() > 100 - terms.levelForLosses(unit);
+  }
+
+  private List<String> doubts() {
+    return Stream.concat(
+            bounds
+                .doubt(terms.minimum().value(), match.workload().map(Workload::id).orElse(""))
+                .stream(),
+            Stream.of("less than six days were compared, so a weekly peak may be missing")
+                .filter(any -> judged.days() < 6))
+        .toList();
   }
 
   private Replicas replicas(Savings.Saving saving) {
@@ -232,7 +256,7 @@ final class Assessment {
     if (lostPercent > CLEAR_MISS * budget && !(lostPercent <= past.lostPercent())) {
       return Verdict.SERVES_LESS;
     }
-    if (past.lostPercent() > 100 - terms.levelForLosses(unit)) {
+    if (wasShort(past)) {
       return Verdict.TOO_FEW;
     }
     double same = ServiceReport.SAME * past.replicaHoursPerWeek();

@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.load.source.Sight;
+import java.util.Optional;
 
 /**
  * The load that a replica could likely serve, by the CPU that its load takes. It is an estimate: a
@@ -48,6 +49,10 @@ record CpuEstimate(double rate, String withheld) {
         limitKnown || waitsAtItsPeaks(history)
             ? "its responses get slower or fail at its peaks, whatever its CPU says"
             : "");
+  }
+
+  CpuEstimate withheldFor(Optional<String> cause) {
+    return new CpuEstimate(rate, cause.orElse(withheld));
   }
 
   /** Each step is compared with its own day, since releases change the usual time. */

@@ -21,6 +21,8 @@ import org.apache.commons.math3.stat.correlation.PearsonsCorrelation;
  */
 final class CpuMatcher {
 
+  static final String HOW = "by its CPU, which follows this load";
+
   private static final int STEP_SECONDS = 900;
 
   /** Three days, so that one of them is a working day. */
@@ -60,7 +62,7 @@ final class CpuMatcher {
     double best = ranked.get(0).getValue();
     boolean clear = ranked.size() == 1 || best - ranked.get(1).getValue() >= MIN_LEAD;
     return best >= MIN_CORRELATION && clear
-        ? Match.of(match.load(), ranked.get(0).getKey(), "by its CPU, which follows this load")
+        ? Match.of(match.load(), ranked.get(0).getKey(), HOW)
         : match;
   }
 

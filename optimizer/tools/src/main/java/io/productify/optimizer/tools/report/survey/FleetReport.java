@@ -115,6 +115,13 @@ public record FleetReport(
     return service.replayed(Planned::savedHoursPerWeek);
   }
 
+  /** Returns the services that are not to be scaled, or all others. */
+  public List<ServiceReport> apart(boolean unscalable) {
+    return services.stream()
+        .filter(each -> (each.verdict() == Verdict.NOT_TO_SCALE) == unscalable)
+        .toList();
+  }
+
   public long count(Verdict verdict) {
     return services.stream().filter(each -> each.verdict() == verdict).count();
   }

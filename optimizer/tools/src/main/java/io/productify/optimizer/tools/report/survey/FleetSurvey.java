@@ -6,6 +6,7 @@ import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Use;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,7 +42,17 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
               .formatted(end()));
     }
     FleetSurvey survey = new FleetSurvey(source, options.on(workloads));
+    requireIncluded(workloads);
     List<Match> matches = matches(loads, workloads);
+    Set<Workload> loaded =
+        matches.stream()
+            .filter(each -> !each.load().load().isCpu())
+            .flatMap(each -> each.workloads().stream())
+            .collect(Collectors.toSet());
+    List<Workload> withoutALoad =
+        workloads.stream()
+            .filter(each -> each.kind().isScalable() && !loaded.contains(each))
+            .toList();
     List<Supplier<ServiceReport>> tasks =
         matches.stream()
             .collect(
@@ -49,7 +61,8 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .stream()
             .filter(same -> same.stream().anyMatch(options.selection()::includes))
             .map(FleetSurvey::summedBySource)
-            .<Supplier<ServiceReport>>map(same -> () -> survey.row(same, !workloads.isEmpty()))
+            .<Supplier<ServiceReport>>map(
+                same -> () -> survey.row(same, !workloads.isEmpty(), withoutALoad))
             .toList();
     if (tasks.isEmpty()) {
       throw new IllegalArgumentException(
@@ -57,6 +70,18 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
               .formatted(matches.size(), matches.get(0).name()));
     }
     return tasks;
+  }
+
+  private void requireIncluded(List<Workload> workloads) {
+    List<String> ids =
+        workloads.stream().filter(each -> each.kind().isScalable()).map(Workload::id).toList();
+    for (String id : options.selection().included()) {
+      if (!ids.contains(id)) {
+        throw new IllegalArgumentException(
+            "--include names %s, which is no workload with a count to set%s"
+                .formatted(id, NearestName.hint(id, ids)));
+      }
+    }
   }
 
   /** Each workload also has its CPU as a load, which stands in if no other can be replayed. */
@@ -75,7 +100,9 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     CpuMatcher byCpu =
         new CpuMatcher(
             source,
-            workloads.stream().filter(each -> !proxies.contains(each.id())).toList(),
+            workloads.stream()
+                .filter(each -> each.kind().isScalable() && !proxies.contains(each.id()))
+                .toList(),
             end());
     return Stream.concat(
             new WorkloadMatcher(workloads, options.selection().matches(), owners)
@@ -107,27 +134,40 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
         .toList();
   }
 
-  private ServiceReport row(List<Match> matches, boolean orchestrated) {
+  private ServiceReport row(
+      List<Match> matches, boolean orchestrated, List<Workload> withoutALoad) {
+    Optional<Workload> fixed = matches.get(0).workload().filter(each -> !each.kind().isScalable());
+    if (fixed.isPresent()) {
+      return ServiceReport.of(matches.get(0), Verdict.NOT_TO_SCALE, Unscalable.ofKind(fixed.get()))
+          .among(matches, null);
+    }
     SameReplicas same = SameReplicas.of(matches, source, options.period());
     ServiceReport report = ofOne(same.ranked(), orchestrated);
-    return report.among(
-        same.ranked(),
-        matches.stream()
-            .filter(each -> each.load().isCountedInside() && each.load().id().equals(report.load()))
-            .findFirst()
-            .map(
-                each ->
-                    CountedInside.of(
-                        each.load().load(), same.choice(), options.on(each.workloads()).platform()))
-            .orElse(null));
+    ServiceReport row =
+        report.among(
+            same.ranked(),
+            matches.stream()
+                .filter(
+                    each -> each.load().isCountedInside() && each.load().id().equals(report.load()))
+                .findFirst()
+                .map(
+                    each ->
+                        CountedInside.of(
+                            each.load().load(),
+                            same.choice(),
+                            options.on(each.workloads()).platform()))
+                .orElse(null));
+    return row.planned() == null
+        ? row
+        : row.with(row.notes().doubting(same.doubts(row, withoutALoad)));
   }
 
   /**
    * Several sources may count the requests of the same replicas. The first that can be replayed
    * stands for all.
    *
-   * @param orchestrated whether the store has workloads. Replicas without one may then be a
-   *     DaemonSet, or those of another row
+   * @param orchestrated whether the store has workloads. Replicas without one may then be those of
+   *     another row
    */
   private ServiceReport ofOne(List<Match> same, boolean orchestrated) {
     List<ServiceReport> tried = new ArrayList<>();
@@ -144,6 +184,9 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
                 "no workload has its name, so its replicas may be those of another row, and it is left out of the sums: add %s, or confirm them with %s"
                     .formatted(match.option("WORKLOAD"), match.option(Match.OWN_SERIES)))
             : report;
+      }
+      if (report.verdict() == Verdict.NOT_TO_SCALE) {
+        return tried.stream().findFirst().orElse(report);
       }
       tried.add(report);
     }
@@ -188,8 +231,17 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .map(workload -> source.spec(workload, end()))
             .orElse(Workload.Spec.UNKNOWN);
     UsageHistory known = read;
+    Optional<String> unscalable =
+        Unscalable.of(match, spec, new ServiceHistory(read))
+            .filter(any -> !options.selection().scales(match));
     return ServiceHistory.of(read)
-        .map(history -> new Assessment(match, history, spec, options).report())
+        .map(history -> new Assessment(match, history, spec, options).report(unscalable))
+        .or(
+            () ->
+                unscalable.map(
+                    cause ->
+                        ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause)
+                            .with(Use.of(known, spec))))
         .orElseGet(
             () ->
                 ServiceReport.of(

@@ -39,9 +39,8 @@ public enum LoadUnit {
     return switch (this) {
       case REQUESTS ->
           LatencyCapacity.belowKnee(usage, serviceLevel)
-              .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS))
-              .map(capacity -> capacity.withoutWaiting(history.usualSeconds()));
-      case ITEMS -> new PastWork(usage.with(Usage.RUNNING, history::provided)).capacity();
+              .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS));
+      case ITEMS -> new PastWork(usage.with(Usage.RUNNING, history::provided)).proven();
       case CORES ->
           Optional.of(history.percentile(PROVEN_PERCENTILE, history::replicaRate))
               .filter(high -> high > 0)

@@ -11,11 +11,17 @@ import java.util.function.IntToDoubleFunction;
  * second.
  */
 final class PastOutcomes {
+  /** Even a short queue makes responses this much longer when it is full. */
+  private static final double WAITING = 1.1;
 
   private final ServiceHistory history;
   private final Optional<LatencyCapacity> capacity;
   private final double usualFailed;
   private final double usualUnanswered;
+  private final double usualSeconds;
+
+  /** The bad share that steps with room reach too. */
+  private final double noise;
 
   /**
    * @param capacity without one, no request counts as lost
@@ -25,6 +31,15 @@ final class PastOutcomes {
     this.capacity = capacity;
     this.usualFailed = history.percentile(50, step -> share(Usage.FAILED_SHARE, step));
     this.usualUnanswered = history.percentile(50, step -> share(Usage.UNANSWERED_SHARE, step));
+    this.usualSeconds = history.usualSeconds();
+    double proven = capacity.map(LatencyCapacity::safeRate).orElse(0.0);
+    this.noise =
+        history.percentile(
+            95, step -> history.replicaRate(step) <= proven ? badShare(step) : Double.NaN);
+  }
+
+  private double badShare(int step) {
+    return share(Usage.FAILED_SHARE, step) + share(Usage.UNANSWERED_SHARE, step);
   }
 
   /** A counter of a status has no series before its first request. */
@@ -53,7 +68,7 @@ final class PastOutcomes {
   /** Returns the part of the unusual bad requests that replicas were lacking for, 0 to 1. */
   private double lacking(int step) {
     double unusual = unusuallyFailed(step) + unanswered(step, usualUnanswered);
-    if (capacity.isEmpty() || !(unusual > 0)) {
+    if (capacity.isEmpty() || !(unusual > 0) || badShare(step) <= noise) {
       return 0;
     }
     // A mean hides the minutes in which the load had risen, and the count had not.
@@ -64,7 +79,8 @@ final class PastOutcomes {
       return 0;
     }
     // Without a known limit, an outage at the daily peak would pass for an overload.
-    return capacity.get().isLimit() ? 1 : Math.min(1, beyond / unusual);
+    boolean waited = history.responseSeconds(step) > WAITING * usualSeconds;
+    return capacity.get().isLimit() ? 1 : waited ? Math.min(1, beyond / unusual) : 0;
   }
 
   private double shed(int step) {

@@ -93,6 +93,14 @@ record ReplayTerms(
         .filter(any -> seconds <= MAX_STARTUP_SECONDS);
   }
 
+  Setting minimum(LowerBounds bounds) {
+    Setting usual = minimum();
+    return bounds.minimum() > usual.value()
+        ? new Setting(
+            bounds.minimum(), "for its memory or its open requests, instead of " + usual.value())
+        : usual;
+  }
+
   Setting minimum() {
     if (options.min().isPresent()) {
       return new Setting(options.min().getAsInt(), "by --min");
@@ -107,14 +115,17 @@ record ReplayTerms(
   }
 
   /**
-   * Today's maximum may be the cause of a shortage, so there is room for twice the highest count.
+   * The maximum of an HPA stays if it is enough at a rate of one replica. Otherwise there is room
+   * for twice the highest count.
    */
-  Limits limits(int min) {
+  Limits limits(int min, double rate) {
     double max =
-        DoubleStream.of(min, spec.maxReplicas(), 2 * judged.percentile(100, judged::ran))
-            .filter(Double::isFinite)
-            .max()
-            .orElseThrow();
+        Math.max(min, judged.percentile(99, judged::load) / rate) <= spec.maxReplicas()
+            ? spec.maxReplicas()
+            : DoubleStream.of(min, spec.maxReplicas(), 2 * judged.percentile(100, judged::ran))
+                .filter(Double::isFinite)
+                .max()
+                .orElseThrow();
     return new Limits(min, (int) Math.min(ServiceHistory.MAX_REPLICAS, Math.ceil(max)));
   }
 }

@@ -35,10 +35,11 @@ public record ReportOptions(
   ReportOptions on(List<Workload> workloads) {
     List<Platform> all =
         workloads.stream()
+            .filter(workload -> workload.kind().isScalable())
             .map(
                 workload ->
                     switch (workload.kind()) {
-                      case DEPLOYMENT, STATEFULSET -> Platform.KUBERNETES;
+                      case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB -> Platform.KUBERNETES;
                       case NOMAD -> Platform.NOMAD;
                       case SWARM -> Platform.SWARM;
                     })
@@ -74,9 +75,21 @@ public record ReportOptions(
    * @param namespaces none for all
    * @param names parts of the name of a service or of its load; none for all
    * @param matches the id of a workload, or a count, by the id of a load
+   * @param included the ids of workloads that are replayed although they seem not to scale
    */
   public record Selection(
-      List<String> namespaces, List<String> names, Map<String, String> matches) {
+      List<String> namespaces,
+      List<String> names,
+      Map<String, String> matches,
+      List<String> included) {
+
+    public Selection(List<String> namespaces, List<String> names, Map<String, String> matches) {
+      this(namespaces, names, matches, List.of());
+    }
+
+    boolean scales(Match match) {
+      return match.workload().map(Workload::id).filter(included::contains).isPresent();
+    }
 
     boolean includes(Match match) {
       return (namespaces.isEmpty()

@@ -5,10 +5,13 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.LoadChoice;
+import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The loads of the same replicas, and the choice among them. */
@@ -57,6 +60,45 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
                       .orElse(load.requestsPerSecond()));
             })
         .toList();
+  }
+
+  /**
+   * Returns why the load of a row may not be the whole work of its replicas, or not theirs alone.
+   *
+   * @param withoutALoad the workloads that have only their CPU
+   */
+  List<String> doubts(ServiceReport row, List<Workload> withoutALoad) {
+    List<String> doubts = new ArrayList<>();
+    Optional<Match> own =
+        matches.stream()
+            .filter(each -> !each.load().load().isCpu() && each.load().id().equals(row.load()))
+            .findFirst();
+    own.filter(each -> each.how().equals(CpuMatcher.HOW))
+        .ifPresent(
+            each ->
+                doubts.add(
+                    "only its CPU ties it to this load: confirm that with "
+                        + each.option(row.workload())));
+    if (own.isPresent()
+        && !row.otherLoads().isEmpty()
+        && (matches.stream().anyMatch(each -> each.load().isQueue())
+            || matches.stream().filter(each -> each.load().isCountedInside()).count() > 1)) {
+      doubts.add(
+          "it also serves %s, which may be other work and is not replayed"
+              .formatted(String.join(" and ", row.otherLoads())));
+    }
+    if (own.filter(
+            each ->
+                each.load().isCountedByProxy() && !each.load().load().isOfAMesh() && !each.typed())
+        .isPresent()) {
+      withoutALoad.stream()
+          .map(Workload::id)
+          .filter(id -> id.startsWith(row.workload() + "-"))
+          .findFirst()
+          .ifPresent(
+              id -> doubts.add(id + " has no load of its own, and may serve a part of this one"));
+    }
+    return doubts;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.optimizer.load.Slowness;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -9,7 +10,12 @@ import java.util.stream.IntStream;
  *
  * @param proven the replay's count in each step of the history
  */
-record Savings(ServiceHistory history, ServiceReplay replay, int[] proven, CpuEstimate estimate) {
+record Savings(
+    ServiceHistory history,
+    ServiceReplay replay,
+    int[] proven,
+    CpuEstimate estimate,
+    LowerBounds bounds) {
 
   /**
    * A replay has neither trials nor the noise within a step, and the next week has another load. So
@@ -33,9 +39,10 @@ record Savings(ServiceHistory history, ServiceReplay replay, int[] proven, CpuEs
   Saving atLeast(boolean keptUp) {
     boolean idle =
         keptUp
-            && estimate.rate() > replay.provenRate()
-            && history.hoursPerWeek(step -> byCpu(proven[step]))
-                <= history.hoursPerWeek(history::ran);
+            && (history.percentile(99, history::openRequests) < Slowness.MIN_IN_PROGRESS
+                || (estimate.rate() > replay.provenRate()
+                    && history.hoursPerWeek(step -> byCpu(proven[step]))
+                        <= history.hoursPerWeek(history::ran)));
     if (!idle) {
       return of(proven);
     }
@@ -67,7 +74,11 @@ record Savings(ServiceHistory history, ServiceReplay replay, int[] proven, CpuEs
     return Math.max(replay.limits().min(), (int) Math.ceil(factor * count));
   }
 
-  private Saving of(int[] counts) {
+  private Saving of(int[] planned) {
+    int[] counts =
+        IntStream.range(0, planned.length)
+            .map(step -> Math.max(planned[step], bounds.at(step)))
+            .toArray();
     double reserve =
         RESERVE
             * history.hoursPerWeek(step -> counts[step] > replay.limits().min() ? counts[step] : 0);

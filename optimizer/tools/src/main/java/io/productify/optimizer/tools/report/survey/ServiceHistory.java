@@ -91,6 +91,15 @@ record ServiceHistory(UsageHistory usage) {
         : usage.at(Usage.RESPONSE_SECONDS, step);
   }
 
+  double memoryBytes(int step) {
+    return usage.at(Usage.MEMORY_BYTES, step);
+  }
+
+  /** Returns the requests in progress at one replica, by Little's law. */
+  double openRequests(int step) {
+    return usage.has(Usage.BACKLOG) ? Double.NaN : load(step) * responseSeconds(step) / ready(step);
+  }
+
   double usualSeconds() {
     return percentile(50, this::responseSeconds);
   }

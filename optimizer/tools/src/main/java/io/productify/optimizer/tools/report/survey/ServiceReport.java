@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,8 @@ public record ServiceReport(
     @Nullable CountedInside countedInside,
     Use use,
     @Nullable Past past,
-    @Nullable Planned planned) {
+    @Nullable Planned planned,
+    Notes notes) {
 
   /** Replica-hours that differ by less than this share count as equal. */
   public static final double SAME = 0.02;
@@ -47,6 +49,7 @@ public record ServiceReport(
     MAY_COST_MORE("may cost more"),
     NO_SAVING("no saving proven"),
     UNCONFIRMED("match unconfirmed"),
+    NOT_TO_SCALE("do not scale"),
     NOT_REPLAYED("not replayed"),
     NOT_MATCHED("not matched"),
     FAILED("failed");
@@ -81,10 +84,14 @@ public record ServiceReport(
    * The replicas that ran.
    *
    * @param cpuPercent their mean use, in percent of their request
+   * @param memoryPercent their use at the peaks, in percent of their limit, or else of their
+   *     request
+   * @param openRequests those of one replica at the peaks
    */
-  public record Use(Replicas replicas, double cpuPercent) {
+  public record Use(
+      Replicas replicas, double cpuPercent, double memoryPercent, double openRequests) {
 
-    static final Use UNKNOWN = new Use(Replicas.UNKNOWN, Double.NaN);
+    static final Use UNKNOWN = new Use(Replicas.UNKNOWN, Double.NaN, Double.NaN, Double.NaN);
 
     static Use of(UsageHistory usage, Workload.Spec spec) {
       ServiceHistory history = new ServiceHistory(usage);
@@ -97,7 +104,24 @@ public record ServiceReport(
           100
               * Arrays.stream(steps).mapToDouble(history::cores).sum()
               / Arrays.stream(steps).mapToDouble(history::ready).sum()
-              / spec.cores());
+              / spec.cores(),
+          100 * history.percentile(99, history::memoryBytes) / spec.memoryBytes(),
+          history.percentile(99, history::openRequests));
+    }
+  }
+
+  /**
+   * The sentences of a row.
+   *
+   * @param why the cause of its shortage or its surplus; empty if none is known
+   * @param doubts the reasons not to trust its figures
+   * @param changedLimits the limits that its policy changes
+   */
+  public record Notes(String why, List<String> doubts, List<String> changedLimits) {
+    static final Notes NONE = new Notes("", List.of(), List.of());
+
+    Notes doubting(List<String> more) {
+      return new Notes(why, Stream.concat(more.stream(), doubts.stream()).toList(), changedLimits);
     }
   }
 
@@ -180,7 +204,8 @@ public record ServiceReport(
         null,
         Use.UNKNOWN,
         null,
-        null);
+        null,
+        Notes.NONE);
   }
 
   ServiceReport with(Use ran) {
@@ -196,7 +221,8 @@ public record ServiceReport(
         countedInside,
         ran,
         past,
-        planned);
+        planned,
+        notes);
   }
 
   ServiceReport with(Past measured, @Nullable Planned replayed) {
@@ -212,7 +238,25 @@ public record ServiceReport(
         countedInside,
         use,
         measured,
-        replayed);
+        replayed,
+        notes);
+  }
+
+  ServiceReport with(Notes said) {
+    return new ServiceReport(
+        name,
+        load,
+        otherLoads,
+        workload,
+        matched,
+        verdict,
+        cause,
+        unit,
+        countedInside,
+        use,
+        past,
+        planned,
+        said);
   }
 
   ServiceReport unconfirmed(String why) {
@@ -228,7 +272,8 @@ public record ServiceReport(
         countedInside,
         use,
         past,
-        planned);
+        planned,
+        notes);
   }
 
   ServiceReport among(List<Match> all, @Nullable CountedInside inside) {
@@ -239,7 +284,8 @@ public record ServiceReport(
             .filter(id -> !id.equals(load))
             .toList();
     return new ServiceReport(
-        name, load, others, workload, matched, verdict, cause, unit, inside, use, past, planned);
+        name, load, others, workload, matched, verdict, cause, unit, inside, use, past, planned,
+        notes);
   }
 
   /** Returns a figure of the past. */

@@ -132,7 +132,7 @@ final class WorkloadMatcher {
     for (Rule rule : rules) {
       List<Workload> found =
           rule.byName().getOrDefault(name, List.of()).stream()
-              .filter(each -> mayServe(each, load))
+              .filter(each -> each.kind() != Workload.Kind.JOB && mayServe(each, load))
               .toList();
       if (!found.isEmpty()
           && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {

@@ -172,8 +172,8 @@ class WorkloadRowsTest {
 
   /** At 5 ms, half a request is in progress at 100 requests per second. */
   @Test
-  void aReplicaIsKnownToServeTheRateAtWhichNoRequestWaits() {
-    assertThat(api(rate -> 0.005).ran(ServiceReport.Past::provenRate)).isEqualTo(100);
+  void onlyARateThatReplicasHaveServedIsProven() {
+    assertThat(api(rate -> 0.005).ran(ServiceReport.Past::provenRate)).isBetween(19.0, 21.0);
   }
 
   private static ServiceReport apiWith(Map<FoundLoad, String> loads) {

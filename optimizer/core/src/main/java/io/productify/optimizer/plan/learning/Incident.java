@@ -1,0 +1,42 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.learn.cpu.Saturation;
+import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.plan.engine.Plan;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A harm that the plan answers.
+ *
+ * @param symptom with its figures, for the person on call
+ * @param inVain whether more replicas were tried, and did not help
+ */
+public record Incident(String symptom, boolean inVain) {
+  static Optional<Incident> of(Optional<Plan.Note> note, Supplier<String> symptom) {
+    return note.map(known -> new Incident(symptom.get(), known.kind() == Plan.Note.Kind.NO_RELIEF));
+  }
+
+  static Optional<Incident> ofCpu(Saturation saturation, CpuWindow cpu, String unit) {
+    return saturation
+        .remark(cpu)
+        .map(
+            any ->
+                new Incident(
+                    "replicas have reached their CPU limit of %s %s"
+                        .formatted(ResponseTimes.twoDigits(saturation.limit(cpu)), unit),
+                    !saturation.trial().isOpen() && !saturation.hidesLoad(cpu)));
+  }
+
+  /** A backlog is one once it has used half of the promised time. */
+  static Optional<Incident> ofQueue(QueueState queue) {
+    QueueState.Figures figures = queue.figures();
+    return Optional.of(
+            new Incident(
+                "the oldest of %d items waits %d s"
+                    .formatted(figures.backlog(), figures.waitSeconds()),
+                queue.inVain()))
+        .filter(any -> queue.inVain() || 2 * figures.waitSeconds() > figures.maxWaitSeconds());
+  }
+}

@@ -1,0 +1,194 @@
+package io.productify.optimizer.plan.safety;
+
+import java.util.List;
+
+/**
+ * The causes that a short reason can name, and whether the person on call has to act. The table of
+ * reasons in the manual is generated from them.
+ */
+public enum Cause {
+  SERVED(
+      "%s, and a replica has served %s",
+      "",
+      "The count follows the load. That rate is proven: these replicas have served it well.",
+      "117 requests/s",
+      "31"),
+  ESTIMATED(
+      "%s, and a replica is estimated to serve %s",
+      "",
+      "No replica has served that rate yet. It follows from the response time, or from the room at a lower rate.",
+      "117 requests/s",
+      "40"),
+  GUESSED(
+      "%s, and a replica is guessed to serve %s",
+      "",
+      "Only the size of a replica is known, so [set the capacity](../how-to/set-the-capacity.md).",
+      "117 requests/s",
+      "40"),
+  TYPED(
+      "%s, and a replica serves %s",
+      "", "The capacity is typed, or a backlog has shown it.", "117 requests/s", "40"),
+  CEILING(
+      "%s, and a replica may use %s",
+      "",
+      "The load is [CPU](../how-to/scale-by-cpu.md), and that is its ceiling.",
+      "12 cores",
+      "1.6"),
+  LOAD(
+      "%s",
+      "", "Requests have no weight in the demand, so other work sets the count.", "117 requests/s"),
+  HEADROOM(
+      "%s now, and room is kept for %s",
+      "",
+      "The forecast or the [headroom](service-level.md) needs them. A lower `service_level` keeps less.",
+      "117 requests/s",
+      "160"),
+  BACKLOG(
+      "%s, and a backlog of %s",
+      "", "These items will be done within `max_wait`.", "93 items/s", "1873"),
+  MINIMUM(
+      "that is the minimum, and the load needs %s", "", "A lower `min` would save replicas.", "1"),
+  STEP_DOWN(
+      "one step on the way to the %s that the load needs",
+      "", "The ramp removes only a few at a time.", "4"),
+  PROBE(
+      "a probe tries whether so few are enough",
+      "",
+      "A [probe](capacity.md#probes-try-fewer-replicas) is undone if requests suffer. None exceeds a typed `requests_per_second_per_replica`."),
+  PROVEN_RATE(
+      "%s would need only %s, but fewer are not known to be enough",
+      "",
+      "The count falls as far as served rates allow. Further steps need probes, which observe mode does not have.",
+      "117 requests/s",
+      "3"),
+  RECENT_WORK(
+      "the work of the last minutes needed them",
+      "",
+      "The counter [sees no overload](inside-counters.md), so the count follows a fall late."),
+  ABOVE_THE_CEILING(
+      "fewer would exceed the ceiling now", "", "The CPU is forecast to fall, and has not yet."),
+  EXPENSIVE_HOUR(
+      "requests took more CPU at this time on earlier days",
+      "",
+      "The replicas for [recurring work](capacity.md#cpu-as-a-witness) come before it."),
+  MEMORY(
+      "fewer might use over 90 %% of their memory",
+      "", "A higher memory limit would [allow fewer](safety-rules.md#replicas-that-die)."),
+  DROPPED_ITEMS(
+      "with fewer, the broker might drop items",
+      "",
+      "The queue has a length limit or a time to live."),
+  RULE(
+      "%s",
+      "",
+      "An [event, a schedule](../how-to/events.md) or a [reactive rule](../explanation/reactive-rules.md) has set the count.",
+      "at least 15 by the calendar"),
+  FIRST_DAY(
+      "less than a day of CPU is known",
+      "No action is needed",
+      "No count falls on the first day, unless you set `max_cpu_utilization`."),
+  TRIAL(
+      "%s, so more are tried",
+      "No action yet",
+      "The replicas of a [trial](capacity.md#trials-try-more-replicas) go within minutes if they do not help.",
+      "answers take 340 ms instead of 67 ms"),
+  CATCHING_UP(
+      "%s, and these work off the backlog",
+      "No action yet",
+      "The workers stay until the [queue](../how-to/queue-workers.md) has caught up.",
+      "the oldest of 5755 items waits 95 s"),
+  NO_RELIEF(
+      "%s, and more did not help",
+      "Look for a bug or a failing dependency",
+      "Replicas were added, and the harm went on.",
+      "20 % of the requests fail"),
+  HARM_AT_MAXIMUM(
+      "%s, and that is the maximum",
+      "Raise it",
+      "`max` or a schedule leaves no room for more.",
+      "5 % of the requests are refused"),
+  PARTITIONS(
+      "%s, and each partition has its worker",
+      "Add partitions", "More workers would get no items.", "the oldest of 5755 items waits 95 s"),
+  NOT_SCALED(
+      "%s, and this mode tries no more",
+      "Check your own autoscaler",
+      "In observe and assist mode, your autoscaler has to answer an incident.",
+      "5 % of the requests fail"),
+  ROLLBACK(
+      "requests failed, and this count last served well",
+      "No action unless it returns",
+      "A [rollback](safety-rules.md#rollback) eases by itself. If it returns, lower `requests_per_second_per_replica`."),
+  OVERLOADED(
+      "fewer were overloaded, or are not known to be enough",
+      "No action is needed",
+      "Replicas that ended an [overload](safety-rules.md#overload) are kept for a time."),
+  DEATH(
+      "with fewer, a replica died or was restarted",
+      "Check its memory and its log",
+      "The count stays above the one at which [a replica died](safety-rules.md#replicas-that-die)."),
+  MAXIMUM(
+      "that is the maximum, and the load needs %s",
+      "Raise it", "Requests may not suffer yet, but the headroom is gone.", "14"),
+  STEP_UP(
+      "the ramp or the budget allows no more, and the load needs %s",
+      "No action unless it lasts",
+      "Raise `max_scale_up` or `cost_budget_per_hour` if the count stays behind.",
+      "12"),
+  BLOCKED(
+      "%s",
+      "Check the orchestrator",
+      "It [does not carry the order out](../how-to/runbook.md#productifyscaleuprefused).",
+      "no replica starts for this order, as during a deployment or in a full cluster"),
+  VANISHED_LOAD(
+      "%s",
+      "Check the way to the service",
+      "The usual count [stays](safety-rules.md#floors) for `vanished_load_hold`.",
+      "the load vanished at 14:03 and may come back at once"),
+  DOUBT(
+      "%s",
+      "No action unless it lasts ten minutes",
+      "No count falls while the load is [in doubt](../how-to/runbook.md#productifyloadindoubt). After a start it reads `the history is not read yet` or `the models are not fitted yet`.",
+      "4 of 7 replicas are measured"),
+  LATE(
+      "the plan was late",
+      "No action unless it repeats",
+      "The long reason names the slow stage; `metrics` is Prometheus."),
+  NO_PLAN(
+      "%s",
+      "Read the optimizer's log",
+      "The count stays until an engine plans again.",
+      "no engine has a plan");
+
+  private final String template;
+  private final String action;
+  private final String meaning;
+  private final List<String> example;
+
+  Cause(String template, String action, String meaning, String... example) {
+    this.template = template;
+    this.action = action;
+    this.meaning = meaning;
+    this.example = List.of(example);
+  }
+
+  public String text(Object... figures) {
+    return template.formatted(figures);
+  }
+
+  /**
+   * Returns the sentence that follows the text, with the full stop before it; empty if all is in
+   * order.
+   */
+  public String action() {
+    return action.isEmpty() ? "" : ". " + action;
+  }
+
+  public String meaning() {
+    return meaning;
+  }
+
+  public String example() {
+    return text(example.toArray()) + action();
+  }
+}
