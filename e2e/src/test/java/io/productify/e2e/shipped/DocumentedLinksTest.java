@@ -99,7 +99,7 @@ class DocumentedLinksTest {
 
     assertThat(pages())
         .filteredOn(page -> page.startsWith(docs) && !page.equals(index))
-        .filteredOn(page -> !docs.relativize(page).toString().matches("decisions/\\d.*"))
+        .filteredOn(page -> !docs.relativize(page).toString().matches(".*decisions/\\d.*"))
         .isSubsetOf(listed);
   }
 }

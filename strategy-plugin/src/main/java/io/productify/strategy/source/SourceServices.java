@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The services that the agent calls when it has started the plugin as a source. A query that fails
  * is an error in words that cost only this evaluation; those of the agent's own driver make it drop
- * the policies of all jobs (docs/decisions/0046).
+ * the policies of all jobs (docs/contributing/decisions/0046).
  */
 public final class SourceServices {
 

@@ -17,7 +17,7 @@ final class QuantileCalibrator {
   private static final double LOWEST = 0.5;
   private static final double HIGHEST = 0.999;
 
-  /** Measured: docs/decisions/0019 has the results of other values. */
+  /** Measured: docs/contributing/decisions/0019 has the results of other values. */
   private static final double GAIN = 0.02;
 
   private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);
