@@ -18,7 +18,7 @@ name: productify
 
 services:
   prometheus:
-    image: prom/prometheus:v2.53.3
+    image: prom/prometheus:v3.13.5
     volumes:
       - ./deploy/prometheus/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ./deploy/prometheus/alerts.yml:/etc/prometheus/alerts.yml:ro
@@ -31,7 +31,7 @@ services:
       retries: 12
 
   exporter:
-    image: productify/optimizer:0.4.0
+    image: productify/demo-exporter:0.4.0
     build:
       context: .
       dockerfile: deploy/optimizer.Dockerfile
@@ -133,7 +133,7 @@ services:
       retries: 12
 
   grafana:
-    image: grafana/grafana:11.6.0
+    image: grafana/grafana:13.2.6
     environment:
       # Whoever reaches the port may look; nobody may change anything, so there is no password to set.
       GF_AUTH_ANONYMOUS_ENABLED: "true"

@@ -15,7 +15,7 @@ RUN mvn -B -ntp -q -Pbundle -pl strategy-plugin package -DskipTests \
 
 FROM hashicorp/nomad-autoscaler:0.5.0 AS agent
 
-FROM debian:12.11-slim
+FROM debian:13-slim
 RUN apt-get update \
  && apt-get install -y --no-install-recommends ca-certificates wget \
  && rm -rf /var/lib/apt/lists/* \

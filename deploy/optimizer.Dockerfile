@@ -13,7 +13,7 @@ RUN mvn -B -ntp -q -pl optimizer package -DskipTests
 
 # An image with glibc, because the solver's library does not support musl. The tag follows
 # the updates of Java 17: build with --pull.
-FROM eclipse-temurin:17-jre-jammy
+FROM eclipse-temurin:17-jre-noble
 RUN groupadd --gid 10001 optimizer \
  && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin optimizer \
  && install -d -o optimizer -g optimizer /data

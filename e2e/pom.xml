@@ -16,7 +16,7 @@
     <!-- The tag of tests that wait for minutes of real time. -Dtests.thorough runs them too. -->
     <long.runs>nightly</long.runs>
     <grpc.version>1.85.1</grpc.version>
-    <jackson.version>2.21.2</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <selenium.version>4.52.0</selenium.version>
     <!-- The lists of dependencies are there with -Psbom alone. -->
     <excludedGroups>sbom</excludedGroups>

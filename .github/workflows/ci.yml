@@ -22,12 +22,13 @@ jobs:
         # The first job runs all but the scenarios on a platform.
         platform: ['', nomad, swarm, kubernetes]
     runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    timeout-minutes: 90
     # .ci/run needs root on Debian 12, and a newer Go than Debian's.
     container:
       image: golang:1.26-bookworm
       # The tests mount file systems (--privileged), wait for the end of orphans (--init), and run Chromium.
-      options: --privileged --init --shm-size 2g
+      # Nomad and Docker need control groups of their own, and a /tmp that is no overlay.
+      options: --privileged --init --shm-size 2g --cgroupns host --volume /tmp
     env:
       LANG: C.UTF-8
       PLATFORM: ${{ matrix.platform }}

@@ -3,6 +3,8 @@ name: Release
 on:
   push:
     tags: ['v*']
+  # Started by hand, it ends with the rehearsal and publishes nothing.
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,9 +17,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: |
-          grep -qxF "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml ||
-            { echo "the tag $GITHUB_REF_NAME must be v and the version in pom.xml"; exit 1; }
+      - run: deploy/check-tag "$GITHUB_REF_NAME"
+        if: github.event_name == 'push'
 
   # It also builds the archives and packages of each processor.
   ci:
@@ -44,8 +45,24 @@ jobs:
           path: target/images
           retention-days: 1
 
-  publish:
+  rehearse:
     needs: [ci, images]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v4
+        with:
+          path: target/built
+      - run: sudo apt-get update && sudo apt-get install -y buildah docker-registry
+      - run: deploy/rehearse target/files target/built
+      - run: cat target/files/notes.md >>"$GITHUB_STEP_SUMMARY"
+
+  publish:
+    if: github.event_name == 'push'
+    needs: rehearse
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

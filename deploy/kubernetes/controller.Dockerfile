@@ -7,7 +7,7 @@ WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl kubernetes -am package -DskipTests
 
-FROM eclipse-temurin:17-jre-jammy
+FROM eclipse-temurin:17-jre-noble
 COPY --from=build /src/kubernetes/target/dist /opt/productify-controller
 USER 10001:10001
 EXPOSE 8890

@@ -5,7 +5,7 @@ version: "3.8"
 
 services:
   traefik:
-    image: traefik:v3.7.1
+    image: traefik:v3.7
     command:
       - --entryPoints.web.address=:80
       - --providers.swarm.exposedByDefault=false

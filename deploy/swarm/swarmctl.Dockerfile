@@ -7,7 +7,7 @@ WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl swarm -am package -DskipTests
 
-FROM eclipse-temurin:17-jre-jammy
+FROM eclipse-temurin:17-jre-noble
 COPY --from=build /src/swarm/target/dist /opt/swarmctl
 RUN ln -s /opt/swarmctl/swarmctl /usr/local/bin/swarmctl
 EXPOSE 8889

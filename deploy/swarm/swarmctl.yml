@@ -70,7 +70,7 @@ services:
       resources: {limits: {memory: 768M}}
 
   prometheus:
-    image: prom/prometheus:v2.53.3
+    image: prom/prometheus:v3.13.5
     entrypoint: [sh, -c, 'echo "$$CONFIG" >/tmp/prometheus.yml && exec prometheus --config.file=/tmp/prometheus.yml --storage.tsdb.path=/prometheus']
     environment:
       CONFIG: |

@@ -246,17 +246,22 @@ otel:
 spanmetrics:
   sees: []
   conventions:
-    # The connector of the OpenTelemetry Collector.
+    # Beyla and the Collector in seconds. They have the counter of the next one, so the histogram counts.
     - &spans
       name_labels: [service_name]
       matchers: span_kind=SPAN_KIND_SERVER
-      requests: traces_span_metrics_calls_total
+      requests: traces_span_metrics_duration_seconds_count
       errors: ['{status_code="STATUS_CODE_ERROR"}', '{otel_status_code="ERROR"}']
       refused: '{http_response_status_code="429"}'
       without_work: '{http_response_status_code=~"40[1345]"}'
       blind_spots:
         - sampling lowers the load
         - 429s and 404s count as answered, unless http.response.status_code is a dimension
+      histogram: traces_span_metrics_duration_seconds
+      unit: seconds
+    # The connector of the OpenTelemetry Collector.
+    - <<: *spans
+      requests: traces_span_metrics_calls_total
       histogram: traces_span_metrics_duration_milliseconds
       unit: milliseconds
     # Tempo and Beyla.

@@ -36,7 +36,13 @@ class WorkflowTest {
   @Test
   void aTagPublishesOnlyAfterTheTests() throws IOException {
     String workflow = Files.readString(parts.home().resolve(".github/workflows/release.yml"));
-    assertThat(workflow).contains("tags:", "needs: [ci, images]", "run: deploy/push ");
+    assertThat(workflow)
+        .contains(
+            "tags:",
+            "needs: [ci, images]",
+            "run: deploy/push ",
+            "workflow_dispatch:",
+            "if: github.event_name == 'push'\n    needs: rehearse");
     lint(0, workflow);
   }
 
@@ -46,5 +52,16 @@ class WorkflowTest {
     assertThat(workflow).contains("run: .ci/run\n");
     lint(0, workflow);
     assertThat(lint(1, workflow.replace("runs-on:", "run-on:"))).contains("run-on");
+  }
+
+  @Test
+  void dependabotSeesTheImagesOfTheStacks() throws IOException {
+    String seen = Files.readString(parts.home().resolve("deploy/compose.images.yml"));
+    for (String stack : List.of("swarmctl.yml", "proxy.yml")) {
+      assertThat(Files.readAllLines(parts.home().resolve("deploy/swarm").resolve(stack)))
+          .filteredOn(line -> line.matches(" +image: [^$]+"))
+          .isNotEmpty()
+          .allSatisfy(line -> assertThat(seen).contains(line + "\n"));
+    }
   }
 }

@@ -181,10 +181,13 @@ public final class WatchedCluster implements Cluster {
 
   @Override
   public Optional<String> rival(Autoscaler resource) {
+    // A paused ScaledObject has no HPA.
     Stream<PodAutoscaler> others =
         resource.assists()
             ? podAutoscalers(resource.target()).stream().skip(1)
-            : podAutoscalers.hpasOf(resource.target()).stream();
+            : Stream.concat(
+                podAutoscalers.hpasOf(resource.target()).stream(),
+                podAutoscalers(resource.target()).stream());
     return others
         .filter(any -> !resource.observes())
         .map(PodAutoscaler::toString)

@@ -55,7 +55,7 @@ public record ScalingTarget(
 
   /**
    * Returns the target whose load is the CPU of these replicas; empty unless the names tell them
-   * from all others.
+   * from all others. Of the matchers, only that of the cluster is about replicas too.
    */
   public Optional<ScalingTarget> cpuOn(Orchestrator orchestrator) {
     Identity ofCpu =
@@ -64,7 +64,10 @@ public record ScalingTarget(
             identity.namespace(),
             identity.job(),
             Optional.of(NamedLoad.cpu(orchestrator)),
-            List.of());
+            identity.matchers().stream()
+                .filter(matcher -> matcher.label().equals("cluster"))
+                .map(LabelMatcher::unlessAbsent)
+                .toList());
     return Optional.of(of(group, ofCpu, task))
         .filter(
             any ->

@@ -194,9 +194,23 @@ public record Decision(
     return plan.floors().filter(any -> mode == Mode.SERVE);
   }
 
-  /** Returns the cost of the plan; empty for an engine without prices. */
+  /**
+   * Returns the cost of the plan, with the replicas whose removal the safety rules delay; empty for
+   * an engine without prices.
+   */
   public Optional<PlanPrice> price() {
-    return plan.plan().flatMap(Plan::price);
+    Optional<PlanPrice> planned = plan.plan().flatMap(Plan::price);
+    if (planned.isEmpty()
+        || plan.corrections().stream()
+            .noneMatch(each -> each.kind() == SafePlan.Correction.Kind.REMOVAL)) {
+      return planned;
+    }
+    int[] counts = plan.wholePlan().clone();
+    for (int step = 1; step < served.first(); step++) {
+      counts[step] = Math.max(counts[step], Math.min(counts[0], plan.desired()[0]));
+    }
+    System.arraycopy(plan.desired(), 0, counts, served.first(), served.count());
+    return problem.map(posed -> PlanPrice.of(posed, counts));
   }
 
   /** Returns the problem; empty if it was made without the load. */

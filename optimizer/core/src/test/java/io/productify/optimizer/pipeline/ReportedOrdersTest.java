@@ -96,7 +96,7 @@ class ReportedOrdersTest {
                 plain.options(),
                 facts));
 
-    assertThat(ShortReason.of(decision)).endsWith(said);
+    assertThat(ShortReason.of(decision)).endsWith(said + ". Check the orchestrator");
     assertThat(decision.reason()).doesNotContain("starting");
     assertThat(decision.refusedReplicas()).isEqualTo(refused ? decision.desired()[0] - 2 : 0);
   }

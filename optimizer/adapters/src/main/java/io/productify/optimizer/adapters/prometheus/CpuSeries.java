@@ -44,15 +44,9 @@ final class CpuSeries {
     matchers.addAll(members.matchers().subList(1, members.matchers().size()));
     matchers.addAll(first.identity().matchers());
     if (orchestrator != Orchestrator.NOMAD) {
-      settings.configured().stream().map(CpuSeries::unlessAbsent).forEach(matchers::add);
+      // A configured matcher may be one for requests, whose label these series lack.
+      settings.configured().stream().map(LabelMatcher::unlessAbsent).forEach(matchers::add);
     }
-  }
-
-  /** A configured matcher may be one for requests, whose label these series lack. */
-  private static LabelMatcher unlessAbsent(LabelMatcher matcher) {
-    String regex =
-        matcher.operator().equals("=") ? PromQl.literal(matcher.value()) : matcher.value();
-    return matcher.isNegative() ? matcher : new LabelMatcher(matcher.label(), "=~", regex + "|");
   }
 
   private List<LabelMatcher> own(ScalingTarget target) {

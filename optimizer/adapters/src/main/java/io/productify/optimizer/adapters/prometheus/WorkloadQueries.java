@@ -77,17 +77,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     return configured.stream()
         .map(PromQl::configured)
         .filter(matcher -> !isOfTarget(matcher.label()))
-        .map(
-            matcher ->
-                matcher.isNegative()
-                    ? matcher
-                    : new LabelMatcher(
-                        matcher.label(),
-                        "=~",
-                        (matcher.operator().equals("=")
-                                ? PromQl.literal(matcher.value())
-                                : matcher.value())
-                            + "|"))
+        .map(LabelMatcher::unlessAbsent)
         .toList();
   }
 

@@ -86,6 +86,7 @@ class RealSourcesTest {
           "otel:team/translated",
           "otel:old",
           "spanmetrics:connector",
+          "spanmetrics:seconds",
           "spanmetrics:tempo",
           "http:promhttp",
           "http:express",
@@ -272,6 +273,7 @@ response_total response_latency_ms 1000 deployment=linked,direction=inbound clas
 response_total response_latency_ms 1000 deployment=linked,direction=inbound target_port=4191 route_name=probe
 - http_server_requests_seconds 1 job=collector,service=collector,exported_job=collected status=200 status=500
 traces_span_metrics_calls_total traces_span_metrics_duration_milliseconds 1000 service_name=connector,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_UNSET status_code=STATUS_CODE_ERROR
+traces_span_metrics_calls_total traces_span_metrics_duration_seconds 1 service_name=seconds,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_UNSET status_code=STATUS_CODE_ERROR
 traces_spanmetrics_calls_total traces_spanmetrics_latency 1 service=tempo,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_OK status_code=STATUS_CODE_ERROR
 - http_request_duration_seconds 1 job=express status_code=200 status_code=500
 - http_request_duration_seconds 1 job=dotnet code=200 code=500

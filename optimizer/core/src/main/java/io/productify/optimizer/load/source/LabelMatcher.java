@@ -169,4 +169,11 @@ public record LabelMatcher(String label, String operator, String value) {
         + operator
         + (plain ? value : '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"');
   }
+
+  /** Returns a matcher that also selects the series without its label. */
+  public LabelMatcher unlessAbsent() {
+    String regex =
+        operator.equals("=") ? value.replaceAll("[\\\\.+*?()|\\[\\]{}^$]", "\\\\$0") : value;
+    return isNegative() ? this : new LabelMatcher(label, "=~", regex + "|");
+  }
 }

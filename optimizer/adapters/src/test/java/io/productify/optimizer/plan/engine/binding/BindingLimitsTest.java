@@ -7,6 +7,7 @@ import io.productify.optimizer.plan.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.plan.demand.ReplicaProfile;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.PlanProblem.PlanTerms;
 import io.productify.optimizer.plan.engine.PlanProblem.Workload;
@@ -214,6 +215,17 @@ class BindingLimitsTest {
         .containsExactly("max");
     PlanProblem served = within(3, new Limits(0, 3), 200, 200, 200);
     assertThat(limits(UnaidedMilp.engine(), with(served, queue(served, 100)))).isEmpty();
+  }
+
+  @Test
+  void withAQueueABudgetBindsAlthoughARestIsLeft() {
+    PlanProblem problem = with(budgeted(13), queue(budgeted(13), 5000));
+    Plan.Solution solution = new ExactEngine().plan(budgeted(13)).solution();
+
+    assertThat(
+            BindingLimits.of(
+                problem, Plan.priced(problem, new int[] {3, 3, 3, 3}, solution, List.of())))
+        .contains("budget");
   }
 
   private static Workload queue(PlanProblem problem, double initialBacklog) {

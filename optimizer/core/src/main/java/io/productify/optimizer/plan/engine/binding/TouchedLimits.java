@@ -9,6 +9,7 @@ import io.productify.optimizer.plan.engine.Ramp;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Finds the limits that a plan reaches although its demand asks for more, or for less.
@@ -90,7 +91,13 @@ final class TouchedLimits {
 
   private void addSums(Set<Limit> touched) {
     long spend = Arrays.stream(counts).asLongStream().sum();
-    if (problem.terms().budgetReplicaSteps().orElse(Long.MAX_VALUE) <= spend) {
+    long left = problem.terms().budgetReplicaSteps().orElse(Long.MAX_VALUE) - spend;
+    // A rest that is too small for a replica in each step that lacks one may not be worth a start.
+    long lacking =
+        IntStream.range(problem.firstStep(), counts.length)
+            .filter(t -> counts[t] < Math.min(wanted[t], problem.fleet().limits().ceiling()))
+            .count();
+    if (left <= 0 || left < lacking) {
       touched.add(Limit.BUDGET);
     }
     int floor = CountEnvelope.of(problem).terminalFloor();
