@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 record EnsembleWeights(int[] horizons, double[][] weights) {
 
-  /** Chosen by measurement: docs/contributing/decisions/0011 compares other powers and half-lives. */
+  /** Measured: docs/contributing/decisions/0011 compares other powers and half-lives. */
   static final double POWER = 6;
 
   /** Errors below this share of the load's level count as equal. */
