@@ -66,7 +66,7 @@ class DocumentedCommandsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    "docs/reference/commands.md, select-order, optimizer\\.sarimax-order=\\S+",
+    "docs/contributing/tools.md, select-order, optimizer\\.sarimax-order=\\S+",
     "docs/how-to/backtest.md, backtest, (?m)^  in hindsight .*$"
   })
   void theResultIsTheOneThatThePageShows(String page, String block, String result)

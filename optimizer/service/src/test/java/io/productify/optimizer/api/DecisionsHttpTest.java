@@ -12,7 +12,10 @@ import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
 import io.productify.optimizer.Main;
+import io.productify.optimizer.adapters.recording.Player;
+import io.productify.optimizer.adapters.recording.Recording;
 import io.productify.optimizer.testing.Await;
+import io.productify.optimizer.wiring.EngineWiring;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
@@ -27,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -287,5 +291,33 @@ class DecisionsHttpTest {
 
     assertThat(awaited("?group=outcome", 2).getMap("decisions[1].outcome"))
         .containsAllEntriesOf(Map.of("result", "partial", "before", 3, "asked", 5, "after", 4));
+  }
+
+  private static ValidatableResponse recording(String query, String token) {
+    return given().header("Authorization", "Bearer " + token).get("/recording" + query).then();
+  }
+
+  @Test
+  void aRecordingNeedsTheTokenAndReplaysWhatWasAnswered() throws InterruptedException, IOException {
+    optimize("recorded", 3);
+    awaited("?group=recorded", 1);
+    // The frames of a batch are written before the next batch.
+    optimize("after-recorded", 3);
+    awaited("?group=after-recorded", 1);
+    Path file =
+        Files.write(
+            Files.createTempFile(Path.of("target"), "shop", ".gz"),
+            recording("?group=recorded&app=diurnal&anonymous=true", "right")
+                .statusCode(200)
+                .extract()
+                .asByteArray());
+
+    List<Player.Played> played = new ArrayList<>();
+    Recording.open(file).replay(EngineWiring.freshForBacktest(), played::add);
+
+    assertThat(played).singleElement().matches(Player.Played::isSame);
+    recording("?group=recorded&app=diurnal", "wrong").statusCode(401);
+    recording("?app=unknown", "right").statusCode(404);
+    recording("?app=diurnal&anonymous=yes", "right").statusCode(422);
   }
 }

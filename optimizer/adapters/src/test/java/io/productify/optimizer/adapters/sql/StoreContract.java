@@ -3,18 +3,24 @@ package io.productify.optimizer.adapters.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.productify.optimizer.adapters.recording.FrameStore;
 import io.productify.optimizer.adapters.sql.DecisionTable.Row;
 import io.productify.optimizer.adapters.sql.LastKnownTable.Known;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.pipeline.Decision.Direction;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ShadowPlan;
+import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.engine.reactive.ReactiveState;
 import io.productify.optimizer.plan.engine.reactive.Trigger;
+import io.productify.optimizer.plan.request.DecisionStamp;
+import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.view.decisions.Decisions;
@@ -26,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +55,8 @@ abstract class StoreContract {
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       Schema.bringUpToDate(connection, database().isSqlite());
-      for (String table : List.of("decisions", "decision_shadows", "last_known")) {
+      for (String table :
+          List.of("decisions", "decision_shadows", "last_known", "recorded_frames")) {
         statement.execute("delete from " + table);
       }
       connection.commit();
@@ -423,5 +431,61 @@ abstract class StoreContract {
       one.write(List.of(), known(NOW, limit));
       assertThat(other.factsOfOthers(shop)).isEqualTo(known(NOW, limit));
     }
+  }
+
+  private List<Integer> framesOfEachSegment(ScalingTarget target) {
+    List<Integer> sizes = new ArrayList<>();
+    new FrameTable(database())
+        .read(target, Decisions.NOON.plusSeconds(60), bodies -> sizes.add(bodies.size()));
+    return sizes;
+  }
+
+  /** Each row counts as 1,000 bytes. */
+  @Test
+  void aSegmentEndsAtAMissingFrameAndTheOldestFramesMakeRoom() {
+    ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
+    try (Store store = new Store(database())) {
+      store.writeFrames(
+          IntStream.of(0, 1, 2, 10, 11, 13, 20)
+              .mapToObj(
+                  second ->
+                      new FrameStore.Row(
+                          shop,
+                          Decisions.NOON.plusSeconds(second),
+                          "segment" + second / 10,
+                          second % 10,
+                          new byte[800]))
+              .toList());
+
+      store.trimFrames(0, 7000);
+      assertThat(framesOfEachSegment(shop)).containsExactly(1, 2, 3);
+      store.trimFrames(0, 4000);
+      assertThat(framesOfEachSegment(shop)).containsExactly(1, 2);
+      store.trimFrames(NOW + 15_000, 4000);
+      assertThat(framesOfEachSegment(shop)).containsExactly(1);
+    }
+  }
+
+  @Test
+  void aDecisionOnCpuIsReadAsOne() {
+    ScalingTarget cpu =
+        ScalingTarget.of(
+            "prod",
+            new Identity(
+                "shop",
+                "prod",
+                "deployment",
+                Optional.of(NamedLoad.cpu(Orchestrator.KUBERNETES)),
+                List.of()),
+            "");
+    write(
+        DecisionSummary.ofEvent(
+            new DecisionStamp("a", Decisions.NOON),
+            cpu,
+            new PlanRequest.Check("load", "kubernetes", new PluginSamples("", List.of())),
+            new PlanRequest.Counts(1, 0, new Limits(1, 2)),
+            "held"));
+
+    assertThat(log().decision("a").orElseThrow().target().identity()).isEqualTo(cpu.identity());
   }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine;
 class MetricsGuideTest {
 
   private static String guide() throws IOException {
-    return Files.readString(Path.of("../../docs/reference/commands.md"));
+    return Files.readString(Path.of("../../docs/contributing/tools.md"));
   }
 
   @Test
