@@ -529,4 +529,49 @@ class AssistTest {
     cluster.api.delete(hpa);
     assertThat(cluster.plane.scalesUntil(workers, 3)).containsExactly(3);
   }
+
+  @Test
+  void aPausedScaledObjectIsAConflictAlthoughItHasNoHpa() {
+    String definition =
+        "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/scaledobjects.keda.sh";
+    String scaledObjects = "/apis/keda.sh/v1alpha1/namespaces/default/scaledobjects";
+    boolean installed = cluster.api.has(definition);
+    if (!installed) {
+      cluster
+          .plane
+          .apply(
+              """
+   apiVersion: apiextensions.k8s.io/v1
+   kind: CustomResourceDefinition
+   metadata: {name: scaledobjects.keda.sh}
+   spec:
+     group: keda.sh
+     scope: Namespaced
+     names: {kind: ScaledObject, plural: scaledobjects}
+     versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+   """)
+          .orThrow();
+    }
+    Await.until("the new kind", () -> cluster.api.has(scaledObjects));
+    cluster.api.create(
+        scaledObjects,
+        """
+   apiVersion: keda.sh/v1alpha1
+   kind: ScaledObject
+   metadata: {name: resting, annotations: {autoscaling.keda.sh/paused: 'true'}}
+   spec: {scaleTargetRef: {name: resting}, triggers: [{type: cpu, metadata: {value: '50'}}]}
+   """);
+    ChildProcess controller = lead();
+    Workload resting =
+        cluster.deployment("resting").create(2, 0).autoscale("static: {numServers: 3}");
+
+    assertThat(resting.awaitCondition("ConflictingAutoscaler")).contains("ScaledObject resting");
+    assertThat(cluster.plane.scales(resting)).isEmpty();
+
+    controller.close();
+    cluster.api.delete(resting.resource());
+    String created = installed ? scaledObjects + "/resting" : definition;
+    cluster.api.delete(created);
+    Await.until("its end", () -> !cluster.api.has(created));
+  }
 }

@@ -73,7 +73,8 @@ public class RequestGuard {
           "/decisions",
           "/events",
           "/hosts",
-          "/loads");
+          "/loads",
+          "/recording");
   private static final String BEARER = "Bearer ";
   private static final String JSON = "application/json";
 
