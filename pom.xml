@@ -43,7 +43,7 @@
 
     <!-- Libraries that more than one module uses; the Quarkus platform is imported by optimizer alone,
          because its gRPC and Netty are older than those of strategy-plugin. -->
-    <quarkus.version>3.33.3.1</quarkus.version>
+    <quarkus.version>3.33.2</quarkus.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>6.0.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
