@@ -294,9 +294,11 @@ record ReportWords(FleetReport report) {
             .formatted(
                 whole(past.replicaHoursPerWeek()),
                 whole(planned.replicaHoursPerWeek()),
-                saved >= 0
-                    ? "at least %s fewer".formatted(down(saved))
-                    : "up to %s more".formatted(whole(Math.ceil(-saved))),
+                saved == 0
+                    ? "no saving is proven"
+                    : saved > 0
+                        ? "at least %s fewer".formatted(down(saved))
+                        : "up to %s more".formatted(whole(Math.ceil(-saved))),
                 money(planned.savedMoneyPerMonth()));
     return promise(service, past, planned)
         + cost
@@ -355,7 +357,7 @@ record ReportWords(FleetReport report) {
                 facts.put(
                     "Likely saving",
                     planned.likelyWithheld().isEmpty()
-                        ? "%s replica-hours a week, estimated for replicas at %s of their CPU request"
+                        ? "%s replica-hours a week, estimated for replicas at up to %s of their CPU request"
                             .formatted(
                                 down(planned.likelySavedHoursPerWeek()),
                                 share(100 * Ceiling.DEFAULT_SHARE))

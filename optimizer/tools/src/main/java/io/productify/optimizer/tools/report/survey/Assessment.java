@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastPool;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.simulation.service.Trace;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
@@ -93,9 +95,28 @@ final class Assessment {
 
   /** Full replicas count only good requests, so these prove no rate. Errors still set a limit. */
   private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
-    return PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown().usualRate().stream()
+    return usualRate().stream()
         .mapToObj(rate -> proven.safeRate() < rate ? proven : new LatencyCapacity(rate, false))
         .findAny();
+  }
+
+  private OptionalDouble usualRate() {
+    return PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown().usualRate();
+  }
+
+  /**
+   * Without probes, the optimizer exceeds a served rate only as far as a single worker stays half
+   * idle.
+   */
+  private CpuEstimate estimate(Past past) {
+    double serial = Slowness.MIN_IN_PROGRESS / judged.usualSeconds();
+    CpuEstimate byCpu = CpuEstimate.of(judged, spec.usableCores(), past.capacityReached());
+    CpuEstimate inside =
+        serial > past.provenRate()
+            ? new CpuEstimate(Math.min(serial, byCpu.rate()), byCpu.withheld())
+            : CpuEstimate.WITHOUT_PROBES;
+    return (match.load().isCountedInside() ? inside : byCpu)
+        .withheldFor(bounds.against(terms.minimum().value()));
   }
 
   /** Returns the row, which has no replay if there is a reason not to scale the service. */
@@ -159,20 +180,11 @@ final class Assessment {
         replay.play(
             new Trace(whole.usage().grid().part(-1, whole.length() - 1), load), firstPlayed);
     int[] proven = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
-    Savings savings =
-        new Savings(
-            judged,
-            replay,
-            proven,
-            match.load().isCountedInside()
-                ? CpuEstimate.WITHOUT_PROBES
-                : CpuEstimate.of(judged, spec.usableCores(), past.capacityReached())
-                    .withheldFor(bounds.against(terms.minimum().value())),
-            bounds);
+    Savings savings = new Savings(judged, replay, proven, estimate(past), bounds);
     boolean keptUp = !(past.lostPercent() > 100 - serviceLevel);
     Savings.Saving atLeast = savings.atLeast(keptUp);
     Optional<Savings.Saving> likely = savings.likely(atLeast);
-    double saved = atLeast.hoursPerWeek();
+    double saved = atLeast.stated(wasShort(past));
     int skipped = whole.length() - judged.length();
     double lostPercent =
         100
@@ -192,7 +204,7 @@ final class Assessment {
                 .map(price -> price.of(spec) * saved * WEEKS_PER_MONTH)
                 .orElse(Double.NaN),
             replicas(atLeast),
-            likely.map(Savings.Saving::hoursPerWeek).orElse(Double.NaN),
+            likely.map(saving -> saving.stated(false)).orElse(Double.NaN),
             likely.map(this::replicas).orElse(Replicas.UNKNOWN),
             savings.estimate().withheld(),
             Math.max(

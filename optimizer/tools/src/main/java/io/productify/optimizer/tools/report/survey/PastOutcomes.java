@@ -14,6 +14,9 @@ final class PastOutcomes {
   /** Even a short queue makes responses this much longer when it is full. */
   private static final double WAITING = 1.1;
 
+  /** So many requests of a step may be bad by chance. */
+  private static final int CHANCE_REQUESTS = 9;
+
   private final ServiceHistory history;
   private final Optional<LatencyCapacity> capacity;
   private final double usualFailed;
@@ -68,7 +71,9 @@ final class PastOutcomes {
   /** Returns the part of the unusual bad requests that replicas were lacking for, 0 to 1. */
   private double lacking(int step) {
     double unusual = unusuallyFailed(step) + unanswered(step, usualUnanswered);
-    if (capacity.isEmpty() || !(unusual > 0) || badShare(step) <= noise) {
+    if (capacity.isEmpty()
+        || !(unusual * ServiceHistory.STEP_SECONDS > CHANCE_REQUESTS)
+        || badShare(step) <= noise) {
       return 0;
     }
     // A mean hides the minutes in which the load had risen, and the count had not.

@@ -28,7 +28,12 @@ record Savings(
    *
    * @param reserve the hours that have been taken off for the next week
    */
-  record Saving(int[] counts, double hoursPerWeek, double reserve) {}
+  record Saving(int[] counts, double hoursPerWeek, double reserve) {
+    /** The reserve makes no cost of a saving, and a service that was short is promised none. */
+    double stated(boolean wasShort) {
+      return hoursPerWeek > 0 && !wasShort ? hoursPerWeek : Math.min(0, hoursPerWeek + reserve);
+    }
+  }
 
   /**
    * The headroom on a rate that is only a lower bound may exceed the count that has served the
