@@ -14,6 +14,7 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +54,7 @@ class ClientsViewTest {
 
   @ParameterizedTest
   @CsvSource({"600, 10m", "600, 0s", "20, 10m", "2, 0s", "0.3, 10m"})
+  @Tag("slow")
   void aRateLimiterBuysOneTrialAndIsNoLoad(double refused, String from) {
     Timeline all =
         typed()

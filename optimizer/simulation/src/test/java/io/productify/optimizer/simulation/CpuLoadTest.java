@@ -43,6 +43,7 @@ class CpuLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void theCountFollowsTheCpuAndItsServiceLevelIsAnEstimate() {
     Run run = at80(new CpuProfile()).start();
 
@@ -64,6 +65,7 @@ class CpuLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void withoutADayOfHistoryTheCeilingIs70AndNoCountFalls() {
     Timeline played = service(new CpuProfile()).earlierCount(40).start().play("1h");
 
@@ -107,6 +109,7 @@ class CpuLoadTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void replicasThatBurnCpuWhileTheyStartOrderNoFurtherOnes(boolean readiness) {
     CpuProfile cpu = new CpuProfile().burnsAtStart(2);
     Run run =
@@ -122,6 +125,7 @@ class CpuLoadTest {
 
   /** Two thirds of headroom on an idle use of 70 % of the ceiling would grow without an end. */
   @Test
+  @Tag("slow")
   void idleUseIsNoLoad() {
     Timeline played =
         service(new CpuProfile().idle(1.4).size(4, 4))
@@ -138,6 +142,7 @@ class CpuLoadTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {4, 10, 30})
+  @Tag("slow")
   void aLoadThatRisesWithTheCountIsNoIdleUse(double minutes) {
     Timeline played =
         at80(new CpuProfile().withoutReadiness())
@@ -150,6 +155,7 @@ class CpuLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void aServiceWithNextToNoWorkDoesNotGrow() {
     Timeline played =
         service(new CpuProfile().idle(0.01)).load(second -> 0.01).history("25h").start().play("3h");
@@ -158,6 +164,7 @@ class CpuLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void aLimitThatHidesTheLoadIsAnsweredByDoubling() {
     Run run = at80(new CpuProfile()).limits(2, 200).start();
     run.play("30m");
@@ -172,6 +179,7 @@ class CpuLoadTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 5})
+  @Tag("slow")
   void aStalledDatabaseLowersTheCpuAndNotTheCount(double stallSeconds) {
     Run run = at80(new CpuProfile()).load(second -> 50).history("25h").start();
     int usual = run.play("30m").lastCount();
@@ -185,6 +193,7 @@ class CpuLoadTest {
 
   /** The replica is full at 2.4 of its 8.4 cores, because its sidecar is. */
   @Test
+  @Tag("slow")
   void aFullSidecarLowersTheCeiling() {
     Run run = at80(new CpuProfile().size(8, 8).sidecar(0.2, 0.4)).start();
     run.play("30m");
@@ -220,6 +229,7 @@ class CpuLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void oneEpisodeRaisesTheCountByNoMoreThanTheMargin() {
     Run run = at80(new CpuProfile()).limits(2, 200).start();
     int usual = run.play("30m").lastCount();

@@ -53,6 +53,7 @@ class CpuWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void aPoolThatIsFullAtLittleCpuIsScaledAsWithoutIt() {
     Function<Boolean, List<Integer>> counts =
         witness ->
@@ -66,6 +67,7 @@ class CpuWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void withoutSeriesOfCpuTheCountsAreThoseWithoutTheWitness() {
     assertThat(service(new ServiceProfile(), true).start().play("1h").counts())
         .isEqualTo(service(bound(), false).start().play("1h").counts());
@@ -117,6 +119,7 @@ class CpuWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void aHigherCostEndsAlsoWhereIdleUseHidesTheCpuOfARequest() {
     Run run =
         service(new ServiceProfile().cpu(new CpuProfile().idle(0.3).size(2.3, 2.3)), true)
@@ -135,6 +138,7 @@ class CpuWitnessTest {
 
   /** Its own metrics show neither the queue nor the requests that fail in it. */
   @Test
+  @Tag("slow")
   void replicasAtTheirLimitGetMoreDespiteAVerdict() {
     Function<Boolean, Timeline> overload =
         witness -> {
@@ -150,6 +154,7 @@ class CpuWitnessTest {
   }
 
   @Test
+  @Tag("slow")
   void aBusyLoopGetsOneTrial() {
     Run run = service(bound(), true).start();
     int usual = run.play("1h").lastCount();

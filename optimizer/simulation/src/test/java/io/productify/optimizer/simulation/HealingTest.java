@@ -89,6 +89,7 @@ class HealingTest {
 
   @ParameterizedTest
   @MethodSource("passingEvents")
+  @Tag("slow")
   void anHourAfterAPassingEventTheCountIsThatWithoutIt(Event passing, long seed) {
     Scenario scenario = new RandomScenario(seed, true).scenario;
     long seconds = 7200 + passing.lengthSeconds();

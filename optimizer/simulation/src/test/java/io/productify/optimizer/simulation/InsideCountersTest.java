@@ -46,6 +46,7 @@ class InsideCountersTest {
   }
 
   @Test
+  @Tag("slow")
   void noiseDoesNotMoveTheCountBackAndForth() {
     Timeline rising = on(9).load(second -> 100 + Math.max(0, second) / 360.0).start().play("2h");
 
@@ -99,6 +100,7 @@ class InsideCountersTest {
 
   @ParameterizedTest
   @CsvSource({"SURGE, 2.5, 300", "RELEASE, 0.4, 300", "SMALLER_POOL, 0.5, 420"})
+  @Tag("slow")
   void anOverloadThatNoCounterShowsEnds(Fault fault, double amount, int longestSeconds) {
     Timeline played = on(9).start().play("45m", fault.of(amount).at("5m"));
 

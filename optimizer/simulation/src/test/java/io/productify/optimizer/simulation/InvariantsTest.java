@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -66,6 +67,7 @@ class InvariantsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void holdThroughAnyFaults(long seed) {
     RandomScenario drawn = new RandomScenario(seed, false).withFaults(HOURS);
     Run run = drawn.scenario.start();
@@ -75,6 +77,7 @@ class InvariantsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void withTenTimesTheCapacityClientsAreServedAgainWithinTheStartupTimeAndTwoMinutes(long seed) {
     RandomScenario drawn = new RandomScenario(seed, true);
     Run run = drawn.scenario.start();
@@ -97,6 +100,7 @@ class InvariantsTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void theReportedBadShareIsThatOfTheClients(long seed) {
     RandomScenario drawn =
         new RandomScenario(seed, false)
@@ -138,6 +142,7 @@ class InvariantsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSeedGivesTheSameRunEveryTime() {
     Scenario scenario = new RandomScenario(2, true).withFaults(2).scenario;
 
@@ -148,6 +153,7 @@ class InvariantsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void holdForAQueue(long seed) {
     RandomScenario drawn = new RandomScenario(seed, false).withFaults(HOURS);
     Run run =

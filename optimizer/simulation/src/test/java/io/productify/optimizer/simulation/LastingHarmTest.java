@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LastingHarmTest {
 
   @Test
+  @Tag("slow")
   void answersFromACacheLeaveNoOutageBehind() {
     Run shop = new Scenario().with(FREE_REQUESTS.of(600).at("1h").lasting("3h")).start();
     shop.play("4h");
@@ -43,6 +44,7 @@ class LastingHarmTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.02, 0.5})
+  @Tag("slow")
   void aTrialThatGetsNoReplicaEnds(double failing) {
     Run shop = new Scenario().limits(2, 8).start();
     shop.play("1h");
@@ -54,6 +56,7 @@ class LastingHarmTest {
   }
 
   @Test
+  @Tag("slow")
   void aTrialWithoutTrafficEndsAlsoAfterARestart() {
     Run shop = new Scenario().start();
     shop.play("1h");
@@ -71,6 +74,7 @@ class LastingHarmTest {
 
   @ParameterizedTest
   @EnumSource(names = {"FAILOVER", "OPTIMIZER_CRASH"})
+  @Tag("slow")
   void aTakeoverInventsNoLoadTest(Fault takeover) {
     Run shop = new Scenario().service(new ServiceProfile().queue(2)).load(second -> 300).start();
     double before = shop.play("3h55m", SURGE.of(0.35).at("3h45m")).capacity();
@@ -115,6 +119,7 @@ class LastingHarmTest {
     "RESTART, 20m",
     "PROMETHEUS_AWAY, 90m"
   })
+  @Tag("slow")
   void theBudgetIsCompletedFromPrometheus(Fault fault, String length) {
     Run shop =
         new Scenario()
@@ -165,6 +170,7 @@ class LastingHarmTest {
   }
 
   @Test
+  @Tag("slow")
   void aDependencyThatRecoversRestoresTheCapacityAtOnce() {
     Run shop = new Scenario().start();
     double before = shop.play("1h").capacity();
@@ -176,6 +182,7 @@ class LastingHarmTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.2, 1})
+  @Tag("slow")
   void aSlowdownThatHoldsNoWorkerBuysOnlyATrialAndItsEndCausesNoOutage(double seconds) {
     ServiceProfile service = new ServiceProfile();
     Run shop = new Scenario().service(service).start();
@@ -228,6 +235,7 @@ class LastingHarmTest {
   }
 
   @Test
+  @Tag("slow")
   void steadyErrorsKeepNoServiceAtAMaximumThatLeavesATrialNoRoom() {
     Run shop = new Scenario().limits(2, 11).with(FAILING_DEPENDENCY.of(0.02).at("30m")).start();
     shop.play("1h");
@@ -239,6 +247,7 @@ class LastingHarmTest {
    * Requests then fail without waiting, so only a second look tells it from a failing dependency.
    */
   @Test
+  @Tag("slow")
   void aSmallerPoolIsLearnedAlsoAfterABlip() {
     ServiceProfile service = new ServiceProfile().workers(20, 1).queue(0);
     Run shop = new Scenario().service(service).start();
@@ -255,6 +264,7 @@ class LastingHarmTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.1, 0.4, 0.9})
+  @Tag("slow")
   void requestsThatFailWithoutWorkProveNoCapacity(double share) {
     Run shop = new Scenario().service(new ServiceProfile().failsFast()).start();
     double before = shop.play("1h").capacity();

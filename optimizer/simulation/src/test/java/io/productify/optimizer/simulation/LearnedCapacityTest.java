@@ -53,6 +53,7 @@ class LearnedCapacityTest {
     "SHEDDING, 50, 67",
     "SHEDDING, 14, 67"
   })
+  @Tag("slow")
   void findsTheCapacityFromTooManyAndFromTooFewReplicas(
       ReplicaKind kind, int replicas, double truth) {
     Run shop = shop(kind, replicas).start();
@@ -88,6 +89,7 @@ class LearnedCapacityTest {
 
   @ParameterizedTest
   @CsvSource({"POOL, 0.6", "SINGLE, 1", "SHEDDING, 0.9"})
+  @Tag("slow")
   void aFailingDependencyGetsAnotherTrialAfterAnHourAndLosesNothingForLackOfReplicas(
       ReplicaKind kind, double fails) {
     Run shop = shop(kind, 35).start();
@@ -128,6 +130,7 @@ class LearnedCapacityTest {
   }
 
   @Test
+  @Tag("slow")
   void withALatencyALittleTooMuchLoadMakesMostRequestsBad() {
     Capacity capacity =
         shop(ReplicaKind.POOL, 50).start().play("10h").lastDecision().capacity().orElseThrow();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** On Kubernetes with scrapes every 30 s: another autoscaler scales, and the optimizer observes. */
@@ -90,6 +91,7 @@ class ObservingTest {
   }
 
   @Test
+  @Tag("slow")
   void withAKnownCapacityTheRecommendedHoursAreThoseThatItWouldHaveRun() {
     policy.putAll(
         Map.of(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14.0, Parameter.LEARN_CAPACITY, false));

@@ -18,6 +18,7 @@ class OpeningHoursTest {
   }
 
   @Test
+  @Tag("slow")
   void fromTheThirdMorningOnTheReplicasRunBeforeTheLoadIsThere() {
     Run shop = shop().coarse(ReplicaKind.SHEDDING).startup(300).start();
     assertThat(shop.play("9h").good()).as("the first morning").isLessThan(99.9);
@@ -31,6 +32,7 @@ class OpeningHoursTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestartOfTheOptimizerRaisesNothing() {
     Run shop = shop().history("1d").start();
     // The floor of this half hour covers the opening, and the plan does not yet.

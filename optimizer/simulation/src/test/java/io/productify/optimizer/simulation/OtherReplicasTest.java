@@ -10,6 +10,7 @@ import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class OtherReplicasTest {
 
   @ParameterizedTest
   @CsvSource({"60, true", "300, true", "3600, true", "300, false", "3600, false"})
+  @Tag("slow")
   void drainingReplicasHideNeitherTheLoadNorItsRise(int seconds, boolean readiness) {
     assertLikeTheControl(
         cpu -> cpu.drains(seconds),
@@ -71,6 +73,7 @@ class OtherReplicasTest {
 
   @ParameterizedTest
   @CsvSource({"40, 1.5", "40, 0.1", "3, 1"})
+  @Tag("slow")
   void aSecondClusterIsLeftOutAndNamed(int replicas, double cores) {
     assertLikeTheControl(cpu -> cpu.namesakes(replicas, cores), true, Fault.SURGE.of(1.5));
     assertThat(play(new CpuProfile().namesakes(replicas, cores), true).lastDecision().reason())

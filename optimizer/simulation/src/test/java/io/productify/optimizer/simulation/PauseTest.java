@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.plan.engine.policy.Limits;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** While the caller is away, an operator changes the count, and changes it back. */
@@ -41,6 +42,7 @@ class PauseTest {
   }
 
   @Test
+  @Tag("slow")
   void norOfTheUsualReplicasAfterAnEarlierPause() {
     Run run = new Scenario().with(SURGE.of(4).at("183m").lasting("55m")).start();
     int usual = run.play("1h").lastCount();

@@ -33,6 +33,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void itStopsAtTheKneeBeforeRequestsFailAndThenRests() {
     Run shop = scenario.start();
     Timeline first = shop.play("4h");
@@ -64,6 +65,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void aPoolWithoutAQueueKeepsThePromise() {
     service.workers(10, 0.25).queue(0);
     Timeline all = scenario.start().play("8h");
@@ -82,6 +84,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void itEndsInTimeForAForecastRise() {
     Timeline all =
         scenario
@@ -104,6 +107,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void noneTakesTheMarginOfASpentBudgetOnceTheKneeIsKnown() {
     Run shop = scenario.with(SURGE.of(6).at("2h").lasting("5m")).start();
     shop.play("130m");
@@ -142,6 +146,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void itLeavesTheSpareReplicas() {
     Timeline all = scenario.policy(Parameter.SPARE_REPLICAS, 2).start().play("3h");
 

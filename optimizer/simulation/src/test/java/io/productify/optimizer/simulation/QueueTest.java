@@ -12,6 +12,7 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.BrokerProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ class QueueTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 25})
+  @Tag("slow")
   void theCapacityIsLearnedFromAnyCount(int first) {
     Timeline hour = settled(queue("2m").history("2m").earlierCount(first)).play("30m");
 
@@ -60,6 +62,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void aLongPromiseRidesOutAShortPeakAndAShortOneDoesNot() {
     Timeline patient = settled(queue("10m").limits(8, 100)).play("15m", SURGE.of(3).lasting("1m"));
     Timeline hurried = settled(queue("1m").limits(8, 100)).play("15m", SURGE.of(3).lasting("1m"));
@@ -70,6 +73,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void aLastingSurgeIsDoneInTime() {
     Timeline surge = settled(queue("3m")).play("30m", SURGE.of(5).lasting("15m"));
 
@@ -78,6 +82,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlowerReleaseGetsMoreWorkersAndAFasterOneFewer() {
     Run run = settled(queue("3m"));
 
@@ -90,6 +95,7 @@ class QueueTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 60})
+  @Tag("slow")
   void workersThatADatabaseMakesUselessGoAgain(int limit) {
     Run run = settled(queue("2m"));
 
@@ -121,6 +127,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void countsDivideThePartitionsAndSeldomChange() {
     Run run =
         settled(
@@ -140,6 +147,7 @@ class QueueTest {
 
   @ParameterizedTest
   @CsvSource({"5m, 0, no item for 15 minutes", "1m, 1, one stays in an idle queue"})
+  @Tag("slow")
   void anIdleQueueHasNoWorkerIfTheNextOneStartsInTime(String maxWait, int workers, String reason) {
     Run run =
         queue(maxWait)
@@ -170,6 +178,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void itemsOfMinutesAreNoBacklog() {
     Run run =
         settled(
@@ -195,6 +204,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void noWorkerGoesWhileAllAreBusy() {
     Run run = settled(queue("10m"));
     int busy =

@@ -13,6 +13,7 @@ import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class RollbackTest {
   }
 
   @Test
+  @Tag("slow")
   void itStepsDownUntilRequestsFailAndThenHolds() {
     Run shop = typed(160).service(new ServiceProfile().queue(8)).start();
     shop.play("4h");

@@ -9,6 +9,7 @@ import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ class ShortReasonTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"requests", "hybrid", "queue", "cpu"})
+  @Tag("slow")
   void itHasTheDecisionAndOneCauseInAtMost140CharactersAndFourNumbers(String kind) {
     Scenario scenario =
         new Scenario()
@@ -77,6 +79,7 @@ class ShortReasonTest {
   }
 
   @Test
+  @Tag("slow")
   void aShareNamesTheTimeThatItCovers() {
     Run shop = new Scenario().history("1d").load(second -> 10).start();
 

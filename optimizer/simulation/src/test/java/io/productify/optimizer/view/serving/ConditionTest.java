@@ -7,6 +7,7 @@ import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ConditionTest {
@@ -18,6 +19,7 @@ class ConditionTest {
   }
 
   @Test
+  @Tag("slow")
   void aProbeBeyondTheKnownCapacityIsNoOverload() {
     Run shop = new Scenario().earlierCount(20).start();
 

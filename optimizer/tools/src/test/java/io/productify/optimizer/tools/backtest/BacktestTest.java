@@ -51,6 +51,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void enginesPlanForTheDelayThatReplicasHave() throws IOException {
     for (String[] delayAndSteps : new String[][] {{"0", "0"}, {"61", "2"}, {"180", "3"}}) {
       String delay = "--startup-delay " + delayAndSteps[0];
@@ -62,6 +63,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void enginesThatGoBySignalsSeeTheirProcessor() throws IOException {
     String play = "--most-steps 40 --capacity 10 --baseline none --json --engine ";
     JsonNode idle = JSON.readTree(backtest(play + "reactive --cpu-at-capacity 1").out());
@@ -218,7 +220,7 @@ class BacktestTest {
     assertThat(played.at("/autoscalers/0").fieldNames())
         .toIterable()
         .hasSize(ofAll.size() + 2)
-        .contains("plans", "fallbacks");
+        .contains("plans", "fallbacks", "trials");
     assertThat(played.at("/forecast/0").fieldNames())
         .toIterable()
         .containsExactly(
@@ -320,6 +322,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void theFlagsOfTheFirstReleaseAct() throws IOException {
     String quick = "--most-steps 40 --capacity 10 --baseline none ";
     JsonNode usual = unnamed(quick);
@@ -367,6 +370,7 @@ class BacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void aSettingOfTheReportIsOneOfItsPrices() throws IOException {
     double cheap = costOfShortfall(QUICK + " --set sla_soft=2 --set sla_hard=2");
     double dear = costOfShortfall(QUICK + " --set sla_soft=200 --set sla_hard=200");
@@ -500,6 +504,7 @@ class BacktestTest {
         "risk=band exact.risk=mean | --engine exact | --set risk=band --engine exact:risk=mean",
         "hpa.target=0.5 | --engine exact --baseline hpa:target=0.9 | --engine exact --baseline hpa:target=0.9",
       })
+  @Tag("slow")
   void theCommandLineWinsOverTheFileAndOneNameOverAll(String lines, String beside, String same)
       throws IOException {
     Path file = settings(lines.replace(' ', '\n'));

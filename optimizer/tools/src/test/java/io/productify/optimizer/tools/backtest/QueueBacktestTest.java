@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class QueueBacktestTest {
   }
 
   @Test
+  @Tag("slow")
   void anHourOfTheWorkOfTenWorkersIsDoneInTime() throws IOException {
     assertThat(backtest("--max-wait 2m").out().replaceAll(" +", " "))
         .contains("99.0 % of the items with a waiting time of at most 120 s", "peak backlog")

@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class RecordingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"requests", "queue", "cpu", "hybrid", "assist", "inside", "prices"})
+  @Tag("slow")
   void anIncidentReplaysWithTheSameCountsAndReasonsAlsoWithoutNames(
       String kind, @TempDir Path folder) throws IOException {
     RecordedRun live = recorded(kind, folder);
@@ -215,6 +217,7 @@ class RecordingTest {
 
   @ParameterizedTest
   @CsvSource({"RESPONSE_SECONDS, 1, 0", "RESPONSE_SECONDS, 10, 1", "FAILED_SHARE, 3000, 1"})
+  @Tag("slow")
   void aBacktestCountsTheTrialsThatTheRecordedNoiseStarts(
       Usage spiking, double factor, int trials, @TempDir Path folder) throws IOException {
     Path file =

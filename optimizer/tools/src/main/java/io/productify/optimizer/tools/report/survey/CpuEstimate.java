@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.Sight;
 import java.util.Optional;
 
@@ -58,6 +59,12 @@ record CpuEstimate(double rate, String withheld) {
   /** Each step is compared with its own day, since releases change the usual time. */
   private static boolean waitsAtItsPeaks(ServiceHistory history) {
     double busiest = history.percentile(BUSIEST_PERCENTILE, history::replicaRate);
+    // Less than one item for each worker is no line, and its time is mostly chance.
+    if (history.percentile(
+            99, step -> history.usage().at(Usage.BACKLOG, step) / history.ready(step))
+        < 1) {
+      return false;
+    }
     int half = ServiceHistory.DAY / 2;
     return history.percentile(
             50,
