@@ -11,6 +11,7 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
+import org.jboss.resteasy.reactive.RestResponse;
 
 /** {@code GET /recording}: the file of {@code optimizer record}. */
 @Path("/recording")
@@ -45,7 +47,7 @@ public final class RecordingResource {
 
   @GET
   @Blocking
-  @Produces(GZIP)
+  @Produces(MediaType.WILDCARD)
   @Operation(
       operationId = "recording",
       summary = "Returns a file that replays the decisions of one application.")
@@ -84,7 +86,7 @@ public final class RecordingResource {
       description = "The recording.",
       content =
           @Content(mediaType = GZIP, schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  public byte[] recording(@Context UriInfo asked) {
+  public RestResponse<byte[]> recording(@Context UriInfo asked) {
     DecisionQuery query = DecisionParameters.read(asked.getQueryParameters());
     String anonymous =
         Objects.requireNonNullElse(asked.getQueryParameters().getFirst("anonymous"), "false");
@@ -102,7 +104,8 @@ public final class RecordingResource {
           "another recording is being made: try again in a minute", null);
     }
     try {
-      return writer.write(found.get(0), until, Boolean.parseBoolean(anonymous)).bytes();
+      return RestResponse.ok(
+          writer.write(found.get(0), until, Boolean.parseBoolean(anonymous)).bytes(), GZIP);
     } finally {
       turn.release();
     }

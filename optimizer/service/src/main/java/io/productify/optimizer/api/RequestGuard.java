@@ -135,7 +135,7 @@ public class RequestGuard {
       endSlowSenders(routing);
       routing.put(ADMITTED, true);
       routing.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-      // Every answer is JSON, even if the caller asks for another type.
+      // Every answer but a recording is JSON, even if the caller asks for another type.
       request.headers().set(HttpHeaders.ACCEPT, JSON);
       routing.next();
     }

@@ -219,7 +219,7 @@ class BacktestTest {
         .containsExactlyInAnyOrderElementsOf(ofAll);
     assertThat(played.at("/autoscalers/0").fieldNames())
         .toIterable()
-        .hasSize(ofAll.size() + 2)
+        .hasSize(ofAll.size() + 3)
         .contains("plans", "fallbacks", "trials");
     assertThat(played.at("/forecast/0").fieldNames())
         .toIterable()
