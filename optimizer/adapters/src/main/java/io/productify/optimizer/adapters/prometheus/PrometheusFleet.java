@@ -200,8 +200,16 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   private String cores(WorkloadQueries workload, int span) {
     return "%s * %s"
         .formatted(
-            settings.assumedLoad(workload.cpu()).queries(client.dialect()).requestRate(span),
+            settings
+                .assumedLoad(workload.cpu())
+                .queries(client.dialect())
+                .requestRate(cpuSpan(span)),
             coresPerUnit(workload));
+  }
+
+  /** The scrape interval of containers is not measured, so a range holds two of the slowest. */
+  private static int cpuSpan(int span) {
+    return Math.max(span, 2 * SLOWEST_SCRAPE_SECONDS);
   }
 
   /** Nomad tells its use in GHz. */
@@ -213,7 +221,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   /** The load is that of warm replicas, as in a plan. */
   private UsageHistory readCpu(CpuQueries cpu, WorkloadQueries workload, TimeGrid grid) {
-    int span = Math.max(grid.stepSeconds(), cpu.rates().spans().seconds());
+    int span = cpuSpan(Math.max(grid.stepSeconds(), cpu.rates().spans().seconds()));
     Map<String, String> named = new LinkedHashMap<>(cpu.means(span));
     named.put(Usage.RUNNING.label(), workload.ready(span));
     named.put(Usage.MEMORY_BYTES.label(), WorkloadQueries.memory(cpu.series()));

@@ -111,7 +111,7 @@ public enum Cause {
       "%s, and each partition has its worker",
       "Add partitions", "More workers would get no items.", "the oldest of 5755 items waits 95 s"),
   NOT_SCALED(
-      "%s, and this mode tries no more",
+      "%s, and this mode adds none",
       "Check your own autoscaler",
       "In observe and assist mode, your autoscaler has to answer an incident.",
       "5 % of the requests fail"),

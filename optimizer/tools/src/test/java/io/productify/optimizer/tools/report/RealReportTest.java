@@ -63,6 +63,9 @@ class RealReportTest {
     deployment("staging", "cart", 4);
     load(istio.formatted("young", "prod"), 10, ago -> ago < 48 * HOUR);
     gauge("kube_statefulset_status_replicas_ready{namespace=prod,statefulset=young}", ago -> 5);
+    gauge(
+        "kube_horizontalpodautoscaler_info{namespace=prod,horizontalpodautoscaler=young,scaletargetref_kind=StatefulSet,scaletargetref_name=young}",
+        ago -> 1);
     for (int pod = 0; pod < 3; pod++) {
       load(
           "http_server_requests_seconds_count{application=billing,status=200,instance=%d}"
