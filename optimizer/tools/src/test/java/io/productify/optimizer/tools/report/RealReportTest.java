@@ -66,6 +66,12 @@ class RealReportTest {
     gauge(
         "kube_horizontalpodautoscaler_info{namespace=prod,horizontalpodautoscaler=young,scaletargetref_kind=StatefulSet,scaletargetref_name=young}",
         ago -> 1);
+    gauge(
+        "kube_horizontalpodautoscaler_spec_min_replicas{namespace=prod,horizontalpodautoscaler=young}",
+        ago -> 5);
+    gauge(
+        "kube_horizontalpodautoscaler_spec_max_replicas{namespace=prod,horizontalpodautoscaler=young}",
+        ago -> 9);
     for (int pod = 0; pod < 3; pod++) {
       load(
           "http_server_requests_seconds_count{application=billing,status=200,instance=%d}"
