@@ -181,6 +181,11 @@ public class RequestGuard {
   /** Closes the connection of a request that has not arrived completely in time. */
   private void endSlowSenders(RoutingContext routing) {
     HttpServerRequest request = routing.request();
+    // A request without a body has arrived. Nothing reads it, so it never counts as ended.
+    if (announcedBytes(request) == 0
+        && !request.headers().contains(HttpHeaders.TRANSFER_ENCODING)) {
+      return;
+    }
     Scheduler.Timer timer =
         scheduler.schedule(
             ARRIVAL,

@@ -80,6 +80,12 @@ final class RemoteLog {
                 + " refused the token (401): that of OPTIMIZER_TOKEN or OPTIMIZER_TOKEN_FILE is sent",
             null);
       }
+      if (answer.statusCode() == 503 && path.startsWith("/recording")) {
+        throw new LogUnavailableException(
+            url
+                + " is still making a recording, or cannot read its store: try again in a minute, or leave out --url on its machine",
+            null);
+      }
       if (answer.statusCode() != 200) {
         throw new LogUnavailableException(
             "%s answered %d: %s"
