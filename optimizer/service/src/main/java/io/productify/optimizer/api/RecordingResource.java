@@ -11,7 +11,6 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,13 +25,13 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
-import org.jboss.resteasy.reactive.RestResponse;
 
 /** {@code GET /recording}: the file of {@code optimizer record}. */
-@Path("/recording")
+@Path(RecordingResource.PATH)
 @SecurityRequirement(name = "bearer")
 public final class RecordingResource {
-  private static final String GZIP = "application/gzip";
+  static final String PATH = "/recording";
+  static final String GZIP = "application/gzip";
 
   private final RecordingWriter writer;
   private final Clock clock;
@@ -47,7 +46,7 @@ public final class RecordingResource {
 
   @GET
   @Blocking
-  @Produces(MediaType.WILDCARD)
+  @Produces(GZIP)
   @Operation(
       operationId = "recording",
       summary = "Returns a file that replays the decisions of one application.")
@@ -86,7 +85,7 @@ public final class RecordingResource {
       description = "The recording.",
       content =
           @Content(mediaType = GZIP, schema = @Schema(type = SchemaType.STRING, format = "binary")))
-  public RestResponse<byte[]> recording(@Context UriInfo asked) {
+  public byte[] recording(@Context UriInfo asked) {
     DecisionQuery query = DecisionParameters.read(asked.getQueryParameters());
     String anonymous =
         Objects.requireNonNullElse(asked.getQueryParameters().getFirst("anonymous"), "false");
@@ -104,8 +103,7 @@ public final class RecordingResource {
           "another recording is being made: try again in a minute", null);
     }
     try {
-      return RestResponse.ok(
-          writer.write(found.get(0), until, Boolean.parseBoolean(anonymous)).bytes(), GZIP);
+      return writer.write(found.get(0), until, Boolean.parseBoolean(anonymous)).bytes();
     } finally {
       turn.release();
     }

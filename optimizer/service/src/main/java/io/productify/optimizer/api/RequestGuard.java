@@ -74,7 +74,7 @@ public class RequestGuard {
           "/events",
           "/hosts",
           "/loads",
-          "/recording");
+          RecordingResource.PATH);
   private static final String BEARER = "Bearer ";
   private static final String JSON = "application/json";
 
@@ -136,7 +136,8 @@ public class RequestGuard {
       routing.put(ADMITTED, true);
       routing.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
       // Every answer but a recording is JSON, even if the caller asks for another type.
-      request.headers().set(HttpHeaders.ACCEPT, JSON);
+      boolean isRecording = routing.normalizedPath().startsWith(RecordingResource.PATH);
+      request.headers().set(HttpHeaders.ACCEPT, isRecording ? RecordingResource.GZIP : JSON);
       routing.next();
     }
   }
