@@ -13,6 +13,8 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -24,7 +26,10 @@ public final class RemoteWrite {
 
   private static final int SECONDS = 1800;
 
-  private final UnknownFieldSet.Builder request = UnknownFieldSet.newBuilder();
+  /** Thanos refuses a large body. */
+  private static final int REQUEST_BYTES = 4 << 20;
+
+  private final List<Field> complete = new ArrayList<>();
   private final Map<String, UnknownFieldSet.Builder> samples = new TreeMap<>();
   private final Instant end;
   private int scrapeSeconds = 15;
@@ -146,17 +151,31 @@ public final class RemoteWrite {
         one.mergeField(field, nested(sample.apply(age)));
       }
     }
-    request.mergeField(1, nested(one));
+    complete.add(nested(one));
     return this;
   }
 
-  /** Sends the series as one literal of the format Snappy. */
+  /** Sends all series. */
   public void to(RealPrometheus prometheus) throws IOException, InterruptedException {
-    samples.values().forEach(one -> request.mergeField(1, nested(one)));
-    byte[] data = request.build().toByteArray();
-    if (data.length == 0) {
+    samples.values().forEach(one -> complete.add(nested(one)));
+    if (complete.isEmpty()) {
       return;
     }
+    ByteArrayOutputStream request = new ByteArrayOutputStream();
+    for (Field series : complete) {
+      if (request.size() > REQUEST_BYTES) {
+        send(request.toByteArray(), prometheus);
+        request.reset();
+      }
+      message().mergeField(1, series).build().writeTo(request);
+    }
+    send(request.toByteArray(), prometheus);
+    prometheus.flush();
+  }
+
+  /** Sends a request as one literal of the format Snappy. */
+  private static void send(byte[] data, RealPrometheus prometheus)
+      throws IOException, InterruptedException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     CodedOutputStream snappy = CodedOutputStream.newInstance(body);
     snappy.writeUInt32NoTag(data.length);
@@ -172,7 +191,6 @@ public final class RemoteWrite {
                 .build(),
             HttpResponse.BodyHandlers.ofString());
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(204);
-    prometheus.flush();
   }
 
   private Field time(long age) {
