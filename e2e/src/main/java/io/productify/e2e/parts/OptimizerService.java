@@ -61,9 +61,10 @@ public final class OptimizerService {
   private ChildProcess launch() {
     ChildProcess started =
         scene.start("optimizer", List.of(scene.parts().optimizer().toString()), environment);
-    if (overTls()) {
-      started.awaitLine(0, "Listening on: https://");
-    } else {
+    // Vert.x binds the port before it creates the server's metrics, so an earlier connection may
+    // have none.
+    started.awaitLine(0, "Listening on: ");
+    if (!overTls()) {
       started.awaitReady(
           "answered that it is ready", () -> Http.answers(address() + "/health/ready"));
     }
