@@ -79,14 +79,14 @@ record Limit(double rate, double throughput, double unloadedSeconds, Backoff bac
 
   /**
    * Returns the highest rate that may be tried: well below a rate that still holds, and at most a
-   * little beyond the throughput.
+   * little beyond the throughput. After the hold each proof moves that bound, because the noise of
+   * a service may be larger than one step.
    */
   double reach(double proven, long epochSecond) {
     double held = backoff.holds(epochSecond) ? rate : Double.POSITIVE_INFINITY;
     double below = Math.max((proven + held) / 2, held / SAME_LIMIT);
-    return isFresh(epochSecond)
-        ? proven
-        : Math.max(proven, Math.min(below, SAME_LIMIT * throughput));
+    double shown = backoff.holds(epochSecond) ? throughput : Math.max(throughput, proven);
+    return isFresh(epochSecond) ? proven : Math.max(proven, Math.min(below, SAME_LIMIT * shown));
   }
 
   /** Returns it for an hour at which the same replicas usually take a multiple of the time. */
