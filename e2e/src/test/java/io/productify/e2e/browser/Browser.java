@@ -125,6 +125,13 @@ final class Browser implements AutoCloseable {
     driver.get(address);
   }
 
+  /** Lets pages save their downloads in a directory. */
+  void downloadTo(Path directory) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toString()));
+  }
+
   void reload() {
     driver.navigate().refresh();
   }

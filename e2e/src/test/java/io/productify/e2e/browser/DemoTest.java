@@ -13,6 +13,7 @@ import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,10 +101,27 @@ class DemoTest {
     assertThat(browser.text("main")).doesNotContain("NaN", "undefined", "null", "Invalid");
     assertThat(browser.complaints()).isEmpty();
     browser.picture("capacity");
+    downloadsARecordingThatReplays(browser);
 
     browser.open(console.replace("web/shop", ""), 1280, 900);
     browser.awaitText("#totals", "measured");
     assertThat(browser.text("#list")).contains(browser.find("#totals .value").getText());
+  }
+
+  private void downloadsARecordingThatReplays(Browser browser) {
+    Path downloads = scene.emptyDirectory("downloads");
+    Path file = downloads.resolve("shop.recording.gz");
+    browser.downloadTo(downloads);
+    browser.find("#record-named").click();
+    browser.awaitText("#recorded", "optimizer decisions replay " + file.getFileName());
+    Await.until("the whole download", () -> file.toFile().length() > 0);
+
+    ChildProcess replay =
+        scene.start(
+            "replay",
+            List.of(parts.optimizer().toString(), "decisions", "replay", file.toString()),
+            Map.of());
+    assertThat(replay.awaitExit()).as(() -> replay.log().tail(5)).hasValue(0);
   }
 
   @Test
