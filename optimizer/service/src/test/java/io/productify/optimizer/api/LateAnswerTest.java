@@ -117,6 +117,25 @@ class LateAnswerTest {
     }
   }
 
+  @Test
+  void aRequestWithoutABodyKeepsItsConnectionWhileItsAnswerIsMade()
+      throws IOException, InterruptedException {
+    GATE.shut(any -> true);
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), RestAssured.port)) {
+      socket
+          .getOutputStream()
+          .write(
+              "GET /loads HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer right\r\n\r\n"
+                  .getBytes(US_ASCII));
+      GATE.awaitHeld("traefik");
+
+      timers().expire(RequestGuard.ARRIVAL);
+      GATE.open();
+
+      assertThat(socket.getInputStream().readNBytes(8)).asString(US_ASCII).isEqualTo("HTTP/1.1");
+    }
+  }
+
   @ParameterizedTest(name = "{0} run within {1} and {2}: {3}")
   @CsvSource({"3, 0, 20, 3", "0, 0, 20, 0", "0, 2, 20, 2", "30, 0, 20, 20", "7, 0, 0, 7"})
   void aReadThatHangsIsAHoldWithinTheLimits(int current, int min, int max, int held) {

@@ -26,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongToDoubleFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -40,7 +41,7 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
               .containerThreads(100)
               .extensions(Gate.INSTANCE));
 
-  /** Blocks reads of recent request rates while it is closed. Each blocked read holds a thread. */
+  /** Blocks reads while it is closed. Each blocked read holds a thread. */
   static final class Gate implements ResponseDefinitionTransformerV2 {
 
     static final Gate INSTANCE = new Gate();
@@ -48,7 +49,15 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
     private final BlockingQueue<String> held = new LinkedBlockingQueue<>();
     private CountDownLatch open = new CountDownLatch(0);
 
-    synchronized void shut() {
+    private volatile Predicate<String> blocks = url -> false;
+
+    /** Blocks the reads of recent request rates. */
+    void shut() {
+      shut(url -> url.contains("pfy_total_requests") && !url.contains("[300s]"));
+    }
+
+    synchronized void shut(Predicate<String> urls) {
+      blocks = urls;
       held.clear();
       open = new CountDownLatch(1);
     }
@@ -75,7 +84,7 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
     public ResponseDefinition transform(ServeEvent event) {
       String url = URLDecoder.decode(event.getRequest().getUrl(), StandardCharsets.UTF_8);
       CountDownLatch latch = latch();
-      if (latch.getCount() > 0 && url.contains("pfy_total_requests") && !url.contains("[300s]")) {
+      if (latch.getCount() > 0 && blocks.test(url)) {
         held.add(url);
         try {
           assertThat(latch.await(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
