@@ -120,14 +120,18 @@ final class PresentReader {
     Uni<PrometheusAnswer> answer =
         signals.ask(
             client,
-            ReplicaSizes.METRICS,
+            query.size() == Size.REQUIRED
+                ? ReplicaSizes.METRICS
+                : List.of("those of " + target.name()),
             dialect -> queries(query, load, wanted, dialect),
             query.now());
     Uni<PrometheusAnswer> learned =
         wanted.rhythm()
             ? answer.call(read -> rhythms.learn(client, List.of(load), List.of(read), query.now()))
             : answer;
-    return query.size() == Size.REQUIRED ? learned : signals.orNothing("Nomad's series", learned);
+    return query.size() == Size.REQUIRED
+        ? learned
+        : signals.orNothing("the newest samples", learned);
   }
 
   private Map<String, String> queries(
