@@ -108,7 +108,9 @@ final class SignalReader {
   Uni<PrometheusAnswer> orNothing(String name, Uni<PrometheusAnswer> query) {
     return query
         .onFailure()
-        .invoke(failure -> log.warn("signal " + name, name + " cannot be read: " + failure))
+        .invoke(
+            failure ->
+                log.warn("signal " + name, name + " cannot be read: " + failure.getMessage()))
         .onFailure()
         .recoverWithItem(PrometheusAnswer.NONE);
   }

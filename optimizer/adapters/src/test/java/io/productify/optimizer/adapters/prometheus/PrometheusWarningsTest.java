@@ -1,11 +1,13 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import static com.github.tomakehurst.wiremock.client.WireMock.any;
 import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
@@ -166,6 +168,28 @@ class PrometheusWarningsTest {
         .containsExactly(
             "The long history cannot be read, the last one stays in use: Prometheus does not"
                 + " answer the query for pfy_total_requests: status 503");
+  }
+
+  @Test
+  void newestSamplesThatCannotBeReadAreLoggedOnceWithTheCause() {
+    prometheus.server.stubFor(
+        any(urlPathEqualTo(FakePrometheus.INSTANT)).willReturn(FakePrometheus.status(503)));
+    MetricsQuery query =
+        new MetricsQuery(
+            task("web", "server"),
+            1,
+            Instant.ofEpochSecond(1_700_000_040),
+            MetricsSource.Size.OPTIONAL,
+            true);
+    try (PrometheusMetricsSource source = source()) {
+      source.read(query).toCompletableFuture().join();
+      source.read(query).toCompletableFuture().join();
+    }
+    assertThat(logged)
+        .singleElement()
+        .asString()
+        .startsWith("the newest samples cannot be read: Prometheus does not answer")
+        .endsWith("status 503");
   }
 
   private static String counter(String series, String job, double value) {
