@@ -173,7 +173,11 @@ public final class SimulatedSwarm implements Docker, Time {
   }
 
   private void react() {
-    tasks.removeIf(task -> node(task.nodeId()).isDrained());
+    for (Node node : nodes.values()) {
+      if (node.isDrained()) {
+        tasks.removeIf(task -> task.nodeId().equals(node.id()));
+      }
+    }
     removeSurplus();
     tasks.replaceAll(this::started);
     while (tasks.size() < service.replicas()) {

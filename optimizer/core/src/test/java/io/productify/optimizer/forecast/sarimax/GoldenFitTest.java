@@ -50,6 +50,7 @@ class GoldenFitTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("targetsOfExtremeUnits")
+  @Tag("slow")
   void reachesThemInExtremeUnitsWhereTheReportedLikelihoodDecides(Golden.Case golden) {
     SarimaxFitter fitter = new SarimaxFitter(golden.order()).withReportedDeciding();
     assertReaches(golden, fitter.fit(golden.y(), golden.columns()));

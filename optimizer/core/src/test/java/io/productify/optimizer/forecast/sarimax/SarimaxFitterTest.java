@@ -225,7 +225,6 @@ class SarimaxFitterTest {
     SarimaxFit fit = fitter.within(work).fit(walk, NONE).orElseThrow();
     assertThat(fit.evaluations()).isEqualTo(evaluations);
     assertThat(fit.converged()).isFalse();
-    assertThat(fitter.fit(walk, NONE).orElseThrow().evaluations()).isGreaterThan(500);
   }
 
   @Test
@@ -233,6 +232,7 @@ class SarimaxFitterTest {
     SarimaxFitter fitter = new SarimaxFitter(SarimaxOrder.of(3, 1, 3));
     double[] walk = KalmanFilterTest.randomWalk(240, 0);
     SarimaxFit known = fitter.fit(walk, NONE).orElseThrow();
+    assertThat(known.evaluations()).isGreaterThan(500);
     SarimaxFit cut = fitter.within(1).fit(walk, NONE).orElseThrow();
     assertThat(cut.logLikelihood()).isLessThan(known.logLikelihood() - 0.5);
     SarimaxFit anew = fitter.within(1).fitAnew(walk, NONE, known.parameters()).orElseThrow();

@@ -83,7 +83,7 @@ class CanaryTest {
     Set<ScalingTarget> before = Set.of();
     for (int percent = 0; percent <= 100; percent++) {
       Set<ScalingTarget> taken = takenBy(percent, THOUSAND);
-      assertThat(taken).containsAll(before);
+      assertThat(before).allMatch(taken::contains);
       before = taken;
     }
   }
