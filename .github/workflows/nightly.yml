@@ -43,6 +43,25 @@ jobs:
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images
 
+  newest-kubernetes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: golang:1.26-bookworm
+      options: --privileged --init --shm-size 2g --cgroupns host --volume /tmp
+    env:
+      LANG: C.UTF-8
+      PLATFORM: newest-kubernetes
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run
+
   # The search for harm, on its known seeds and on fresh ones. It fails if its result gets worse.
   search:
     runs-on: ubuntu-24.04

@@ -57,9 +57,13 @@ public record Parts(Path home, Path work) {
     return home.resolve("e2e/.parts/nomad");
   }
 
-  /** Returns a program of Kubernetes, etcd or Helm. */
+  /**
+   * Returns a program of Kubernetes, etcd or Helm; {@code productify.kubernetes} names another
+   * folder of them.
+   */
   public Path kubernetes(String program) {
-    return home.resolve("e2e/.parts/conda-kubernetes/bin").resolve(program);
+    String folder = System.getProperty("productify.kubernetes", "conda-kubernetes/bin");
+    return home.resolve("e2e/.parts").resolve(folder).resolve(program);
   }
 
   public Path traefik() {
