@@ -1,5 +1,6 @@
 package io.productify.optimizer.load;
 
+import io.productify.optimizer.load.source.Orchestrator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +51,22 @@ public interface MetricsSource {
       ScalingTarget cpu, int running, Instant now) {
     return CompletableFuture.completedStage(Optional.empty());
   }
+
+  /**
+   * Reads the last minutes of the resources that replicas export. The stage never fails, and is
+   * empty without such series.
+   */
+  default CompletionStage<List<ResourceUse>> readResources(ResourceQuery query) {
+    return CompletableFuture.completedStage(List.of());
+  }
+
+  /**
+   * A query for the resources of an application's replicas.
+   *
+   * @param matchers select the series of these replicas; empty if the policy names none
+   */
+  public record ResourceQuery(
+      ScalingTarget target, Orchestrator orchestrator, Optional<String> matchers, Instant now) {}
 
   /**
    * A query for the load window and the allocation of an application.

@@ -74,6 +74,8 @@ public enum Parameter {
   TWO_STREAM(flag(), false),
   /** Requests per second that one replica serves; the ceiling where that is learned. */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
+  /** Requests that one replica works on at once: its workers, threads or connections. */
+  CONCURRENCY_PER_REPLICA(whole(1, 1_000_000), null),
   /** Time within which most responses must come, milliseconds; sets the capacity of a replica. */
   LATENCY_MS(positive(1e6).in(MILLIS), null),
   /** Share of the responses that must come within {@code latency_ms}, percent; by default 95. */

@@ -316,6 +316,11 @@ public final class PlanningParameters {
     return value(Parameter.MAX_WAIT).map(Integer.class::cast);
   }
 
+  /** Returns the requests that one replica works on at once, if the user states them. */
+  public Optional<Integer> concurrencyPerReplica() {
+    return value(Parameter.CONCURRENCY_PER_REPLICA).map(Integer.class::cast);
+  }
+
   /** Returns the share of its CPU request that a replica should not exceed, if it is typed. */
   public OptionalDouble maxCpuShare() {
     return share(Parameter.MAX_CPU_UTILIZATION);

@@ -1,0 +1,13 @@
+package io.productify.optimizer.load;
+
+/**
+ * What replicas export of one of their resources, such as a pool of threads.
+ *
+ * @param name for people, such as {@code threads}
+ * @param limit the slots of one replica; {@code NaN} if the server does not export them
+ * @param busy the busy slots of the mean replica at the last points of the load's window, the
+ *     newest last; {@code NaN} where a sample is missing
+ * @param holdsRequests whether a request keeps its slot while it waits for anything else. An
+ *     overload then shows in the busy slots, wherever its cause is
+ */
+public record ResourceUse(String name, double limit, double[] busy, boolean holdsRequests) {}
