@@ -100,8 +100,8 @@ spec:
                       fieldPath: .serviceLevel
                       reason: FieldValueRequired
                       message: only the load cpu has a default
-                    - rule: "!has(self.maxCpuUtilization) || (has(self.name) && self.name == 'cpu')"
-                      message: 'maxCpuUtilization needs name: cpu'
+                    - rule: "!has(self.maxCpuUtilization) || (has(self.name) && !has(self.maxWait))"
+                      message: 'maxCpuUtilization needs the name of a load of requests, or cpu: remove it beside a query or a queue'
                     - rule: has(self.name) != has(self.query)
                       message: set exactly one of name and query
                     - rule: '!has(self.query) || !has(self.matchers)'
@@ -133,12 +133,12 @@ spec:
                       type: string
                       maxLength: 32
                     maxCpuUtilization:
-                      description: For the load cpu, the percentage of its request that a pod should not exceed. By default what pods have run at.
+                      description: For the load cpu or a load of requests, the percentage of its CPU request that a pod should not exceed. By default what pods have run at.
                       type: number
                       minimum: 1
                       maximum: 10000
                     parameters:
-                      description: Planning parameters, such as latency_ms, startup_delay or schedule.
+                      description: Planning parameters, such as concurrency_per_replica, latency_ms, startup_delay or schedule.
                       type: object
                       maxProperties: 50
                       additionalProperties:

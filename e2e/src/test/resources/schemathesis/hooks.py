@@ -52,10 +52,15 @@ def before_call(context, case, kwargs):
         wait = overrides.get("max_wait")
         if not isinstance(wait, bool) and wait in range(1, 7201):
             del overrides["max_wait"]
-        # A valid utilization still needs cpu as the load.
+        # A valid utilization or concurrency still needs a load and a service level that fit.
         for key in ("max_cpu_utilization", "target_cpu_utilization"):
             percent = overrides.get(key)
             if type(percent) in (int, float) and 1 <= percent <= 10000:
                 del overrides[key]
+        slots = overrides.get("concurrency_per_replica")
+        if type(slots) in (int, float) and 1 <= slots <= 1000000 and slots == int(slots):
+            del overrides["concurrency_per_replica"]
+        if isinstance(overrides.get("replica_matchers"), str):
+            del overrides["replica_matchers"]
     if isinstance(overrides, dict) and isinstance(overrides.get("schedule"), str):
         overrides["schedule"] = "Mon-Fri 08:00-20:00 min 2 max 5; Europe/Berlin"

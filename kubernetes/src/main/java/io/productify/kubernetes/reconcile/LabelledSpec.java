@@ -23,6 +23,9 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
   private static final String OFF = "off";
   private static final double DEFAULT_SERVICE_LEVEL = 99.9;
 
+  /** The shipped sources beside which no CPU is read: queues, and series without errors. */
+  private static final String WITHOUT_CPU = "(default|rabbitmq|nats|kafka|sidekiq|celery):.*";
+
   /** The limits of the resource's schema. */
   private static final double HIGHEST_SERVICE_LEVEL = 99.999;
 
@@ -132,7 +135,7 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
 
   private Json withCpuTarget(Json load) {
     return scaler.metrics().stream()
-        .filter(any -> load.text("name").equals("cpu"))
+        .filter(any -> !load.has("maxWait") && !load.text("name").matches(WITHOUT_CPU))
         .filter(metric -> metric.unit() == HpaMetric.Unit.PERCENT_OF_THE_CPU_REQUEST)
         .filter(metric -> metric.name().equals("cpu"))
         .findFirst()

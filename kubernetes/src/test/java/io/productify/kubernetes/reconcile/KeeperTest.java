@@ -62,6 +62,21 @@ class KeeperTest {
 
   @ParameterizedTest
   @CsvSource({
+    "istio:shop, '', true",
+    "micrometer:shop, '', true",
+    "default:shop, '', false",
+    "rabbitmq:orders, '', false",
+    "own-queue:orders, 2m, false"
+  })
+  void theTargetOfTheHpaGoesWithEveryLoadBesideWhichCpuIsRead(
+      String load, String maxWait, boolean passed) {
+    cluster.ofWorkload = new Wishes("", "", load, maxWait);
+
+    assertThat(specs().get(0).has("load/parameters/target_cpu_utilization")).isEqualTo(passed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "assist, '', '', assist",
     "assist, observe, '', observe",
     "off, assist, '', assist",
@@ -138,7 +153,9 @@ class KeeperTest {
     cluster.ofWorkload = new Wishes("", "99.5", "nginx:store", "");
 
     assertThat(specs().get(0).at("load"))
-        .isEqualTo(Json.parse("{name:'nginx:store',serviceLevel:99.5}"));
+        .isEqualTo(
+            Json.parse(
+                "{name:'nginx:store',serviceLevel:99.5,parameters:{target_cpu_utilization:50}}"));
   }
 
   @Test

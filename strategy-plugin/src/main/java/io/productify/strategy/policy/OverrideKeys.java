@@ -32,6 +32,8 @@ final class OverrideKeys {
           "cost_budget_per_hour",
           "two_stream",
           "requests_per_second_per_replica",
+          "concurrency_per_replica",
+          "replica_matchers",
           "latency_ms",
           "capacity_per_replica",
           "milp_time_limit_ms",

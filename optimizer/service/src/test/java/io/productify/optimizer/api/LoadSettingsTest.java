@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,31 +37,69 @@ class LoadSettingsTest {
       cpu             | requests_per_second_per_replica=10                | overrides.requests_per_second_per_replica
       cpu             | cpu_witness=false                                 | overrides.cpu_witness
       traefik:shop    | target_cpu_utilization=70                         | overrides.target_cpu_utilization
-      traefik:shop    | service_level=99 max_cpu_utilization=80           | overrides.max_cpu_utilization
+      traefik:shop    | service_level=99 max_cpu_utilization=80           | ''
+      micrometer:shop | service_level=99 target_cpu_utilization=70        | ''
+      traefik:shop    | service_level=99 concurrency_per_replica=8 replica_matchers=job=shop | ''
+      traefik:shop    | service_level=99 concurrency_per_replica=8 cpu_witness=false   | ''
+      traefik:shop    | service_level=99 max_cpu_utilization=80 cpu_witness=false      | overrides.max_cpu_utilization
+      traefik:shop    | service_level=99 replica_matchers=job=a learn_capacity=false   | overrides.replica_matchers
+      traefik:shop    | concurrency_per_replica=8                         | overrides.concurrency_per_replica
+      default:shop    | service_level=99 concurrency_per_replica=8        | overrides.concurrency_per_replica
+      cpu             | concurrency_per_replica=8                         | overrides.concurrency_per_replica
+      cpu             | replica_matchers=job=shop                         | overrides.replica_matchers
+      nats:orders     | service_level=99 max_wait=2m concurrency_per_replica=8 | overrides.concurrency_per_replica
+      nats:orders     | service_level=99 max_wait=2m max_cpu_utilization=80    | overrides.max_cpu_utilization
       traefik:shop    | service_level=99 max_wait=2m                      | overrides.max_wait
       """)
   void aSettingThatIsMissingOrWouldHaveNoEffectIsRefused(
       String load, String settings, String field) {
+    assertThat(refused("", request(load, "shop", settings))).isEqualTo(field);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      cpu          | concurrency_per_replica=8             | service_level=99
+      default:shop | max_cpu_utilization=80                | service_level=99
+      traefik:shop | service_level=99                      | concurrency_per_replica=8
+      traefik:shop | learn_capacity=false cpu_witness=false | service_level=99 target_cpu_utilization=70
+      """)
+  void aDefaultForAllApplicationsFailsNoRequest(String load, String configured, String settings) {
+    assertThat(refused(configured, request(load, "shop", settings))).isEmpty();
+  }
+
+  @Test
+  void aCeilingOfCpuNeedsTheJobOfTheReplicas() {
+    assertThat(refused("", request("traefik:shop", "", "service_level=99 max_cpu_utilization=80")))
+        .isEqualTo("overrides.max_cpu_utilization");
+  }
+
+  private static Map<Parameter, Object> parsed(String settings) {
     Map<Parameter, Object> typed = new EnumMap<>(Parameter.class);
     for (String setting : settings.split(" ", -1)) {
       String[] parts = setting.split("=", 2);
       Parameter.of(parts[0])
           .ifPresent(parameter -> typed.put(parameter, parameter.accept(parts[1])));
     }
-    PlanRequest request =
-        new PlanRequest(
-            ScalingTarget.of(
-                "",
-                new Identity("app", "", "", Optional.of(NamedLoad.parse(load, "")), List.of()),
-                ""),
-            new PlanRequest.Check("load", "prometheus", new PluginSamples("", List.of())),
-            new PlanRequest.Counts(1, 0, Limits.NONE),
-            new PlanRequest.Options(10, Optional.empty(), typed),
-            new PlanRequest.Reported(Optional.empty(), Optional.empty(), false, 0, false));
+    return typed;
+  }
 
-    assertThat(
-            new LoadSettings(SeriesSettings.defaults().sources(), Map.of())
-                .violations(request).stream().map(Violation::field).collect(Collectors.joining()))
-        .isEqualTo(field);
+  private static PlanRequest request(String load, String job, String settings) {
+    return new PlanRequest(
+        ScalingTarget.of(
+            "web",
+            new Identity("app", "", job, Optional.of(NamedLoad.parse(load, "")), List.of()),
+            ""),
+        new PlanRequest.Check("load", "prometheus", new PluginSamples("", List.of())),
+        new PlanRequest.Counts(1, 0, Limits.NONE),
+        new PlanRequest.Options(10, Optional.empty(), parsed(settings)),
+        new PlanRequest.Reported(Optional.empty(), Optional.empty(), false, 0, false));
+  }
+
+  private static String refused(String configured, PlanRequest request) {
+    return new LoadSettings(SeriesSettings.defaults().sources(), parsed(configured))
+        .violations(request).stream().map(Violation::field).collect(Collectors.joining());
   }
 }

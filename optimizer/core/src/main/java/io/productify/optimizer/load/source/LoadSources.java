@@ -50,6 +50,13 @@ public record LoadSources(List<LoadSource> all, boolean queryAllowed) {
     return named(load.source()).filter(LoadSource::seesOverload).isPresent();
   }
 
+  /** Tells whether any convention of the source of a load has a counter of errors. */
+  public boolean mayCountErrors(NamedLoad load) {
+    return named(load.source()).stream()
+        .flatMap(source -> source.conventions().stream())
+        .anyMatch(convention -> !convention.endings().errors().isEmpty());
+  }
+
   /** Returns the names of all sources, for a message. */
   public String names() {
     return String.join(

@@ -10,6 +10,7 @@ import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.MILLIS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.plan.demand.DemandModel.Demand.Risk;
 import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
@@ -76,6 +77,13 @@ public enum Parameter {
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
   /** Requests that one replica works on at once: its workers, threads or connections. */
   CONCURRENCY_PER_REPLICA(whole(1, 1_000_000), null),
+  /**
+   * Label matchers that select the series of the replicas themselves, to read how busy their
+   * workers are.
+   */
+  REPLICA_MATCHERS(
+      SettingType.text("label matchers with commas, such as job=shop", Parameter::wrongMatchers),
+      null),
   /** Time within which most responses must come, milliseconds; sets the capacity of a replica. */
   LATENCY_MS(positive(1e6).in(MILLIS), null),
   /** Share of the responses that must come within {@code latency_ms}, percent; by default 95. */
@@ -83,14 +91,14 @@ public enum Parameter {
   /** Time within which the items of a queue must be done, seconds. */
   MAX_WAIT(whole(1, 7200).in(SECONDS), null),
   /**
-   * Percentage of its CPU request that a replica should not exceed, for the load cpu; by default
-   * learned.
+   * Percentage of its CPU request that a replica should not exceed, with the load cpu or beside
+   * counted requests; by default learned.
    */
   MAX_CPU_UTILIZATION(number(1, 10_000).inPercent(), null),
 
   /**
-   * The CPU target of the autoscaler that ran before, in percent of the request. A learned ceiling
-   * is never lower, and the first day has this one.
+   * The CPU target of the autoscaler that ran before, in percent of the request, with the load cpu
+   * or beside counted requests. It is known to work, so a learned ceiling is never lower.
    */
   TARGET_CPU_UTILIZATION(number(1, 10_000).inPercent(), null),
 
@@ -115,6 +123,9 @@ public enum Parameter {
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */
   MILP_TIME_LIMIT_MS(whole(10, 300_000).in(MILLIS), 1000);
+
+  /** The plugin passes on no longer value. */
+  private static final int LONGEST_MATCHERS = 256;
 
   private final SettingType type;
   private final Optional<Object> standard;
@@ -171,6 +182,18 @@ public enum Parameter {
   /** Returns the legal values as keywords of a JSON Schema. */
   public Map<String, Object> schema() {
     return type.schema();
+  }
+
+  private static Optional<String> wrongMatchers(String text) {
+    if (text.length() > LONGEST_MATCHERS) {
+      return Optional.of("it has more than %d characters".formatted(LONGEST_MATCHERS));
+    }
+    try {
+      return Optional.of("no matcher asks for a value, so it would select other applications too")
+          .filter(why -> LabelMatcher.parseAll(text).stream().allMatch(each -> each.matches("")));
+    } catch (IllegalArgumentException e) {
+      return Optional.of("it " + e.getMessage());
+    }
   }
 
   /** Returns the value of {@link #RISK} as the demand's own type. */

@@ -321,6 +321,11 @@ public final class PlanningParameters {
     return value(Parameter.CONCURRENCY_PER_REPLICA).map(Integer.class::cast);
   }
 
+  /** Returns the label matchers that select the series of the replicas, as they are written. */
+  public Optional<String> replicaMatchers() {
+    return value(Parameter.REPLICA_MATCHERS).map(String.class::cast);
+  }
+
   /** Returns the share of its CPU request that a replica should not exceed, if it is typed. */
   public OptionalDouble maxCpuShare() {
     return share(Parameter.MAX_CPU_UTILIZATION);

@@ -81,6 +81,31 @@ class ParameterTest {
             "must be a whole number from 0 to 120 steps, or a duration such as 90s of at most 30m, was 31m");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "shop | separated by commas",
+        "job=shop\"} or up{ | separated by commas",
+        "job=~( | invalid regular expression for job",
+        "__name__=up | must name a label",
+        "'' | would select other applications too",
+        "job!=cart,env=~.* | would select other applications too"
+      })
+  void matchersThatNameNoReplicasAreRefusedWithTheCause(String text, String cause) {
+    assertThatThrownBy(() -> Parameter.REPLICA_MATCHERS.accept(text))
+        .hasMessageContainingAll(cause, "such as job=shop");
+  }
+
+  @Test
+  void matchersOfReplicasStayAsTheyAreWritten() {
+    String text = "job=shop, env!=\"a,b\"";
+    Map<Parameter, Object> typed =
+        Map.of(Parameter.REPLICA_MATCHERS, Parameter.REPLICA_MATCHERS.accept(text));
+
+    assertThat(new PlanningParameters(Map.of(), typed).replicaMatchers()).contains(text);
+  }
+
   @Test
   void thePluginTakesEveryKeyWithoutItsPrefix() throws IOException {
     String plugin =
