@@ -163,6 +163,7 @@ public final class FlightRecorder implements Recorder {
         attempt(
             context,
             () -> {
+              line.put(Lines.VERSION, Lines.NEWEST_VERSION);
               line.put(Lines.STATE, TreeWriter.PLAIN.write(State.of(state)));
               line.put(Lines.DOCUMENT, states.document(context.target()));
             });

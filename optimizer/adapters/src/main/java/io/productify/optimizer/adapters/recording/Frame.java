@@ -9,6 +9,7 @@ import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.quality.ReadingRules;
@@ -95,6 +96,7 @@ public record Frame(
       Optional<MetricsSource.MetricsReading> load,
       Optional<QueueReading> queue,
       Optional<MetricsWindow> witness,
+      List<ResourceUse> resources,
       Past past,
       Optional<Objectives> objectives,
       Optional<SignalReading> signals,

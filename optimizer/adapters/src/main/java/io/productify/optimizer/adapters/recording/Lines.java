@@ -9,15 +9,23 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** The lines of a recording: each is one object of JSON. */
 final class Lines {
+  static final String VERSION = "version";
   static final String STATE = "state";
   static final String DOCUMENT = "document";
   static final String FRAME = "frame";
+
+  /**
+   * The version of the frames that this release writes. It rises with each change of their fields.
+   * Version 2 has the resources of the replicas.
+   */
+  static final int NEWEST_VERSION = 2;
 
   /** A longer line would cost the recorder and the reader too much memory. */
   static final int MAX_BYTES = 2 << 20;
@@ -40,6 +48,28 @@ final class Lines {
     } catch (IOException e) {
       throw new IllegalArgumentException("a line is no JSON", e);
     }
+  }
+
+  /**
+   * Returns the version in the first line of a file or a segment; 1 for a line that has none.
+   *
+   * @throws IllegalArgumentException if it is no whole number from 1
+   */
+  static int version(Map<String, Object> line) {
+    if (line.getOrDefault(VERSION, 1) instanceof Integer version && version >= 1) {
+      return version;
+    }
+    throw new IllegalArgumentException("a version must be a whole number from 1");
+  }
+
+  /** Says why a line cannot be read, as the words after a subject; empty if it can. */
+  static Optional<String> tooNew(Map<String, Object> line) {
+    return Optional.of(version(line))
+        .filter(version -> version > NEWEST_VERSION)
+        .map(
+            version ->
+                "has the format %d, and this optimizer reads up to %d: use the release that wrote it, or a later one"
+                    .formatted(version, NEWEST_VERSION));
   }
 
   /** Returns a member of a gzip file. Several in a row are a gzip file too. */

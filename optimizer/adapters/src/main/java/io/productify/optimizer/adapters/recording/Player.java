@@ -50,6 +50,8 @@ public final class Player {
   /**
    * Plays the segment of a logged decision, and returns that decision; empty if the store lacks its
    * inputs.
+   *
+   * @throws IllegalArgumentException if a newer release has written them
    */
   public static Optional<Played> upTo(
       DecisionSummary logged, FrameStore frames, List<Engine> engines) {
@@ -63,6 +65,10 @@ public final class Player {
   }
 
   Played play(Map<String, Object> line) {
+    Optional<String> tooNew = Lines.tooNew(line);
+    if (tooNew.isPresent()) {
+      throw new IllegalArgumentException("the record of this decision " + tooNew.get());
+    }
     boolean first = line.containsKey(Lines.DOCUMENT);
     Object next = Patch.apply(first ? null : tree, line.getOrDefault(Lines.FRAME, Map.of()));
     tree = next;

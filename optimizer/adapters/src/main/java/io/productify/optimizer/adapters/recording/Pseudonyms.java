@@ -6,6 +6,7 @@ import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
+import io.productify.optimizer.plan.request.Parameter;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -56,6 +57,8 @@ final class Pseudonyms {
   Map<String, Object> replaced(Map<String, Object> line) {
     Map<String, Object> next = new LinkedHashMap<>(line);
     if (line.containsKey(Lines.DOCUMENT)) {
+      // Its frames are written anew, with the fields of this release.
+      next.put(Lines.VERSION, Lines.NEWEST_VERSION);
       read = null;
       written = null;
     }
@@ -87,6 +90,10 @@ final class Pseudonyms {
     // The samples of a check count only if its query names the counter of requests.
     if (field.equals("PluginSamples.checkQuery") && text.contains(counter)) {
       return of(counter);
+    }
+    // This setting is the user's text, and its replacement must be valid too.
+    if (field.endsWith("." + Parameter.REPLICA_MATCHERS.name())) {
+      return "job=" + of(text);
     }
     boolean figure =
         PolicyField.of(field.substring(field.lastIndexOf('.') + 1))

@@ -19,6 +19,7 @@ import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
@@ -132,6 +133,11 @@ record RecordedPorts(Frame.Settings settings, Frame.Readings readings)
   public CompletionStage<Optional<MetricsWindow>> readWitness(
       ScalingTarget cpu, int running, Instant now) {
     return completedStage(readings.witness());
+  }
+
+  @Override
+  public CompletionStage<List<ResourceUse>> readResources(MetricsSource.ResourceQuery query) {
+    return completedStage(readings.resources());
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.zip.GZIPInputStream;
@@ -29,7 +30,6 @@ import java.util.zip.GZIPInputStream;
 public record Recording(Path file, String optimizer, Summary summary) {
   public static final String SUFFIX = ".recording.gz";
 
-  private static final int VERSION = 1;
   private static final String BEGINNING = "{\"format\":\"productify-recording\"";
 
   /** No recording has more text than this, whether it is compressed or not. */
@@ -37,9 +37,12 @@ public record Recording(Path file, String optimizer, Summary summary) {
 
   private static final String AGAIN = ": copy it again, or make another with optimizer record";
 
-  static byte[] firstLine() {
+  /**
+   * @param version the highest of its segments, so that an older release refuses the file at once
+   */
+  static byte[] firstLine(int version) {
     return "%s,\"version\":%d,\"optimizer\":\"%s\"}\n"
-        .formatted(BEGINNING, VERSION, Version.NUMBER)
+        .formatted(BEGINNING, version, Version.NUMBER)
         .getBytes(StandardCharsets.UTF_8);
   }
 
@@ -80,15 +83,13 @@ public record Recording(Path file, String optimizer, Summary summary) {
         read(
             file,
             (line, number) -> {
+              Map<String, Object> fields = Lines.read(line);
               if (number < 2) {
-                head.add(Lines.read(line));
+                head.add(fields);
               }
-              if (number == 0 && !Objects.equals(head.get(0).get("version"), VERSION)) {
-                throw new Refusal(
-                    file,
-                    "has the format %s, and this optimizer reads %d: use the release that wrote it, or a later one"
-                        .formatted(
-                            Excerpt.of(String.valueOf(head.get(0).get("version"))), VERSION));
+              Optional<String> tooNew = Lines.tooNew(fields);
+              if (tooNew.isPresent()) {
+                throw new Refusal(file, tooNew.get());
               }
               if (number == 1) {
                 TreeReader.read(head.get(1), Summary.class).history();

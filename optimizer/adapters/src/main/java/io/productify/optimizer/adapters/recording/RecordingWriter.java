@@ -83,7 +83,9 @@ public record RecordingWriter(
     Segments segments = new Segments(names);
     frames.read(newest.target(), until, segments::add);
     List<String> remarks = new ArrayList<>();
-    if (segments.count == 0) {
+    segments.tooNew.ifPresent(
+        why -> remarks.add("a part of the store is left out, because it " + why));
+    if (segments.count == 0 && segments.tooNew.isEmpty()) {
       remarks.add(
           "the store has no inputs of its decisions until then, so none can be replayed: see optimizer.recording.applications and optimizer.recording.max-megabytes");
     }
@@ -122,7 +124,9 @@ public record RecordingWriter(
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     file.writeBytes(
         Lines.compressed(
-            Stream.of(Recording.firstLine(), Lines.write(TreeWriter.PLAIN.write(summary)))));
+            Stream.of(
+                Recording.firstLine(segments.version),
+                Lines.write(TreeWriter.PLAIN.write(summary)))));
     segments.oldestFirst.forEach(file::writeBytes);
     return new Written(file.toByteArray(), summary);
   }
@@ -178,6 +182,8 @@ public record RecordingWriter(
     private final Optional<Pseudonyms> names;
     private final Deque<byte[]> oldestFirst = new ArrayDeque<>();
     private Optional<Frame> newest = Optional.empty();
+    private Optional<String> tooNew = Optional.empty();
+    private int version = 1;
     private int count;
     private long bytes;
     private long textBytes;
@@ -187,11 +193,15 @@ public record RecordingWriter(
     }
 
     boolean add(List<byte[]> bodies) {
+      Map<String, Object> first = Lines.read(Lines.uncompressed(bodies.get(0)));
+      if (Lines.tooNew(first).isPresent()) {
+        tooNew = Lines.tooNew(first);
+        return true;
+      }
       newest =
           newest.or(
               () ->
-                  Optional.ofNullable(
-                          Lines.read(Lines.uncompressed(bodies.get(0))).get(Lines.FRAME))
+                  Optional.ofNullable(first.get(Lines.FRAME))
                       .map(tree -> TreeReader.read(tree, Frame.class)));
       byte[] segment = Lines.compressed(bodies.stream().map(this::line));
       bytes += segment.length;
@@ -200,6 +210,7 @@ public record RecordingWriter(
       }
       oldestFirst.addFirst(segment);
       count += bodies.size();
+      version = Math.max(version, names.isPresent() ? Lines.NEWEST_VERSION : Lines.version(first));
       return true;
     }
 

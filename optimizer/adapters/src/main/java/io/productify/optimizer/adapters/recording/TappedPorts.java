@@ -15,6 +15,7 @@ import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
 import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
@@ -44,6 +45,7 @@ final class TappedPorts
   private final MetricsCollector.Sources real;
   private final Map<Class<?>, Object> answers = new ConcurrentHashMap<>();
   private final Map<Boolean, LoadHistory> historiesByCpu = new ConcurrentHashMap<>();
+  private volatile List<ResourceUse> resources = List.of();
 
   TappedPorts(PlanningPipeline stages) {
     this.stages = stages;
@@ -79,6 +81,7 @@ final class TappedPorts
         answer(MetricsSource.MetricsReading.class),
         answer(QueueReading.class),
         answer(MetricsWindow.class),
+        resources,
         new Frame.Past(
             historiesByCpu.getOrDefault(false, LoadHistory.NONE),
             historiesByCpu.getOrDefault(true, LoadHistory.NONE),
@@ -186,6 +189,17 @@ final class TappedPorts
   public CompletionStage<Optional<MetricsWindow>> readWitness(
       ScalingTarget cpu, int running, Instant now) {
     return real.windows().readWitness(cpu, running, now).thenApply(this::keepAny);
+  }
+
+  @Override
+  public CompletionStage<List<ResourceUse>> readResources(MetricsSource.ResourceQuery query) {
+    return real.windows()
+        .readResources(query)
+        .thenApply(
+            read -> {
+              resources = read;
+              return read;
+            });
   }
 
   @Override

@@ -95,7 +95,8 @@ class RecordingTest {
                 Fault.SLOW_SOLVER.of(30).at("17m").lasting("1m"))
             .write(folder.resolve("a.gz"), false, Optional.empty());
 
-    assertThat(text(file).lines().filter(line -> line.startsWith("{\"state\"")).count())
+    assertThat(
+            text(file).lines().filter(line -> line.startsWith("{\"version\":2,\"state\"")).count())
         .isGreaterThanOrEqualTo(3);
     assertThat(run("decisions", "replay", file).out()).endsWith("the same counts and reasons.\n");
   }
@@ -186,8 +187,11 @@ class RecordingTest {
                         text -> text.substring(0, text.stripTrailing().lastIndexOf('\n') + 1)),
                 "is no recording", ofChanged(folder, text -> "{\"status\":\"success\"}"),
                 "is no recording: make one", ofChanged(folder, text -> ""),
-                "and this optimizer reads 1",
-                    ofChanged(folder, text -> text.replace("\"version\":1", "\"version\":2")),
+                "has the format 99, and this optimizer reads up to",
+                    ofChanged(folder, text -> text.replace("\"version\":1", "\"version\":99")),
+                "has the format 98, and this optimizer reads up to",
+                    ofChanged(
+                        folder, text -> text.replace("{\"state\"", "{\"version\":98,\"state\"")),
                 "is larger than any", ofChanged(folder, text -> text + " ".repeat(3 << 20)),
                 "is damaged in line 2",
                     ofChanged(folder, text -> text.replace("REQUESTS", "MILES")),
