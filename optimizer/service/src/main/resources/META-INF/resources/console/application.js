@@ -67,7 +67,7 @@ function replicaCard(shown) {
   if (shown.cpu) {
     return cpu.card(shown.cpu);
   }
-  if (shown.summary.service_level?.counted_inside) {
+  if (shown.summary.service_level?.counted_inside && !shown.capacity?.probed) {
     return capacity.withoutProbes(shown.capacity);
   }
   return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised, shown.timed);

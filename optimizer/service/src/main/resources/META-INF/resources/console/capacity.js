@@ -7,11 +7,14 @@ import { clock, html, number, percent, rate, seconds } from './format.js';
  * @typedef {{ requests_per_second: number, requests: number, bad_share: number, response_ms: number | null }} Point
  * @typedef {{ at: string, before: number, release: boolean }} Drop
  * @typedef {{ since: string, proven_requests_per_second: number, concurrency_limit: number, unloaded_ms: number, knee_ms: number }} Evidence
- * @typedef {{ requests_per_second: number, basis: 'typed' | 'lower_bound' | 'limit', evidence: Evidence, drop?: Drop, points: Point[] }} Capacity
+ * @typedef {{ name: string, limit: number, utilization: number, target: number, stated: boolean }} Resource
+ * @typedef {{ requests_per_second: number, basis: keyof typeof BASIS, probed: boolean, resource?: Resource, evidence: Evidence, drop?: Drop, points: Point[] }} Capacity
  */
 
 const BASIS = {
   typed: 'As typed. No lower rate has done harm, and no higher one is tried.',
+  measured: 'Measured. It follows from the utilization of the resource that fills first.',
+  guess: 'A guess that keeps the present count, until replicas have served well for two minutes.',
   lower_bound: 'Learned. The knee is not found yet. Where the plan sets the count, probes try fewer replicas in small steps.',
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
@@ -47,6 +50,19 @@ function plot({ requests_per_second: capacity, points }, title, read, marks) {
 }
 
 /**
+ * Says how full the resource is that limits a replica.
+ * @param {Capacity} capacity
+ */
+function utilization({ resource }) {
+  if (!resource) {
+    return '';
+  }
+  const share = (/** @type {number} */ value) => `${Math.round(100 * value)} %`;
+  return html`<p><strong>${resource.name} ${share(resource.utilization)} busy, target ${share(resource.target)}</strong>, of ${number(resource.limit)} in each replica.
+    ${resource.stated ? 'A setting states this limit.' : 'This limit is exported, and something else may fill first.'}</p>`;
+}
+
+/**
  * The card; nothing if the capacity is not learned.
  * @param {Capacity | undefined} capacity
  * @param {number} promised percent
@@ -57,14 +73,15 @@ export function card(capacity, promised, timed) {
     return '';
   }
   const { drop, evidence, points } = capacity;
-  const estimated = capacity.basis !== 'typed' && capacity.requests_per_second > evidence.proven_requests_per_second;
+  const estimated = capacity.basis !== 'typed' && capacity.basis !== 'measured' && capacity.requests_per_second > evidence.proven_requests_per_second;
   const allowed = 1 - promised / 100;
   const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);
   // Far slower responses stay at the top, so that the bend remains visible.
   const top = Math.min(2 * evidence.knee_ms, Math.max(1.2 * evidence.knee_ms, ...points.map((point) => point.response_ms ?? 0)));
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}${estimated ? ' (estimate)' : ''}</p>
     <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
-    <p ${capacity.basis === 'typed' ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
+    ${utilization(capacity)}
+    <p ${capacity.basis === 'typed' || capacity.basis === 'guess' ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
       ${clock(seconds(evidence.since))}${timed ? `: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting` : ''}.</p>
     <div class="two" ${points.length > 0 ? '' : 'hidden'}>${!timed ? '' : plot(capacity, 'Mean response time, by requests/s of one replica',
       ({ response_ms: ms }) => (ms === null ? null : [Math.min(1, ms / top), `${number(ms)} ms`, ms > evidence.knee_ms ? 'short' : 'day']),
@@ -74,7 +91,7 @@ export function card(capacity, promised, timed) {
 }
 
 /**
- * The card of a load that is counted inside the replicas.
+ * The card of a load that is counted inside the replicas, where no overload shows.
  * @param {Capacity | undefined} capacity
  */
 export function withoutProbes(capacity) {
@@ -82,8 +99,9 @@ export function withoutProbes(capacity) {
     return '';
   }
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
-    <p>${capacity.basis === 'typed' ? 'As typed.' : 'This is estimated from its history or a typed capacity, with room to spare.'}
+    ${utilization(capacity)}
+    <p>${capacity.basis === 'measured' ? BASIS.measured : capacity.basis === 'typed' ? 'As typed.' : 'This is estimated from its history or a typed capacity, with room to spare.'}
       The requests are counted inside the replicas, where no overload shows, so no probe tries fewer replicas.</p>
-    <p>The load of a proxy in front of them would save more: <code>optimizer doctor</code> names it.
+    <p>To save more, set <code>concurrency_per_replica</code>, or use the load of a proxy in front of them: <code>optimizer doctor</code> names it.
       If the server takes every request at once, set <code>sees_overload = true</code>.</p>`;
 }

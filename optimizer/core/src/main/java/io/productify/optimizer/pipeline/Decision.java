@@ -261,7 +261,7 @@ public record Decision(
   public OptionalDouble utilization() {
     boolean bounded =
         cpu().isPresent()
-            || capacity().filter(known -> known.basis() != Capacity.Basis.LOWER_BOUND).isPresent();
+            || capacity().filter(known -> !known.isOpen()).isPresent();
     return loadProblem().filter(any -> bounded).stream()
         .mapToDouble(
             posed ->

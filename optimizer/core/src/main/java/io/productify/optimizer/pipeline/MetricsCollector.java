@@ -1,5 +1,9 @@
 package io.productify.optimizer.pipeline;
 
+import java.util.List;
+import io.productify.optimizer.forecast.LoadHistory;
+import io.productify.optimizer.load.ResourceUse;
+import io.productify.optimizer.plan.learning.ResourceSeries;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Histories;
 import io.productify.optimizer.forecast.LocalCalendar;
@@ -22,7 +26,6 @@ import io.productify.optimizer.load.quality.LoadImputation;
 import io.productify.optimizer.load.quality.ReadingRules;
 import io.productify.optimizer.plan.demand.DemandModel.Levels;
 import io.productify.optimizer.plan.engine.Engine.Need;
-import io.productify.optimizer.plan.learning.CpuWitness;
 import io.productify.optimizer.plan.learning.LoadKind;
 import io.productify.optimizer.plan.learning.ResponseTimes;
 import io.productify.optimizer.plan.request.PlanRequest;
@@ -191,50 +194,50 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, learned, context.now());
-    CompletionStage<Optional<CpuWitness.Read>> witness =
-        kind.witness()
-            .map(cpu -> witness(cpu, context.request().counts().current(), context.now()))
-            .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
-    return window.thenCompose(
+    CompletionStage<ResourceSeries> resources = resources(kind, context);
+return window.thenCompose(
         read ->
             kind.read(
                     read.reading(),
                     responseTimes(context, read),
-                    further(context, state, read, witness))
+                    further(context, state, read, resources))
                 .thenCompose(
                     evidence ->
                         past.thenCombine(
                             objectives, (known, own) -> measured(read, evidence, known, own))));
   }
 
-  /** The history is read only of replicas that have series. */
-  private CompletionStage<Optional<CpuWitness.Read>> witness(
-      ScalingTarget cpu, int running, Instant now) {
-    return sources
-        .windows()
-        .readWitness(cpu, running, now)
+  /** The history of CPU is read only of replicas that have series. */
+  private CompletionStage<ResourceSeries> resources(LoadKind kind, PlanningContext context) {
+    Instant now = context.now();
+    int running = context.request().counts().current();
+    CompletionStage<List<ResourceUse>> exported =
+        kind.resources()
+            .map(sources.windows()::readResources)
+            .orElseGet(() -> CompletableFuture.completedStage(List.of()));
+    return kind.cpu()
+        .map(cpu -> sources.windows().readWitness(cpu, running, now))
+        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()))
         .thenCompose(
             window ->
-                window.isEmpty()
-                    ? CompletableFuture.completedStage(Optional.empty())
-                    : sources
-                        .histories()
-                        .history(cpu, now)
-                        .thenApply(
-                            history -> Optional.of(new CpuWitness.Read(window.get(), history))));
+                window
+                    .flatMap(any -> kind.cpu())
+                    .map(cpu -> sources.histories().history(cpu, now))
+                    .orElseGet(() -> CompletableFuture.completedStage(LoadHistory.NONE))
+                    .thenCombine(
+                        exported, (history, uses) -> new ResourceSeries(window, history, uses)));
   }
 
   private LoadKind.Sources further(
       PlanningContext context,
       ApplicationState state,
       Admitted read,
-      CompletionStage<Optional<CpuWitness.Read>> witness) {
+      CompletionStage<ResourceSeries> resources) {
     PlanningParameters parameters = context.parameters();
     return new LoadKind.Sources(
         sources.windows(),
         sources.objectives(),
-        () -> sources.signals().cpuPercent(context, read.reading().signals()),
-        witness,
+        () -> sources.signals().cpuPercent(context, read.reading().signals()), resources,
         state
             .learners()
             .headroom()

@@ -1,5 +1,6 @@
 package io.productify.optimizer.pipeline;
 
+import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
@@ -257,8 +258,14 @@ public final class ShortReason {
       return named(Cause.CEILING, loadNow(), rounded(decision.cpu().get().ceiling().cores()));
     }
     double each = problem.replica().requestsPerSecond();
-    return decision
-        .capacity()
+    Optional<Capacity.Basis> basis = decision.capacity().map(Capacity::basis);
+    if (basis.equals(Optional.of(Capacity.Basis.MEASURED))) {
+      return named(Cause.MEASURED, loadNow(), RequestReason.utilization(decision.capacity().orElseThrow()).orElseThrow());
+    }
+    if (basis.equals(Optional.of(Capacity.Basis.GUESS))) {
+      return named(Cause.GUESSED, loadNow(), rounded(each));
+    }
+    return decision.capacity()
         .filter(learned -> learned.basis() != Capacity.Basis.TYPED)
         .map(learned -> learned.evidence().provenRate())
         .map(

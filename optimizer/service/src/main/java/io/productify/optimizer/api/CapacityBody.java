@@ -1,5 +1,6 @@
 package io.productify.optimizer.api;
 
+import io.productify.optimizer.learn.resource.Resource;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
@@ -11,18 +12,45 @@ import org.jspecify.annotations.Nullable;
 /**
  * The learned capacity of a replica.
  *
- * @param basis typed: no harm up to the typed capacity; lower_bound: no harm yet; limit: higher
- *     rates did harm
+ * @param basis typed: no harm up to the typed capacity; measured: the utilization of a resource
+ *     allows no more; guess: no replica has served well yet; lower_bound: no harm yet; limit:
+ *     higher rates did harm
+ * @param probed whether an overload would show, so that probes may try fewer replicas
+ * @param resource the one that sets the capacity, or else would fill first; missing if none with a
+ *     known limit is measured
  * @param drop its last large fall; missing if there was none for a day
  * @param points what replicas have served in the last days, by rising rate
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record CapacityBody(
     double requestsPerSecond,
-    @Schema(enumeration = {"typed", "lower_bound", "limit"}) String basis,
+    @Schema(enumeration = {"typed", "measured", "guess", "lower_bound", "limit"}) String basis, boolean probed,
+@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ResourceBody resource,
     EvidenceBody evidence,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DropBody drop,
     List<PointBody> points) {
+
+    /**
+   * A resource of a replica.
+   *
+   * @param name such as CPU or threads
+   * @param limit its cores or slots; the CPU request if a setting is a share of that
+   * @param utilization the share of the limit that is busy now
+   * @param target the share up to which plans use it
+   * @param stated whether a setting gives the limit; else the platform or the server exports it
+   */
+  public record ResourceBody(
+      String name, double limit, double utilization, double target, boolean stated) {
+
+    static ResourceBody of(Resource resource, Capacity capacity) {
+      return new ResourceBody(
+          resource.name(),
+          resource.limit(),
+          resource.utilization(),
+          capacity.target(resource),
+          resource.stated());
+    }
+  }
 
   /**
    * The figures behind a capacity.
@@ -73,7 +101,7 @@ public record CapacityBody(
   static CapacityBody of(Capacity capacity) {
     return new CapacityBody(
         capacity.requestsPerSecond(),
-        capacity.basis().label(),
+        capacity.basis().label(), capacity.probed(), capacity.resource().map(resource -> ResourceBody.of(resource, capacity)).orElse(null),
         EvidenceBody.of(capacity.evidence()),
         capacity
             .drop()

@@ -1,8 +1,9 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.headroom.Margin;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
-import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
@@ -42,7 +43,7 @@ public final class CapacityLearner {
   private Shortage shortage = Shortage.NONE;
   private Verdict verdict = Verdict.NONE;
   private Probe probe = Probe.NONE;
-  private RequestCost cost = RequestCost.NONE;
+  
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
   /** The samples since the last lesson. */
@@ -56,6 +57,9 @@ public final class CapacityLearner {
 
   /** Whether that sample had many requests without work. */
   private boolean free;
+
+    /** Whether utilization showed room for that sample, and it had no severe or lasting harm. */
+  private boolean room;
 
   /** The latency and the weight of a slow request that the model has learned with. */
   private double latencySeconds;
@@ -72,12 +76,12 @@ public final class CapacityLearner {
     copy.shortage = shortage;
     copy.verdict = verdict;
     copy.probe = probe;
-    copy.cost = cost;
+    
     copy.drop = drop;
     copy.window = window;
     copy.limited = limited;
     copy.failing = failing;
-    copy.free = free;
+    copy.free = free; copy.room = room;
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
     return copy;
@@ -89,7 +93,7 @@ public final class CapacityLearner {
     shortage = shortage.exchange(state.part("shortage"));
     verdict = verdict.exchange(state.part("verdict"));
     probe = probe.exchange(state.part("probe"));
-    cost = cost.exchange(state.part("cost"));
+    
     drop =
         new Capacity.Drop(
             state.whole("drop.at", drop.epochSecond()),
@@ -119,8 +123,7 @@ public final class CapacityLearner {
         shortage.trial().newestEpochSecond(),
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
-        probe,
-        cost.factor());
+        probe, model.bottleneck().rate());
   }
 
   /**
@@ -137,12 +140,12 @@ public final class CapacityLearner {
       double given = model.capacity() > 0 ? model.capacity() : objective.ceiling();
       double keeping =
           Math.max(
-              rate / Measurement.LEARNING_UTILIZATION,
+              rate * (1 + Margin.LEAST_WHILE_LEARNING),
               Slowness.MIN_IN_PROGRESS / conditions.usualSeconds());
       boolean known = Double.isFinite(given);
       shortage = Shortage.NONE;
       window = Sample.NONE;
-      cost = RequestCost.NONE;
+      
       model =
           LearnedReplica.of(
               known ? given : rate,
@@ -174,8 +177,8 @@ public final class CapacityLearner {
   }
 
   /** Lets the baseline and the cap follow the clock. */
-  public void advanceTo(long epochSecond) {
-    model = model.at(epochSecond);
+  public void advanceTo(long epochSecond, Conditions conditions) {
+ model = model.at(epochSecond).following(conditions);
   }
 
   /**
@@ -192,6 +195,7 @@ public final class CapacityLearner {
       return Causes.NONE;
     }
     free = model.hasFreeRequests(sample);
+ room = probe.replicas() == 0 && !shortage.isOpen() && model.hadRoomFor(sample, conditions);
     model =
         free ? model : model.with(model.baseline().withErrorsOf(sample, conditions.objective()));
     failing =
@@ -212,45 +216,10 @@ public final class CapacityLearner {
         : Causes.ofNewest(shedShare, lost);
   }
 
-  /** Lets the capacity follow the CPU of a request. */
-  public void weigh(Optional<RequestCost.Reading> reading, long epochSecond) {
-    RequestCost.Weighed weighed = cost.after(reading, model, shortage.isOpen(), epochSecond);
-    if (weighed.model().capacity() != model.capacity()) {
-      probe = probe.ended(epochSecond);
-      window = Sample.NONE;
-    }
-    cost = weighed.cost();
-    model = weighed.model();
-  }
-
-  /** Ties the cost of a request to a rate that was proven since an earlier state. */
-  public void noteCost(CapacityLearner earlier, Optional<RequestCost.Reading> reading) {
-    if (model.evidence().sinceEpochSecond() != earlier.model.evidence().sinceEpochSecond()
-        && earlier.model.hasBegun()) {
-      cost = cost.proving(model.proven() / earlier.model.proven(), reading);
-    }
-  }
-
-  public RequestCost cost() {
-    return cost;
-  }
-
-  /** Drops the verdict, because replicas have reached their CPU limit since. */
+  /** Drops the verdict, because replicas have reached the limit of a resource since. */
   public void voidVerdict(long epochSecond) {
     verdict = verdict.limited() > 0 ? verdict.onlyOnRefusals() : Verdict.NONE;
     probe = probe.ended(epochSecond);
-  }
-
-  /** Learns from replicas at their CPU limit, which would have had room at a rate. */
-  public void capAt(double rate) {
-    if (model.hasBegun() && rate > 0 && rate < model.capacity()) {
-      model =
-          model.capped(
-              model.limitAt(model.capacity(), model.capacity()),
-              Math.min(rate, model.proven()),
-              true,
-              model.now());
-    }
   }
 
   /** Learns that replicas die above a rate, which is too dear to try twice. */
@@ -263,8 +232,7 @@ public final class CapacityLearner {
   /** Ends what the last sample has shown, because an interval has had no request. */
   public void observeNoRequest() {
     limited = 0;
-    failing = false;
-    free = false;
+    failing = false; free = false; room = false;
   }
 
   /** Returns whether a sample shows that the usual errors, or those of the verdict, are over. */
@@ -370,7 +338,9 @@ public final class CapacityLearner {
    * too.
    */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
-    Baseline.Signal signal = model.classify(harm, conditions.objective());
+    Baseline.Signal signal =
+        room ? model.classifyWithRoom(harm, conditions.objective()) : model.classify(harm, conditions.objective());
+    room &= signal == Baseline.Signal.NOISE;
     model = model.with(model.baseline().afterHarm(harm, model.knows(harm), conditions.objective()));
     if (signal == Baseline.Signal.NOISE) {
       return model.isLight(harm) || lost > Unloaded.FEW_ERRORS * harm.requests() ? 0 : lost;
@@ -392,13 +362,13 @@ public final class CapacityLearner {
     boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
     Proof proof = new Proof(harm, conditions);
     boolean beyondTheKnee =
-        mild && conditions.setsCapacity() && teaches(harm, conditions) && proof.isTelling(model);
+        mild && !model.trustsUtilization(conditions) && conditions.setsCapacity() && teaches(harm, conditions) && proof.isTelling(model);
     model = beyondTheKnee ? proof.exceeded(model) : model;
     if (beyondTheKnee && harm.rate() > model.capacity()) {
       curve.add(harm, knee.excess(harm), model.capacity());
       return lost;
     }
-    model = probed && !mild ? model.afterAFailedProbe(harm) : model;
+    model = probed && !mild && !model.trustsUtilization(conditions) ? model.afterAFailedProbe(harm) : model;
     shortage = Shortage.of(harm, knee, conditions);
     return 0;
   }
@@ -491,15 +461,24 @@ public final class CapacityLearner {
     return copy;
   }
 
-  /** Returns the capacity to plan with; empty before it has begun. */
-  public Optional<Capacity> capacity(Objective objective, long epochSecond) {
-    double planned = Math.min(objective.ceiling(), model.capacity());
-    Capacity.Basis basis = model.isAtTheKnee() ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
-
+  /**
+   * Returns the capacity to plan with; empty before it has begun.
+   *
+   * @param most a further ceiling
+   */
+  public Optional<Capacity> capacity(Conditions conditions, double most, long epochSecond) {
+    Objective objective = conditions.objective();
+    MeasuredCapacity measured = conditions.measured();
+    double planned =
+        Math.min(
+            Math.min(objective.ceiling(), Math.min(most, measured.highestCapacity())),
+            Math.max(model.capacity(), model.statedCapacity(conditions)));
     return Optional.of(
             new Capacity(
                 planned,
-                planned >= objective.ceiling() ? Capacity.Basis.TYPED : basis,
+                planned >= objective.ceiling()
+                    ? Capacity.Basis.TYPED
+                    : measured.setting(planned).isPresent() ? Capacity.Basis.MEASURED : basis(), true, measured,
                 model.evidence(),
                 Optional.of(drop).filter(any -> isDropped(planned, epochSecond)),
                 load ->
@@ -510,6 +489,15 @@ public final class CapacityLearner {
                         : 0,
                 curve::points))
         .filter(any -> planned > 0);
+  }
+
+    private Capacity.Basis basis() {
+    if (model.isAtTheKnee()) {
+      return Capacity.Basis.LIMIT;
+    }
+    return model.hasServed() || model.baseline().usualSeconds() > 0
+        ? Capacity.Basis.LOWER_BOUND
+        : Capacity.Basis.GUESS;
   }
 
   private boolean isDropped(double capacity, long epochSecond) {
@@ -534,10 +522,14 @@ public final class CapacityLearner {
     return model.hasBegun() ? model.usedShare() : 1;
   }
 
-  /** Returns the cores of work that a replica is known to do well, at any response time; else 0. */
-  public double coresEach(Objective objective) {
-    return Math.min(objective.ceiling(), model.provenRate().capacity(Double.MIN_NORMAL))
-        * cost.presentSeconds();
+  /** Returns the rate that a replica is known to serve well, at the usual work of a request. */
+  public double usualRate(Objective objective) {
+    return Math.min(objective.ceiling(), model.provenRate().capacity(Double.MIN_NORMAL));
+  }
+
+  /** Tells whether slow responses would be a mere spike, because utilization shows room. */
+  public boolean hasRoom() {
+    return room;
   }
 
   /** Tells whether a probe would gain nothing by taking the margin after losses. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import java.util.Optional;
 
 /**
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param seesOverload whether too high a rate would show
  * @param withoutLossMargin whether so few requests were lost that they ask for no margin
  * @param released whether the replicas were replaced shortly before
- * @param lightRate the rate up to which CPU shows a replica to have room; 0 if it does not
+ * @param measured what the utilization of the replicas allows
  */
 public record Conditions(
     Objective objective,
@@ -29,7 +30,7 @@ public record Conditions(
     boolean seesOverload,
     boolean withoutLossMargin,
     boolean released,
-    double lightRate) {
+    MeasuredCapacity measured) {
 
   /** Time in which a queue builds up or drains, and a rate shows it. */
   public static final int SETTLING_SECONDS = 60;
@@ -49,7 +50,7 @@ public record Conditions(
         seesOverload,
         withoutLossMargin,
         released,
-        lightRate);
+        measured);
   }
 
   Conditions blindToOverload() {
@@ -65,7 +66,7 @@ public record Conditions(
         false,
         withoutLossMargin,
         released,
-        lightRate);
+        measured);
   }
 
   /**

@@ -11,12 +11,13 @@ import io.productify.optimizer.load.Slowness;
  * the cap. {@link Proof} and {@link RelievedHarm} have the transitions, and {@code
  * replica-cases.txt} an example of each. Immutable.
  *
- * @param lastServed the last healthy window
+  * @param lastServed the last healthy window
+ * @param bottleneck matters only where a resource is measured
  */
-record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample lastServed) {
+record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample lastServed, Bottleneck bottleneck) {
 
   static final LearnedReplica NONE =
-      new LearnedReplica(Baseline.NONE, ProvenRate.NONE, Cap.NONE, Sample.NONE);
+      new LearnedReplica(Baseline.NONE, ProvenRate.NONE, Cap.NONE, Sample.NONE, Bottleneck.NONE);
 
   /** From this stretch on, requests clearly wait. */
   private static final double CLEAR_WAITING = 1.2;
@@ -25,6 +26,9 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
    * A load that has grown by this factor, while its response time has fallen by it, brings no work.
    */
   private static final double FREE_LOAD = 1.25;
+
+    /** A resource that allows more than this multiple of the proven rate is hardly the limit. */
+  private static final double FARTHEST_TARGET = 5;
 
   /** Begins with a rate that may be wrong, and a capacity of at least that. */
   static LearnedReplica of(double rate, double capacity, double unloadedSeconds, long epochSecond) {
@@ -65,16 +69,15 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
         provenRate.with(limit().slowerBy(next.seconds() / seconds())),
         now() == 0 && cap.rate() > 0
             ? new Cap(cap.rate(), new Backoff(epochSecond, cap.backoff().seconds()))
-            : cap,
-        lastServed);
+            : cap, lastServed, bottleneck);
   }
 
   LearnedReplica with(Baseline other) {
-    return new LearnedReplica(other, provenRate, cap, lastServed);
+    return new LearnedReplica(other, provenRate, cap, lastServed, bottleneck);
   }
 
   LearnedReplica with(ProvenRate other) {
-    return new LearnedReplica(baseline, other, cap, lastServed);
+    return new LearnedReplica(baseline, other, cap, lastServed, bottleneck);
   }
 
   /**
@@ -86,8 +89,7 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
     return new LearnedReplica(
         next,
         provenRate.with(limit().at(next.seconds())).withStretch(faster ? 1 : stretch()),
-        faster ? Cap.NONE : cap,
-        lastServed);
+        faster ? Cap.NONE : cap, lastServed, bottleneck);
   }
 
   /**
@@ -98,7 +100,7 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
    */
   LearnedReplica capped(Limit found, double safe, boolean full, long beganEpochSecond) {
     Cap next = hasServed() ? cap.after(safe, full, beganEpochSecond, now()) : cap;
-    LearnedReplica capped = new LearnedReplica(baseline, provenRate, next, lastServed);
+    LearnedReplica capped = new LearnedReplica(baseline, provenRate, next, lastServed, bottleneck);
     return next.isConfirmed() || !hasServed()
         ? capped.with(provenRate.with(limit().and(found))).lowered(safe)
         : capped;
@@ -127,25 +129,39 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
     return with(provenRate.lowered(rate, seconds(), now()));
   }
 
-  /**
-   * Returns it for requests that take some times the work of those of another replica. Slower
-   * responses may have told of that already, and do not count again.
-   *
-   * @param addedSeconds the time that this work adds to a response
-   */
-  LearnedReplica atMost(LearnedReplica other, double work, double addedSeconds) {
-    double seconds =
-        Math.max(seconds(), Math.min(work * other.seconds(), other.seconds() + addedSeconds));
-    LearnedReplica slower = measured(baseline.withSeconds(seconds));
-    return slower.with(
-        slower
-            .provenRate
-            .atMost(other.proven() / work, Double.POSITIVE_INFINITY)
-            .withCapacity(
-                Math.min(
-                    provenRate.capacity(seconds()),
-                    other.provenRate.capacity(other.seconds()) / work),
-                seconds));
+  LearnedReplica with(Bottleneck other) {
+    return new LearnedReplica(baseline, provenRate, cap, lastServed, other);
+  }
+
+  /** Tells whether a resource is measured, and no other limit is suspected. */
+  boolean trustsUtilization(Conditions conditions) {
+    return conditions.measured().limiting().isPresent() && !bottleneck.isSuspected();
+  }
+
+  /** Returns the capacity that the user vouches for, until a lower limit is confirmed; else 0. */
+  double statedCapacity(Conditions conditions) {
+    return bottleneck.confirmed() ? 0 : conditions.measured().statedCapacity();
+  }
+
+  /** Tells whether a measured resource is likely the limit, because it is near the proven rate. */
+  boolean isBoundByAResource(Conditions conditions) {
+    return trustsUtilization(conditions)
+        && conditions.measured().targetRate() < FARTHEST_TARGET * provenRate.highest();
+  }
+
+  /** Responses that get slower without using more of such a resource lower no capacity. */
+  LearnedReplica following(Conditions conditions) {
+    return isBoundByAResource(conditions) ? with(provenRate.keptAt(seconds())) : this;
+  }
+
+  /** Tells whether a window is too light for a queue, so that it shows the unloaded time. */
+  boolean isLight(Sample window, Conditions conditions) {
+    boolean byUtilization =
+        conditions.setsCapacity()
+            ? isBoundByAResource(conditions)
+                && window.rate() <= Slowness.LIGHT_LOAD * conditions.measured().targetRate()
+            : hadRoomFor(window, conditions);
+    return byUtilization || isLight(window);
   }
 
   long now() {
@@ -202,6 +218,23 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
 
   Knee knee(Objective objective) {
     return baseline.knee(objective);
+  }
+
+  /**
+   * Tells whether a measured resource, or a capacity that is not learned, had room for a sample.
+   * Slow responses are then likelier a spike than an overload.
+   */
+  boolean hadRoomFor(Sample sample, Conditions conditions) {
+    return conditions.setsCapacity()
+        ? trustsUtilization(conditions)
+            && !conditions.measured().wasFullSince(sample.beginEpochSecond())
+        : Double.isFinite(conditions.objective().ceiling())
+            && sample.rate() <= conditions.objective().ceiling();
+  }
+
+  /** Classifies a sample for which replicas had room. */
+  Baseline.Signal classifyWithRoom(Sample sample, Objective objective) {
+    return baseline.expectingSpikes().classify(sample, knows(sample), objective);
   }
 
   /**
@@ -284,6 +317,6 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
                 baseline.exchange(state),
                 provenRate.exchange(state),
                 cap.exchange(state.part("cap")),
-                lastServed.exchange(state, "last_served")));
+                lastServed.exchange(state, "last_served"), bottleneck.exchange(state.part("bottleneck"))));
   }
 }

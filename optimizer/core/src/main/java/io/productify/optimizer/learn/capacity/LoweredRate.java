@@ -31,7 +31,6 @@ record LoweredRate(Checkpoint state) {
                 lowered.sinceEpochSecond(),
                 lowered.limit())
             : lowered,
-        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE,
-        saved.lastServed());
+        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE, saved.lastServed(), saved.bottleneck());
   }
 }

@@ -14,7 +14,7 @@ record Proof(Sample window, Conditions conditions) {
   private static final double DISTANT_WEIGHT = 0.1;
 
   LearnedReplica teach(LearnedReplica known) {
-    boolean light = known.isLight(window);
+    boolean light = known.isLight(window, conditions);
     LearnedReplica replica =
         known.measured(
             known.baseline().after(window, known.lastServed(), light, conditions.objective()));
@@ -62,8 +62,7 @@ record Proof(Sample window, Conditions conditions) {
         new LearnedReplica(
             replica.baseline(),
             replica.provenRate().with(replica.limit().served(surely, replica.now())),
-            outgrown ? Cap.NONE : replica.cap(),
-            window);
+            outgrown ? Cap.NONE : replica.cap(), window, replica.bottleneck().afterServing(window));
     return conditions.seesOverload() ? next.with(proven(next)) : next;
   }
 
@@ -75,7 +74,7 @@ record Proof(Sample window, Conditions conditions) {
     double most =
         Math.min(
             Math.min(
-                Math.max(ProvenRate.MAX_RISE * replica.capacity(), conditions.lightRate()),
+                Math.max(ProvenRate.MAX_RISE * replica.capacity(), conditions.measured().targetRate()),
                 conditions.objective().ceiling()),
             limit.backoff().holds(now)
                 ? limit.rate() / ProvenRate.SAME_RATE
@@ -100,10 +99,14 @@ record Proof(Sample window, Conditions conditions) {
 
   /**
    * Learns from a window beyond the knee, if its rate is near the capacity and is not proven, or a
-   * cap has just let it through. No trial confirms it, so it takes at most a fifth of the capacity.
+   * cap has just let it through. No trial confirms it, so it takes at most a fifth of the capacity,
+   * and none while utilization tells the limit.
    */
   LearnedReplica exceeded(LearnedReplica replica) {
     double rate = window.rate();
+    if (replica.trustsUtilization(conditions)) {
+      return replica;
+    }
     Limit found = replica.limitAt(rate, rate);
     Knee knee = replica.knee(conditions.objective());
     if (isTelling(replica)

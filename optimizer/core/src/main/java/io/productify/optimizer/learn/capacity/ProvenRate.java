@@ -34,7 +34,7 @@ record ProvenRate(
   static final double MARGIN = 0.1;
 
   /**
-   * One window raises the proven rate to at most this multiple of the capacity, unless CPU shows
+   * One window raises the proven rate to at most this multiple of the capacity, unless utilization shows
    * more room.
    */
   static final double MAX_RISE = 1.25;
@@ -96,6 +96,12 @@ record ProvenRate(
         stretch,
         sinceEpochSecond,
         limit);
+  }
+
+    /** Keeps the highest rate at a longer response time. */
+  ProvenRate keptAt(double seconds) {
+    return new ProvenRate(
+        highest, Math.max(concurrencyLimit, highest * seconds), planned, stretch, sinceEpochSecond, limit);
   }
 
   ProvenRate withStretch(double other) {

@@ -10,6 +10,9 @@ record Reach(LearnedReplica model, Conditions conditions) {
   /** At a stretch this far above 1, the room for an untried rate has halved. */
   private static final double FIRST_WAITING = 0.1;
 
+    /** While no request waits, the rate may grow untried by this share. */
+  private static final double MOST_ROOM = 0.5;
+
   /** Returns the share by which the capacity may exceed the proven rate. */
   double margin() {
     return Math.min(ProvenRate.MARGIN, room(model.stretch()) / 2);
@@ -37,26 +40,29 @@ record Reach(LearnedReplica model, Conditions conditions) {
             Math.max(1, model.knee(conditions.objective()).stretch(window))
                 + Math.min(FIRST_WAITING, model.baseline().noise().spread() / 2));
     double byWaiting = Math.max(model.proven(), window.rate() * (1 + own));
-    double reach = Math.max(byCpu(window), highest(window.endEpochSecond()));
+    double reach = Math.max(byUtilization(window), highest(window.endEpochSecond()));
     return Math.min(
         reach,
         conditions.objective().latency().isPresent()
             ? byWaiting
             : Math.max(
-                Math.max(byCpu(window), Slowness.MIN_IN_PROGRESS / model.seconds()),
+                Math.max(byUtilization(window), Slowness.MIN_IN_PROGRESS / model.seconds()),
                 Math.max(byWaiting, model.proven() * (1 + own))));
   }
 
   /**
-   * Returns the rate to which a probe may go in one step, because CPU shows room. A pool may fill
-   * first, so the step is shorter the longer requests wait.
+   * Returns the rate to which a probe may go in one step, because it is near the target of a
+   * resource. Something else may fill first, so the step is shorter the longer requests wait.
    */
-  double byCpu(Sample window) {
+  double byUtilization(Sample window) {
     double stretch = Math.max(model.stretch(), model.knee(conditions.objective()).stretch(window));
     long now = window.endEpochSecond();
-    return Math.min(
-        Math.min(conditions.lightRate(), window.rate() * (1 + 2 * room(stretch))),
-        Math.min(model.cap().lifted(now), model.limit().reach(model.proven(), now)));
+    double target = conditions.measured().targetRate();
+    return !model.isBoundByAResource(conditions)
+        ? 0
+        : Math.min(
+            Math.min(target, window.rate() * (1 + room(stretch))),
+            Math.min(model.cap().lifted(now), model.limit().reach(model.proven(), now)));
   }
 
   /** Returns the highest rate that the plan may scale down to. */
@@ -83,11 +89,14 @@ record Reach(LearnedReplica model, Conditions conditions) {
 
   /**
    * Returns the share by which the rate may grow untried: a half while no request waits, and less
-   * the longer they do. It ends at the knee, unless a latency allows more.
+   * the longer they do. It ends at the knee, unless a latency allows more. On the way to a stated limit,
+   * only a window beyond the knee stops it.
    */
   private double room(double stretch) {
-    double toEnd =
-        conditions.objective().latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
-    return Math.max(0, 1 - toEnd * toEnd) / 2 / (1 + (stretch - 1) / FIRST_WAITING);
+    if (model.statedCapacity(conditions) > model.proven()) {
+      return MOST_ROOM;
+    }
+    double toEnd = conditions.objective().latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
+    return MOST_ROOM * Math.max(0, 1 - toEnd * toEnd) / (1 + (stretch - 1) / FIRST_WAITING);
   }
 }

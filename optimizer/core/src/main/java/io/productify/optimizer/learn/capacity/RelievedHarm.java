@@ -47,8 +47,27 @@ record RelievedHarm(
         : Cause.LOWER_CAPACITY;
   }
 
+  /**
+   * Where a resource is measured, a shortage teaches only if that had room, and only once it has
+   * come back.
+   */
   LearnedReplica learned() {
-    Limit found = replica.limitAt(offered(), collapsed() ? offered() : good());
+    if (conditions.measured().limiting().isEmpty() || cause() == Cause.ELSEWHERE) {
+      return bounded();
+    }
+    if (conditions.measured().wasFullSince(harm.beginEpochSecond())) {
+      return replica;
+    }
+    Bottleneck next = replica.bottleneck().afterRelief(throughput(), replica.now());
+    return (next.confirmed() ? bounded() : replica).with(next);
+  }
+
+  private double throughput() {
+    return collapsed() ? offered() : good();
+  }
+
+  private LearnedReplica bounded() {
+    Limit found = replica.limitAt(offered(), throughput());
     return switch (cause()) {
       case ELSEWHERE -> replica;
       case HIGHER_RATE -> replica.with(limited(replica.limit().and(found)));
@@ -57,7 +76,7 @@ record RelievedHarm(
               found,
               Math.min(replica.proven(), safe()),
               wereFull(),
-              harm.endEpochSecond() - harm.seconds());
+              harm.beginEpochSecond());
     };
   }
 

@@ -28,6 +28,10 @@ public record Sample(
 
   static final Sample NONE = new Sample(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
+    long beginEpochSecond() {
+    return endEpochSecond - seconds;
+  }
+
   /** Returns the refused requests per second. */
   double refused() {
     return refusedShare * load;

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.cpu;
 
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
 import java.util.Locale;
@@ -16,7 +17,7 @@ import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 public record Ceiling(double cores, Basis basis, double request, double limit) {
 
   /** No plan takes a replica beyond this share of its limit, since requests would wait. */
-  public static final double LIMIT_SHARE = 0.9;
+  public static final double LIMIT_SHARE = Resource.HIGHEST_UTILIZATION;
 
   /** The share of the request until a day is known. It is the usual target of an HPA. */
   public static final double DEFAULT_SHARE = 0.7;
@@ -99,6 +100,16 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
     double ran =
         Math.max(new Percentile().evaluate(each, PERCENTILE), window.burstingCores(PERCENTILE));
     return Math.max(ran, Math.min(DEFAULT_SHARE * request, unscaled));
+  }
+
+    /**
+   * Returns the ceiling as a share of what a replica may use. The target of an autoscaler has its
+   * headroom included.
+   */
+  public double usedShare() {
+    return basis == Basis.TARGET
+        ? Math.min(LIMIT_SHARE, cores / (Double.isFinite(limit) ? limit : request))
+        : 1;
   }
 
   public double percentOf(double someCores) {

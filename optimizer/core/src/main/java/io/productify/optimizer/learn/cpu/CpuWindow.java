@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.cpu;
 
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsWindow;
@@ -36,9 +37,6 @@ public final class CpuWindow {
 
   /** A point of the history is the mean of this time. */
   private static final int BURST_SECONDS = 300;
-
-  /** A container that uses this share of its limit is full. */
-  private static final double FULL = 0.95;
 
   private final MetricsWindow window;
   private final int running;
@@ -238,6 +236,11 @@ public final class CpuWindow {
     return fewest[point] == most[point] ? warm[point] : Double.NaN;
   }
 
+    /** Returns those cores at each point. */
+  public double[] steadyCores() {
+    return IntStream.range(0, warm.length).mapToDouble(this::steadyCores).toArray();
+  }
+
   /** Returns the replicas that surely served at a point. */
   double serving(int point) {
     return fewest[point];
@@ -296,6 +299,16 @@ public final class CpuWindow {
     return newest(column(Series.CPU_LIMIT)).orElse(Double.POSITIVE_INFINITY);
   }
 
+    /**
+   * Returns the cores that a replica uses when the first of its containers, which may be a sidecar,
+   * is at its limit; infinite without a limit.
+   */
+  public double firstLimit() {
+    double cores =
+        window.level(Series.WARM_CPU).orElse(0.0) / window.level(Series.LIMIT_SHARE).orElse(0.0);
+    return cores > 0 && cores < Resource.FULL * limit() ? cores : limit();
+  }
+
   /** Returns the share of its limit that the fullest container has used in the last two samples. */
   public double limitShare() {
     double[] shares = column(Series.LIMIT_SHARE);
@@ -306,6 +319,6 @@ public final class CpuWindow {
 
   /** Tells whether the warm replicas are at a limit, so that they may hide a part of the load. */
   public boolean isFull() {
-    return limitShare() >= FULL;
+    return limitShare() >= Resource.FULL;
   }
 }

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  * measured.
  *
  * @param requests their history and calendar
- * @param idleCores the use of a replica without requests
+ * @param fixedCores the use of all replicas that does not follow the load
  */
-public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double idleCores) {
+public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double fixedCores) {
 
   /** Requests are expensive from this multiple of their cost just before. */
   private static final double EXPENSIVE = 1.25;
@@ -81,7 +81,7 @@ public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double
   }
 
   private double work(long at) {
-    return cpu.at(at) - idleCores * cpu.replicas().at(at);
+    return cpu.at(at) - fixedCores;
   }
 
   private double cost(long at) {

@@ -9,12 +9,12 @@ import java.util.Objects;
  * @param idleCores the use of a replica without work, where CPU is the load
  * @param ceilingCores the use that replicas have run at; 0 until a day is known
  * @param firstCount the replicas before the first plan that was followed; 0 until then
- * @param line not saved
+ 
  */
 public record LearnedCpu(
-    double idleCores, double ceilingCores, int firstCount, Saturation saturation, CostLine line) {
+    double idleCores, double ceilingCores, int firstCount, Saturation saturation) {
 
-  public static final LearnedCpu NONE = new LearnedCpu(0, 0, 0, Saturation.NONE, CostLine.NONE);
+  public static final LearnedCpu NONE = new LearnedCpu(0, 0, 0, Saturation.NONE);
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
@@ -32,7 +32,6 @@ public record LearnedCpu(
         state.number("idle_cores", idleCores),
         state.number("ceiling_cores", ceilingCores),
         (int) state.whole("first_count", firstCount),
-        saturation.exchange(state.part("saturation")),
-        line);
+        saturation.exchange(state.part("saturation")));
   }
 }

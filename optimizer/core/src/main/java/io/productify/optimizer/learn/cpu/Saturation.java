@@ -1,12 +1,13 @@
 package io.productify.optimizer.learn.cpu;
 
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Trial;
 import java.util.Optional;
 
 /**
- * Answers warm replicas that are at their CPU limit. The limit hides how much they lack, so a
+ * Answers replicas that are at the limit of their CPU or of another resource. The limit hides how much they lack, so a
  * {@link Trial} doubles the count, round after round. It stops when added replicas add no work, as
  * in a busy loop. Immutable.
  *
@@ -34,53 +35,78 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
    */
   public record Situation(double work, int running, int most, int patienceSeconds) {}
 
-  /** Returns the state after the newest CPU. */
-  public Saturation after(CpuWindow cpu, Situation now) {
-    long at = cpu.grid().endEpochSecond();
-    if (cpu.warmCores().isEmpty() || cpu.serving() == 0) {
+  /**
+   * The newest use of a resource.
+   *
+   * @param replicas those whose work it surely shows; 0 if it is not measured
+   * @param share of its limit
+   * @param cores those of a warm replica; 0 for another resource than CPU
+   */
+  public record Look(String resource, long epochSecond, int replicas, double share, double cores) {
+    public static final String CPU = "CPU";
+
+    public static Look of(CpuWindow cpu) {
+      return new Look(
+          CPU,
+          cpu.grid().endEpochSecond(),
+          cpu.warmCores().isEmpty() ? 0 : cpu.serving(),
+          cpu.limitShare(),
+          cpu.warmCores().orElse(0));
+    }
+
+    boolean isFull() {
+      return share >= Resource.FULL;
+    }
+
+    /** Names its limit in a sentence. */
+    public String limit() {
+      return resource.equals(CPU) ? "CPU limit" : "limit of " + resource;
+    }
+  }
+
+  /** Returns the state after the newest use. */
+  public Saturation after(Look use, Situation now) {
+    long at = use.epochSecond;
+    if (use.replicas == 0) {
       return trial.isOpen() && trial.isOverdue(at, now.patienceSeconds) ? with(Trial.NONE) : this;
     }
-    Trial.Reading reading = new Trial.Reading(at, cpu.serving(), now.work, cpu.limitShare());
-    Saturation judged = trial.isOpen() ? judged(cpu, reading, now) : unlearned(cpu);
+    Trial.Reading reading = new Trial.Reading(at, use.replicas, now.work, use.share);
+    Saturation judged = trial.isOpen() ? judged(use, reading, now) : unlearned(use);
     int to = Math.min(now.most, GROWTH * now.running);
     // Until the rates show all running replicas, these may be enough.
     boolean begins =
-        cpu.isFull()
+        use.isFull()
             && !judged.trial.isOpen()
             && !judged.inVain.holds(at)
-            && cpu.serving() >= now.running
+            && use.replicas >= now.running
             && to > now.running;
     return begins
         ? new Saturation(
-            new Trial(reading, to),
-            judged.inVain,
-            cpu.warmCores().getAsDouble() / cpu.limitShare(),
-            judged.fullCores)
+            new Trial(reading, to), judged.inVain, use.cores / use.share, judged.fullCores)
         : judged;
   }
 
-  private Saturation judged(CpuWindow cpu, Trial.Reading reading, Situation now) {
+  private Saturation judged(Look use, Trial.Reading reading, Situation now) {
     boolean passed =
         reading.replicas() <= trial.from()
             && now.running <= trial.from()
-            && cpu.limitShare() < (1 + 1.0 / GROWTH) / 2;
+            && use.share < (1 + 1.0 / GROWTH) / 2;
     Trial next = passed ? Trial.NONE : trial.after(reading, 0, now.patienceSeconds);
     if (next.hasHelped()) {
       return new Saturation(next, Backoff.NONE, 0, triedCores);
     }
-    return next.result() == Trial.Result.IN_VAIN && cpu.isFull()
+    return next.result() == Trial.Result.IN_VAIN && use.isFull()
         ? new Saturation(next, inVain.repeated(reading.epochSecond(), FIRST_HOLD_SECONDS), 0, 0)
         : with(next);
   }
 
   /** A verdict ends with the state in which it was found, and so does a known limit. */
-  private Saturation unlearned(CpuWindow cpu) {
-    double cores = cpu.warmCores().orElse(0);
-    double full = cpu.limitShare() > 0 ? cores / cpu.limitShare() : Double.POSITIVE_INFINITY;
-    boolean other = fullCores > 0 && 2 * cores > fullCores && full > OTHER_LIMIT * fullCores;
+  private Saturation unlearned(Look use) {
+    double full = use.share > 0 ? use.cores / use.share : Double.POSITIVE_INFINITY;
+    boolean other = fullCores > 0 && 2 * use.cores > fullCores && full > OTHER_LIMIT * fullCores;
     return new Saturation(
         Trial.NONE,
-        cpu.limitShare() < Ceiling.LIMIT_SHARE ? Backoff.NONE : inVain,
+        use.share < Ceiling.LIMIT_SHARE ? Backoff.NONE : inVain,
         0,
         other ? (Double.isFinite(full) ? full : 0) : fullCores);
   }
@@ -100,22 +126,23 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
   }
 
   /** Tells whether the replicas are full, and more of them may help. */
-  public boolean hidesLoad(CpuWindow cpu) {
-    return cpu.isFull() && !inVain.holds(cpu.grid().endEpochSecond());
+  public boolean hidesLoad(Look use) {
+    return use.isFull() && !inVain.holds(use.epochSecond);
   }
 
   /** Says what is done about full replicas; empty if they are not. */
-  public Optional<String> remark(CpuWindow cpu) {
+  public Optional<String> remark(Look use) {
     if (trial.isOpen()) {
       return Optional.of(
-          "warm replicas have reached their CPU limit: trying whether %d replicas help"
-              .formatted(trial.to()));
+          "warm replicas have reached their %s: trying whether %d replicas help"
+              .formatted(use.limit(), trial.to()));
     }
     return Optional.of(
-            hidesLoad(cpu)
-                ? "warm replicas are at their CPU limit, which hides the true load"
-                : "a container is at its CPU limit, and more replicas did not help")
-        .filter(any -> cpu.isFull());
+            (hidesLoad(use)
+                    ? "warm replicas are at their %s, which hides the true load"
+                    : "a container is at its %s, and more replicas did not help")
+                .formatted(use.limit()))
+        .filter(any -> use.isFull());
   }
 
   public Saturation exchange(Checkpoint state) {

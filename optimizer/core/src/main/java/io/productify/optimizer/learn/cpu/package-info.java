@@ -1,4 +1,4 @@
-/** The CPU of a workload's replicas: as its load, and as a witness beside counted requests. */
+/** The CPU of a workload's replicas: as its load, and beside counted requests. */
 @NullMarked
 package io.productify.optimizer.learn.cpu;
 

@@ -313,19 +313,14 @@ final class HeadroomLearner {
     RequiredCapacity needs =
         new RequiredCapacity(
             task, stabilized(references(task, task.medians().length), task), rule(task, teamLeft));
-    if (slo.learning()) {
-      needs.whileLearning();
-    }
-    if (task.hasLossMargin()) {
-      needs.afterLosses(
-          shown
-              .losses(task.windowDays())
-              .at(task.serviceLevel(), ReferenceLoads.usual(task.window()) * DAY_SECONDS / speed));
-    }
-    needs.whileSteady();
-    if (task.measured().filter(Measurement::atKnee).isPresent()) {
-      needs.whileSwinging();
-    }
+    double afterLosses =
+        task.hasLossMargin()
+            ? shown
+                .losses(task.windowDays())
+                .at(task.serviceLevel(), ReferenceLoads.usual(task.window()) * DAY_SECONDS / speed)
+            : 0;
+    needs.withMargin(Margin.of(task, slo.learning(), afterLosses));
+    needs.withHysteresis();
     needs.forEvents();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(

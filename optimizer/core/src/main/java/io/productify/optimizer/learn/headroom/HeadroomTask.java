@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.headroom;
 
+import java.util.OptionalDouble;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
@@ -25,7 +26,8 @@ import java.util.function.DoubleUnaryOperator;
  *     answered; else 0
  * @param quality of the load
  * @param measured empty if the served share is estimated from load and capacity
- * @param ofCpu whether the load is CPU, which a release or an incident moves too
+ * @param cpuShare present if the load is CPU, which a release or an incident moves too: its ceiling
+ *     as a share of what a replica may use
  */
 public record HeadroomTask(
     LoadWindow window,
@@ -40,7 +42,7 @@ public record HeadroomTask(
     double leastOffered,
     DataQuality quality,
     Optional<Measurement> measured,
-    boolean ofCpu) {
+    OptionalDouble cpuShare) {
 
   /** Creates a task whose served share is estimated. */
   public HeadroomTask(
@@ -67,8 +69,7 @@ public record HeadroomTask(
         windowDays,
         leastOffered,
         quality,
-        Optional.empty(),
-        false);
+        Optional.empty(), OptionalDouble.empty());
   }
 
   /**
@@ -108,8 +109,7 @@ public record HeadroomTask(
         windowDays,
         0,
         DataQuality.COMPLETE,
-        measured,
-        ofCpu);
+        measured, cpuShare);
   }
 
   /** Stretches the short days of a demo to 24 hours, so that rules know only one kind of day. */
@@ -134,13 +134,21 @@ public record HeadroomTask(
         windowDays,
         leastOffered,
         quality,
-        measured,
-        ofCpu);
+        measured, cpuShare);
   }
 
   /** Tells whether the {@link LossMargin} answers single episodes, in the place of the rules. */
   boolean hasLossMargin() {
-    return measured.isPresent() || ofCpu;
+    return measured.isPresent() || ofCpu();
+  }
+
+  boolean ofCpu() {
+    return cpuShare.isPresent();
+  }
+
+  /** Returns the capacity as a share of what a replica may serve. The rest counts as headroom. */
+  double usedShare() {
+    return measured.map(Measurement::usedShare).orElse(cpuShare.orElse(1));
   }
 
   /** Returns the requests per second of a load that are lost if replicas have room for another. */
@@ -148,7 +156,7 @@ public record HeadroomTask(
     Optional<DoubleUnaryOperator> badShare = measured.flatMap(Measurement::badShare);
     return badShare.isPresent()
         ? load * badShare.get().applyAsDouble(load / room)
-        : Math.max(0, load - room);
+        : Math.max(0, load - room / usedShare());
   }
 
   /** Returns the smallest whole number of replicas that serves a load, at least 1. */

@@ -10,20 +10,12 @@ import java.util.function.DoubleUnaryOperator;
  * @param booking the outcomes since the last request; empty if they could not be read
  * @param badShare share of a step's requests that is bad for lack of replicas, by the load divided
  *     by the capacity; empty if only the load above the capacity is
- * @param atKnee whether the capacity is learned without a typed one, which may have no margin
  * @param usedShare the capacity as a share of what a replica may serve; the rest counts as margin
  * @param latency the second objective
  */
 public record Measurement(
     Optional<Booking> booking,
     Optional<DoubleUnaryOperator> badShare,
-    boolean atKnee,
+    
     double usedShare,
-    Optional<LatencyObjective> latency) {
-
-  /**
-   * While the headroom is a guess, the load uses this share of a learned capacity, whose knee is a
-   * margin already.
-   */
-  public static final double LEARNING_UTILIZATION = 0.9;
-}
+    Optional<LatencyObjective> latency) {}

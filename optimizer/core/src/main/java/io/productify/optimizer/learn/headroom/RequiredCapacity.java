@@ -2,20 +2,15 @@ package io.productify.optimizer.learn.headroom;
 
 import io.productify.optimizer.forecast.CalendarCursor;
 import io.productify.optimizer.forecast.LoadWindow;
-import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The load that replicas must be able to serve in each step of one answer, with its grounds. It
  * begins as a rule asks, and each method applies one exception.
  */
 final class RequiredCapacity {
-
-  /** While the rules still learn, the load is at most this share of the capacity. */
-  private static final double LEARNING_UTILIZATION = 0.6;
 
   /** The time over which a load must have no trend; fewer points tell no trend from noise. */
   private static final int STEADY_SECONDS = 1800;
@@ -24,7 +19,7 @@ final class RequiredCapacity {
   private static final double MAX_TOLERANCE = 0.1;
   private static final double MAX_SWING = 0.2;
 
-  private static final double ROUNDING = 1e-9;
+  
 
   private final HeadroomTask task;
   private final double[] needed;
@@ -43,103 +38,49 @@ final class RequiredCapacity {
     }
   }
 
-  /** Adds a generous headroom, because too little load is known to trust a rule. */
-  void whileLearning() {
-    if (task.measured().filter(Measurement::atKnee).isEmpty()) {
-      raiseAll(
-          StabilizationWindow.ofLoad(task.window()) / LEARNING_UTILIZATION,
-          "the newest load and two thirds more");
-      return;
-    }
-    double factor = Math.max(1, usedShare() / Measurement.LEARNING_UTILIZATION);
-    raiseAll(
-        factor * StabilizationWindow.ofLoad(byMinutes(task.window())),
-        usedShare() < 1 ? withMargin(factor) : "the newest load and a ninth more");
-  }
-
-  private static String withMargin(double factor) {
-    return factor > 1
-        ? "the newest load and %d %% more".formatted((int) Math.ceil(100 * (factor - 1) - ROUNDING))
-        : "the newest load";
-  }
-
-  private void raiseAll(double requestsPerSecond, String why) {
+  /** Raises each step to the recent load with a margin. The rule's own headroom is not added. */
+  void withMargin(Margin margin) {
+    leastRoom = margin.afterLosses();
     for (int step = 0; step < needed.length; step++) {
-      raise(step, requestsPerSecond, why);
-    }
-  }
-
-  private double usedShare() {
-    return task.measured().map(Measurement::usedShare).orElse(1.0);
-  }
-
-  /** Adds the margin that lost requests ask for, as a share of the load. */
-  void afterLosses(double margin) {
-    if (margin > 0) {
-      double factor = usedShare() * (1 + margin);
-      leastRoom = factor * StabilizationWindow.ofLoad(byMinutes(task.window()));
-      String cause = task.ofCpu() ? "work was above the ceiling" : "requests were lost";
-      raiseAll(leastRoom, withMargin(factor) + (factor > 1 ? ", because " + cause : ""));
+      raise(step, margin.requestsPerSecond(), margin.grounds());
     }
   }
 
   /**
-   * Returns the moving mean of a minute. A margin on the highest step would come on top of its
-   * noise.
+   * Keeps running replicas that are spare only by noise, or by a swing of the load. The larger of
+   * the two tolerances counts.
    */
-  private static LoadWindow byMinutes(LoadWindow window) {
-    double[] rates = MetricsWindow.filled(window.requestsPerSecond());
-    int points = Math.max(1, 60 / window.grid().stepSeconds());
-    double[] means = new double[rates.length];
-    Arrays.setAll(
-        means, i -> i < points ? rates[i] : StatUtils.sum(rates, i + 1 - points, points) / points);
-    return new LoadWindow(window.grid(), means);
+  void withHysteresis() {
+    double noise = steadyTolerance();
+    double swing = task.hasLossMargin() ? Math.min(MAX_SWING, Swing.of(task.window())) : 0;
+    for (int step = 0; step < needed.length; step++) {
+      double kept =
+          Math.min(task.running() * task.perReplica(), (1 + Math.max(noise, swing)) * needed[step]);
+      int least = noise > swing ? task.running() - 1 : 0;
+      raise(
+          step,
+          task.countFor(kept) > Math.max(least, task.countFor(needed[step])) ? kept : 0,
+          noise > swing ? "a steady load and its noise" : "a load that swings");
+    }
   }
 
-  /**
-   * Keeps a replica that is spare only by noise: while the load has no trend, a need within two
-   * usual changes of the load, and at most a tenth, of the next higher count stays at that count.
-   */
-  void whileSteady() {
-    int stepSeconds = task.window().grid().stepSeconds();
-    int points = Math.min(task.window().length(), STEADY_SECONDS / stepSeconds);
-    if (points < MIN_STEADY_POINTS) {
-      return;
-    }
+  /** Returns two usual changes of the load, as a share of at most a tenth; 0 while it falls. */
+  private double steadyTolerance() {
     int length = task.window().length();
+    int points = Math.min(length, STEADY_SECONDS / task.window().grid().stepSeconds());
+    if (points < MIN_STEADY_POINTS) {
+      return 0;
+    }
     LoadWindow recent =
         new LoadWindow(
             task.window().grid().part(length - points, length),
             Arrays.copyOfRange(task.window().requestsPerSecond(), length - points, length));
     double level = recent.recentMean(points);
     double tolerance = Math.min(MAX_TOLERANCE, 2 * recent.meanChange() / level);
-    double fewer = (task.running() - 1) * task.perReplica();
     // The mean of few points is noisy, and must fall further to show a trend.
     int newest = points / 4;
     double fall = tolerance / Math.min(3, Math.sqrt(newest));
-    boolean steady = recent.recentMean(newest) >= (1 - fall) * level;
-    for (int step = 0; steady && step < needed.length; step++) {
-      if (needed[step] <= fewer) {
-        double tolerated = (1 + tolerance) * needed[step];
-        raise(
-            step,
-            tolerated > fewer ? Math.min(tolerated, fewer + task.perReplica()) : 0,
-            "a steady load and its noise");
-      }
-    }
-  }
-
-  /**
-   * Keeps the running replicas for a load that has fallen by no more than it has lately bounced
-   * back.
-   */
-  void whileSwinging() {
-    double swing = Math.min(MAX_SWING, Swing.of(task.window()));
-    for (int step = 0; step < needed.length; step++) {
-      double kept = Math.min(task.running() * task.perReplica(), (1 + swing) * needed[step]);
-      raise(
-          step, task.countFor(kept) > task.countFor(needed[step]) ? kept : 0, "a load that swings");
-    }
+    return recent.recentMean(newest) >= (1 - fall) * level ? tolerance : 0;
   }
 
   /** Covers the events of the calendar, which only the forecast knows. */

@@ -199,20 +199,8 @@ public final class PoolWindow {
   }
 
   /** Returns the usual work of the busiest replica, as a multiple of the mean. */
-  public double imbalance() {
-    return Math.max(
-        1,
-        Math.min(
-            MAX_IMBALANCE, window.median(Series.IMBALANCE, points(2 * 60 * MINUTES)).orElse(1.0)));
-  }
-
-  /**
-   * Returns the workers that a replica says it has; 0 if it does not, or works on more requests.
-   */
-  public double poolSize(int replicas) {
-    return window
-        .level(Series.POOL_SIZE)
-        .filter(size -> size >= 1 && lastingWorkers() < Slowness.KNEE * size * replicas)
-        .orElse(0.0);
+  public static double imbalance(MetricsWindow window) {
+    int points = Math.max(1, 2 * 60 * MINUTES / window.grid().stepSeconds());
+    return Math.max(1, Math.min(MAX_IMBALANCE, window.median(Series.IMBALANCE, points).orElse(1.0)));
   }
 }

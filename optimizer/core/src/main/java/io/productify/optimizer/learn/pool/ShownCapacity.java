@@ -199,7 +199,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
   }
 
   /** Forgets the work that does not fit into a pool of some workers, or leaves it no room. */
-  public ShownCapacity within(double pool) {
+  private ShownCapacity within(double pool) {
     return new ShownCapacity(
         peaks.stream()
             .map(peak -> new Served(peak.rate(), Math.min(pool, peak.workers())))
@@ -250,14 +250,10 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
    * Returns the requests per second to plan for one replica.
    *
    * @param imbalance the work of the busiest replica, as a multiple of the mean
-   * @param pool the workers that the server says it has; 0 if it does not. A peak that has left
-   *     them room has hidden no request
    */
-  public double rate(double atSeconds, double imbalance, double pool) {
+  public double rate(double atSeconds, double imbalance) {
     double share =
-        workers() < shareOf(pool) * pool
-            ? BUSIEST_SHARE
-            : Math.min(shareOf(workers()), BUSIEST_SHARE / imbalance);
+        Math.min(shareOf(workers()), BUSIEST_SHARE / imbalance);
     return Math.max(
         Math.max(share * peakRate(atSeconds), usual.rateAt(atSeconds)),
         Slowness.MIN_IN_PROGRESS / atSeconds);
@@ -265,7 +261,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
 
   /** Returns that rate for evenly loaded replicas; empty if nothing is shown. */
   public OptionalDouble usualRate() {
-    return peaks.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(rate(seconds, 1, 0));
+    return peaks.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(rate(seconds, 1));
   }
 
   /**
@@ -274,14 +270,10 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
    *
    * @param noise the share by which they change from minute to minute
    */
-  public double fullWorkers(double pool, double noise) {
-    double known = Math.max(pool, workers());
-    double ofPool = known * (1 + shareOf(known)) / 2;
-    return pool > 0
-        ? ofPool
-        : Math.max(
-            ofPool,
-            usual.workers() * Math.min(Slowness.KNEE, LEAST_RISE + SIGNIFICANT_CHANGES * noise));
+  public double fullWorkers(double noise) {
+    return Math.max(
+        workers() * (1 + shareOf(workers())) / 2,
+        usual.workers() * Math.min(Slowness.KNEE, LEAST_RISE + SIGNIFICANT_CHANGES * noise));
   }
 
   public ShownCapacity exchange(Checkpoint state) {

@@ -1,7 +1,7 @@
 package io.productify.optimizer.learn.queue;
 
+import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.headroom.Headroom;
-import io.productify.optimizer.learn.headroom.Measurement;
 import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;
@@ -64,7 +64,7 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
         Math.max(
             covering(queue.busy(running) * queue.capacity()),
             queue.partitions().broker().rebalanceSeconds() > 0
-                ? covering(peak / Measurement.LEARNING_UTILIZATION)
+                ? covering(peak * (1 + Margin.LEAST_WHILE_LEARNING))
                 : 0);
     int wanted = Math.max(enough, Math.min(running, kept));
     if (wanted > queue.maxWorkers()) {

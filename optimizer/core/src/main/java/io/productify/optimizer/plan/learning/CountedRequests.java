@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
@@ -39,11 +40,21 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   }
 
   @Override
-  public Optional<ScalingTarget> witness() {
+  public Optional<ScalingTarget> cpu() {
     return asked
         .target()
         .cpuOn(Orchestrator.ofSource(asked.request().check().source()))
         .filter(any -> findsCapacity() && asked.parameters().hasCpuWitness());
+  }
+
+    @Override
+  public Optional<MetricsSource.ResourceQuery> resources() {
+    return Optional.of(
+            new MetricsSource.ResourceQuery(
+                asked.target(),
+                Orchestrator.ofSource(asked.request().check().source()),
+                asked.parameters().replicaMatchers(), asked.now()))
+        .filter(any -> findsCapacity());
   }
 
   /** Asks for the outcomes since those that are known. */
@@ -90,6 +101,14 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   @Override
   public CompletionStage<Evidence> read(
       MetricsReading reading, ResponseTimes times, Sources sources) {
+    return read(reading, times, sources, true);
+  }
+
+  /**
+   * @param seesWaiting whether the response times include the wait for a worker
+   */
+  CompletionStage<Evidence> read(
+      MetricsReading reading, ResponseTimes times, Sources sources, boolean seesWaiting) {
     Optional<Outcomes> outcomes = usableOutcomes(reading);
     CompletionStage<OptionalDouble> cpu =
         findsCapacity()
@@ -107,17 +126,15 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
                     percent,
                     earlier,
                     recalls(),
-                    !sources.lossMargin(),
+                    !sources.lossMargin(), seesWaiting,
                     reading.blindSpots()))
         .thenCombine(
-            sources.witness(),
-            (read, witness) ->
+            sources.resources(), (read, resources) ->
                 (context, fleet, load) ->
                     new RequestLearning(
-                            new CpuWitness.Asked(context, fleet, load.past()),
+                            new ReplicaResources.Asked(context, fleet, load.past()),
                             learned,
-                            read,
-                            witness)
+                            read, resources)
                         .lesson()
                         .holdingAVanishedLoad(context, fleet, load, times.capacity()));
   }

@@ -1,6 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.plan.engine.Plan;
@@ -18,15 +17,24 @@ public record Incident(String symptom, boolean inVain) {
     return note.map(known -> new Incident(symptom.get(), known.kind() == Plan.Note.Kind.NO_RELIEF));
   }
 
-  static Optional<Incident> ofCpu(Saturation saturation, CpuWindow cpu, String unit) {
+  /**
+   * @param cpuLimit with its unit
+   */
+  static Optional<Incident> of(Saturation saturation, Saturation.Look use, String cpuLimit) {
     return saturation
-        .remark(cpu)
+        .remark(use)
         .map(
             any ->
                 new Incident(
-                    "replicas have reached their CPU limit of %s %s"
-                        .formatted(ResponseTimes.twoDigits(saturation.limit(cpu)), unit),
-                    !saturation.trial().isOpen() && !saturation.hidesLoad(cpu)));
+                    "replicas have reached their "
+                        + use.limit()
+                        + (use.resource().equals(Saturation.Look.CPU) ? " of " + cpuLimit : ""),
+                    !saturation.trial().isOpen() && !saturation.hidesLoad(use)));
+  }
+
+  /** Formats the limit of a replica's CPU. */
+  static String cpuLimit(double cores, String unit) {
+    return (Double.isFinite(cores) ? ResponseTimes.twoDigits(cores) : "some") + " " + unit;
   }
 
   /** A backlog is one once it has used half of the promised time. */

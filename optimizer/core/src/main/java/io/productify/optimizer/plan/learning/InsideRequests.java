@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.learn.objectives.PastPool;
 import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
@@ -12,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Requests that are counted inside the replicas, where no overload shows. They are read as other
- * counted requests are. But {@link PoolLearning} runs no probe, and uses nothing that probes have
- * learned.
+ * Requests that are counted inside the replicas. An overload shows there only in the busy count of
+ * a pool whose size is known, and they are then learned from as a proxy's are. Otherwise {@link
+ * PoolLearning} runs no probe, and uses nothing that probes have learned.
  */
 record InsideRequests(CountedRequests counted) implements LoadKind {
   @Override
@@ -28,8 +29,11 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
   }
 
   @Override
-  public Optional<ScalingTarget> witness() {
-    return counted.witness();
+  public Optional<ScalingTarget> cpu() { return counted.cpu(); }
+
+  @Override
+  public Optional<MetricsSource.ResourceQuery> resources() {
+    return counted.resources();
   }
 
   @Override
@@ -40,16 +44,39 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
   @Override
   public CompletionStage<Evidence> read(
       MetricsReading reading, ResponseTimes times, Sources sources) {
+    return sources
+        .resources()
+        .thenCompose(
+            series ->
+                hasAPool(reading, series)
+                    ? counted.read(reading, times, sources, false)
+                    : withoutAPool(reading, times, sources, series));
+  }
+
+  private boolean hasAPool(MetricsReading reading, ResourceSeries series) {
+    PlanningContext asked = counted.asked();
+    return findsCapacity()
+        && new Pools(
+                reading.window(),
+                series.exported(),
+                asked.parameters().concurrencyPerReplica(),
+                asked.request().counts().current(),
+                false)
+            .workers()
+            .isPresent();
+  }
+
+  private CompletionStage<Evidence> withoutAPool(
+      MetricsReading reading, ResponseTimes times, Sources sources, ResourceSeries series) {
     Optional<Outcomes> outcomes = counted.usableOutcomes(reading);
     return history(sources)
-        .thenCombine(
-            sources.witness(),
-            (history, cpu) ->
+        .thenApply(
+            history ->
                 (context, fleet, load) ->
                     new PoolLearning(
-                            new CpuWitness.Asked(context, fleet, load.past()),
+                            new ReplicaResources.Asked(context, fleet, load.past()),
                             counted.learned(),
-                            new PoolLearning.Read(reading, outcomes, times, history, cpu))
+                            new PoolLearning.Read(reading, outcomes, times, history, series))
                         .lesson()
                         .holdingAVanishedLoad(context, fleet, load, times.capacity()));
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.StartupTime;
@@ -35,7 +36,8 @@ public record Learned(
     SafetyState safety,
     SlowResponses.Memory slowResponses,
     LearnedCpu cpu,
-    LearnedPool pool) {
+    LearnedPool pool,
+    LearnedDemands demands) {
 
   /** Before the first request. */
   public static final Learned NONE =
@@ -50,7 +52,8 @@ public record Learned(
           SafetyState.NONE,
           SlowResponses.Memory.NONE,
           LearnedCpu.NONE,
-          LearnedPool.NONE);
+          LearnedPool.NONE,
+LearnedDemands.NONE);
 
   /** A document without this line has version 1. */
   private static final String VERSION = "replica.version";
@@ -91,7 +94,7 @@ public record Learned(
         next,
         slowResponses,
         cpu,
-        pool);
+        pool, demands);
   }
 
   Learned with(LearnedCpu next) {
@@ -106,12 +109,17 @@ public record Learned(
         safety,
         slowResponses,
         next,
-        pool);
+        pool, demands);
+  }
+
+    Learned with(LearnedDemands next) {
+    return new Learned(
+        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, slowResponses, cpu, pool, next);
   }
 
   Learned with(SlowResponses.Memory next) {
     return new Learned(
-        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, next, cpu, pool);
+        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, next, cpu, pool, demands);
   }
 
   Learned with(Intervals read, StartupTime started, LearnedQueue next) {
@@ -126,7 +134,7 @@ public record Learned(
         safety,
         slowResponses,
         cpu,
-        pool);
+        pool, demands);
   }
 
   Learned with(NewestInterval newest, LearnedPool next) {
@@ -141,7 +149,7 @@ public record Learned(
         safety,
         slowResponses,
         cpu,
-        next);
+        next, demands);
   }
 
   public Learned with(StartupTime started, CapacityLearner next) {
@@ -156,7 +164,7 @@ public record Learned(
         safety,
         slowResponses,
         cpu,
-        pool);
+        pool, demands);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
@@ -171,7 +179,7 @@ public record Learned(
         vanished().vanished(),
         safety.deaths().revision(),
         pool.revision(),
-        cpu.revision());
+        cpu.revision(), demands.revision());
   }
 
   /** Adds the state to a document. An application without outcomes has next to none. */
@@ -186,8 +194,10 @@ public record Learned(
     if (cpu.revision() != NONE.cpu.revision()) {
       cpu.exchange(document.part("cpu"));
     }
-    if (intervals.firstEpochSecond() > 0
-        || !startup.seconds().isEmpty()
+        if (!demands.all().isEmpty()) {
+      demands.exchange(document.part("resources"));
+    }
+    if (intervals.firstEpochSecond() > 0 || !startup.seconds().isEmpty()
         || capacity.revision() != NONE.capacity.revision()) {
       document.whole(VERSION, CURRENT_VERSION);
       intervals.save(document);
@@ -226,6 +236,6 @@ public record Learned(
             safety.memory()),
         slowResponses,
         NONE.cpu.exchange(document.part("cpu")),
-        NONE.pool.exchange(document.part("pool")));
+        NONE.pool.exchange(document.part("pool")), NONE.demands.exchange(document.part("resources")));
   }
 }

@@ -46,8 +46,13 @@ public sealed interface LoadKind
     return Optional.empty();
   }
 
-  /** Returns the target whose CPU is read as a witness; empty if none is wanted. */
-  default Optional<ScalingTarget> witness() {
+  /** Returns the target whose CPU is read beside the load; empty if none is wanted. */
+  default Optional<ScalingTarget> cpu() {
+    return Optional.empty();
+  }
+
+  /** Returns the query for the other resources of the replicas; empty if none are wanted. */
+  default Optional<MetricsSource.ResourceQuery> resources() {
     return Optional.empty();
   }
 
@@ -74,7 +79,7 @@ public sealed interface LoadKind
    * The further sources of a request.
    *
    * @param cpuPercent reads the mean processor use of the replicas
-   * @param witness the CPU of {@link #witness}; empty without its series
+   * @param resources the series of {@link #cpu} and {@link #resources}
    * @param budgetLeft whether the lack of replicas has left some of the error budget
    * @param lossMargin whether lost requests ask for a margin
    */
@@ -82,7 +87,7 @@ public sealed interface LoadKind
       MetricsSource metrics,
       Objectives.Source histories,
       Supplier<CompletionStage<OptionalDouble>> cpuPercent,
-      CompletionStage<Optional<CpuWitness.Read>> witness,
+      CompletionStage<ResourceSeries> resources,
       boolean budgetLeft,
       boolean lossMargin) {
 

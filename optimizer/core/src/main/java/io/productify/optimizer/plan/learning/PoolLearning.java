@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Objective;
@@ -53,7 +54,7 @@ final class PoolLearning {
       Optional<Outcomes> outcomes,
       ResponseTimes times,
       Optional<ShownCapacity> history,
-      Optional<CpuWitness.Read> cpu) {}
+      ResourceSeries resources) {}
 
   private final PlanningContext context;
   private final PlanningParameters parameters;
@@ -65,13 +66,14 @@ final class PoolLearning {
   private final PoolReading work;
   private final PoolWindow window;
   private final Objective objective;
-  private final CpuWitness witness;
+  private final ReplicaResources resources;
+ private final MeasuredCapacity measured;
   private final Survival survival;
-  private final double poolSize;
+  
   private final double started;
   private final long end;
 
-  PoolLearning(CpuWitness.Asked asked, Learned learned, Read read) {
+  PoolLearning(ReplicaResources.Asked asked, Learned learned, Read read) {
     MetricsWindow counted = read.reading.window();
     this.context = asked.context();
     this.parameters = context.parameters();
@@ -88,7 +90,7 @@ final class PoolLearning {
                 counted, read.outcomes, read.times.baselineSeconds(), COLD_SECONDS));
     this.work = new PoolReading(read, newest, fleet.running(), known.shown().seconds());
     this.window = work.window();
-    this.poolSize = work.isTimed() ? window.poolSize(fleet.running()) : 0;
+    
     this.started = work.startedShare(COLD_SECONDS);
     this.objective =
         new Objective(
@@ -96,22 +98,22 @@ final class PoolLearning {
             parameters.latency(),
             parameters.serviceLevelWindowDays(),
             read.times.capacity());
-    this.witness = CpuWitness.of(asked, read.cpu, learned.cpu(), read.times.requestsPerSecond());
+    this.resources = new ReplicaResources(asked, learned, read.resources, new ReplicaResources.Requests(counted, read.times, newest, false, known.bad().last(), false));
+    this.measured = resources.capacity();
     this.survival =
         Survival.of(
             context,
             fleet,
             learned.safety(),
-            new Survival.Read(counted, read.cpu.map(CpuWitness.Read::window)));
+            new Survival.Read(counted, read.resources.cpu()));
   }
 
   Lesson lesson() {
-    LearnedPool measured = measured();
-    FullPool.Look look = look(measured);
+    LearnedPool seen = seen(); FullPool.Look look = look(seen);
     boolean died =
         survival.deaths().diedEpochSecond() != learned.safety().deaths().diedEpochSecond();
     LearnedPool next =
-        (died ? measured.with(measured.full().afterADeath(look.most())) : measured).after(look);
+        (died ? seen.with(seen.full().afterADeath(look.most())) : seen).after(look);
     boolean full =
         look.sign().hidesRequests()
             || (next.full().sign().hidesRequests() && next.full().replicas() > fleet.running());
@@ -121,9 +123,7 @@ final class PoolLearning {
             : next.full().replicas() > 0;
     double each = rate(next, next.shown().seconds());
     return new Lesson(
-            learned
-                .with(newest, undecided ? next : next.with(next.bad().booked()))
-                .with(witness.next()),
+            resources.addedTo(learned.with(newest, undecided ? next : next.with(next.bad().booked()))),
             new PoolNeed(
                 Optional.of(capacity(next.shown(), each))
                     .filter(any -> parameters.learnsCapacity()),
@@ -160,7 +160,7 @@ final class PoolLearning {
   }
 
   /** Returns the state with the newest requests, and with the history. */
-  private LearnedPool measured() {
+  private LearnedPool seen() {
     BadRequests bad =
         newest
             .requests()
@@ -204,18 +204,17 @@ final class PoolLearning {
         known.cap());
   }
 
-  /**
-   * A typed capacity counts as a peak at the usual response time, and an exported pool bounds all
-   * peaks.
-   */
+  /** A typed capacity counts as a peak at the usual response time. */
   private ShownCapacity withTyped(ShownCapacity shown) {
     double typed = objective.ceiling();
-    ShownCapacity all =
-        Double.isFinite(typed)
-            ? shown.withTyped(
-                typed, work.isTimed() ? read.times.baselineSeconds() : shown.seconds())
-            : shown;
-    return poolSize > 0 ? all.within(poolSize) : all;
+    return Double.isFinite(typed)
+        ? shown.withTyped(typed, work.isTimed() ? read.times.baselineSeconds() : shown.seconds())
+        : shown;
+  }
+
+  /** Returns the capacity that the user vouches for, until replicas were full below it; else 0. */
+  private double stated(LearnedPool pool) {
+    return pool.shown().bounded() ? 0 : measured.statedCapacity();
   }
 
   /** Nobody would start the replicas of a trial in observe mode. */
@@ -234,12 +233,13 @@ final class PoolLearning {
 
   private FullPool.Sign sign(LearnedPool pool) {
     double resting = work.resting();
-    if (resting > 0 && poolSize == 0 && !pool.full().isSteadyAt(resting, end)) {
+    if (resting > 0 && !pool.full().isSteadyAt(resting, end)) {
       return FullPool.Sign.RESTING;
     }
     boolean excused = !pool.full().inVain().holds(end);
     double busy = work.busy(excused ? whenWarm(work.seconds()) : work.seconds());
-    if (pool.begun() && busy >= withTyped(pool.shown()).fullWorkers(poolSize, window.noise())) {
+    double stated = Slowness.KNEE * stated(pool) * read.times.baselineSeconds();
+    if (pool.begun() && busy >= Math.max(stated, withTyped(pool.shown()).fullWorkers(window.noise()))) {
       return FullPool.Sign.BUSY;
     }
     return pool.bad().last() ? FullPool.Sign.FAILING : FullPool.Sign.NONE;
@@ -250,7 +250,7 @@ final class PoolLearning {
    * the rate that keeps the count.
    */
   private double rate(LearnedPool pool, double seconds) {
-    double shown = withTyped(pool.shown()).rate(seconds, window.imbalance(), poolSize);
+    double shown = Math.max(stated(pool), withTyped(pool.shown()).rate(seconds, PoolWindow.imbalance(read.reading.window())));
     // The assumed response time may spare replicas, and never removes one.
     double guessed =
         pool.shown().isTimed()
@@ -261,7 +261,7 @@ final class PoolLearning {
     double keeping =
         pool.full().inVain().holds(end) ? window.highestLoad() / pool.full().trial().from() : 0;
     return Math.min(
-        Math.min(objective.ceiling(), Math.max(shown, Math.max(keeping, guessed))),
+        Math.min(Math.min(objective.ceiling(), measured.highestCapacity()), Math.max(shown, Math.max(keeping, guessed))),
         Math.min(pool.cap().at(end), survival.deaths().cap().at(end)));
   }
 
@@ -275,7 +275,7 @@ final class PoolLearning {
         each >= survival.deaths().cap().at(end) ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
     return new Capacity(
         each,
-        each >= objective.ceiling() ? Capacity.Basis.TYPED : learnedAs,
+        each >= objective.ceiling() ? Capacity.Basis.TYPED : measured.setting(each).isPresent() ? Capacity.Basis.MEASURED : learnedAs, false, measured,
         new Capacity.Evidence(
             newest.intervals().firstEpochSecond() > 0 ? newest.intervals().firstEpochSecond() : end,
             shown.peakRate(),
@@ -305,13 +305,16 @@ final class PoolLearning {
     int tried = Math.max(held, context.inOneOrder(pool.full().replicas(), fleet));
     boolean unjudged =
         !pool.begun() && Double.isInfinite(objective.ceiling()) && parameters.learnsCapacity();
-    return List.of(
-        full || pool.full().sign().hidesRequests()
+    return Stream.concat(Stream.of(full || pool.full().sign().hidesRequests()
             ? Floor.ofFullReplicas(tried)
             : Floor.ofATrial(tried),
-        Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
-        Floor.ofTheProvenRate(unjudged ? standing : 0),
-        Floor.ofRecentWork(Math.min(standing, needed)));
+        Floor.ofTheProvenRate(unjudged ? standing : Math.min(standing, stepDown(pool))), Floor.ofRecentWork(Math.min(standing, needed))), resources.floors().stream()).toList();
+  }
+
+    /** A stated limit is approached by a third of the replicas at a time, so that a full pool shows. */
+  private int stepDown(LearnedPool pool) {
+    int most = newest.intervals().serving().since(end - COLD_SECONDS).most();
+    return stated(pool) > 0 ? 2 * most / 3 : 0;
   }
 
   private boolean isRateLimited(LearnedPool pool) {
@@ -337,9 +340,7 @@ final class PoolLearning {
                 learned.intervals(),
                 fleet.limits().ceiling())
             .of(judged, causes, learns ? each : objective.ceiling(), !isRateLimited(pool)),
-        Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns),
-        learns,
-        1,
+        Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns), capacity(pool.shown(), each).usedShare(),
         parameters.latency());
   }
 
@@ -356,7 +357,7 @@ final class PoolLearning {
             .toList(),
         read.reading.blindSpots(),
         limited,
-        Incident.of(note(pool, full), () -> symptom(pool, full)).or(witness::incident));
+        Incident.of(note(pool, full), () -> symptom(pool, full)).or(resources::incident));
   }
 
   private String symptom(LearnedPool pool, boolean full) {

@@ -47,12 +47,15 @@ record PoolNeed(
                   ? Math.min(present, needs[step])
                   : needs[step]);
     }
-    return headroom.with(needs, headroom.slo().countedInside(looksFull));
+    return headroom.with(capacity.map(known -> known.withFixedUse(needs)).orElse(needs), headroom.slo().countedInside(looksFull));
   }
 
   @Override
   public String explain(Sized plan) {
+    boolean open = capacity.filter(known -> known.basis() == Capacity.Basis.MEASURED).isEmpty();
     return RequestReason.of(plan, capacity)
-        + "; this counter sees no waiting, so there are no probes: the load of a proxy would save more, or sees_overload = true if the server takes every request at once";
-  }
+        + (open
+            ? "; this counter sees no waiting, so there are no probes: concurrency_per_replica or the load of a proxy would save more, or sees_overload = true if the server takes every request at once"
+            : "");
+}
 }

@@ -1,12 +1,13 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.load.Slowness;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.Objective;
 import io.productify.optimizer.learn.capacity.Probe;
-import io.productify.optimizer.learn.capacity.RequestCost;
 import io.productify.optimizer.learn.capacity.Sample;
 import io.productify.optimizer.learn.capacity.Turnover;
 import io.productify.optimizer.learn.headroom.Measurement;
@@ -52,7 +53,8 @@ final class RequestLearning {
    * @param outcomes empty if they could not be read
    * @param cpuPercent empty if it was not needed, or not read
    * @param earlier the capacity by the history, if it was asked for and has come
-   * @param recalls whether it was asked for
+      * @param recalls whether it was asked for
+   * @param seesWaiting false if the replicas count their own requests
    */
   record Read(
       MetricsWindow window,
@@ -61,7 +63,7 @@ final class RequestLearning {
       OptionalDouble cpuPercent,
       Optional<PastCapacity> earlier,
       boolean recalls,
-      boolean withoutLossMargin,
+      boolean withoutLossMargin, boolean seesWaiting,
       List<String> blindSpots) {}
 
   private final PlanningContext context;
@@ -73,13 +75,13 @@ final class RequestLearning {
   private final CapacityLearner learner;
   private final NewestInterval newest;
   private final Conditions conditions;
-  private final CpuWitness witness;
+  private final ReplicaResources resources;
   private final Survival survival;
   private final int running;
   private final long end;
 
   RequestLearning(
-      CpuWitness.Asked asked, Learned learned, Read read, Optional<CpuWitness.Read> cpu) {
+      ReplicaResources.Asked asked, Learned learned, Read read, ResourceSeries series) {
     this.context = asked.context();
     this.parameters = context.parameters();
     this.fleet = asked.fleet();
@@ -97,30 +99,34 @@ final class RequestLearning {
                 read.window,
                 read.outcomes,
                 read.times.baselineSeconds(),
-                conditions(false, 0).coldSeconds()));
+                conditions(false, MeasuredCapacity.NONE).coldSeconds()));
 
     this.survival =
         Survival.of(
             context,
             fleet,
             learned.safety(),
-            new Survival.Read(read.window, cpu.map(CpuWitness.Read::window)));
-    this.witness =
-        CpuWitness.of(
+            new Survival.Read(read.window, series.cpu()));
+    Objective objective = conditions(false, MeasuredCapacity.NONE).objective();
+    this.resources =
+        new ReplicaResources(
             asked,
-            cpu,
-            learned.cpu(),
-            newest
-                .requests()
-                .map(each -> each.requests() - each.bad())
-                .orElse(read.times.requestsPerSecond()));
-    this.conditions =
+            learned,
+            series,
+            new ReplicaResources.Requests(
+                read.window,
+                read.times,
+                newest,
+                read.seesWaiting,
+                learner.isLoadInflated() || isShared(),
+                read.times.areSlow() && learner.wasTriedInVain(objective, end)));
+this.conditions =
         conditions(
             newest.requests().filter(known -> known.most() > 0).isPresent() && !isShared(),
-            witness.lightRate(read.times.requestsPerSecond(), read.times.seconds()));
+            resources.capacity());
   }
 
-  private Conditions conditions(boolean measuresRate, double lightRate) {
+  private Conditions conditions(boolean measuresRate, MeasuredCapacity measured) {
     return new Conditions(
         new Objective(
             parameters.serviceLevel(),
@@ -141,7 +147,7 @@ final class RequestLearning {
             || read.outcomes
                 .filter(known -> known.replicas().replacedShare().orElse(0) >= RELEASED_SHARE)
                 .isPresent(),
-        lightRate);
+        measured);
   }
 
   /**
@@ -179,7 +185,7 @@ final class RequestLearning {
                 .orElse(learned.shed());
     double load = read.times.requestsPerSecond() + shed.at(end);
     Optional<Capacity> capacity = capacity(load);
-    int expensive = witness.expensiveReplicas(learner.coresEach(conditions.objective()));
+    int expensive = resources.expensiveReplicas(learner.usualRate(conditions.objective()));
     Rollback rollback = rollback(judged, causes, expensive > 0);
     int knownGood = rollback.floor(assists() ? learner.withoutInflation(load) : load, end);
     SlowResponses.Finding slow = slowResponses();
@@ -187,8 +193,7 @@ final class RequestLearning {
     int tried =
         learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
     return new Lesson(
-            new Learned(
-                newest.intervals(),
+            resources.addedTo(new Learned(newest.intervals(),
                 newest.startup(),
                 learner,
                 learned.recalled() || read.earlier.isPresent(),
@@ -197,21 +202,19 @@ final class RequestLearning {
                 shed,
                 learned.safety().with(rollback),
                 slow.next(),
-                witness.next(),
-                learned.pool()),
+                learned.cpu(), learned.pool(), learned.demands())),
             new RequestNeed(
                 parameters,
                 capacity,
                 probe,
                 means.peak(),
                 learner.keepsMargin(),
-                learner.provenLoad(running),
+                Math.min(learner.provenLoad(running), running * conditions.measured().ceilingRate()),
                 context.horizon().answerSteps()
                     + context.orderSteps()
                     + 1
                     + (conditions.patienceSeconds() + context.leadSeconds(learned.startup()))
-                        / context.horizon().stepSeconds()),
-            List.of(
+                        / context.horizon().stepSeconds(), Optional.of(resources.hidesRequests()).filter(any -> !read.seesWaiting)), Stream.concat(Stream.of(
                 Floor.ofATrial(
                     assists()
                         ? Math.min(tried, context.standing(fleet))
@@ -223,9 +226,8 @@ final class RequestLearning {
                         : 0),
                 Floor.ofSlowResponses(slow.minReplicas()),
                 Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
-                Floor.ofFullCpu(context.inOneOrder(witness.next().saturation().replicas(), fleet)),
-                Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
-            (tried > 0 && read.times.areSlow() ? DataQuality.SATURATED : slow.quality())
+                
+                Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))), resources.floors().stream()).toList(), ((tried > 0 && read.times.areSlow()) || resources.hidesRequests() ? DataQuality.SATURATED : slow.quality())
                 .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
                 .and(newest.staleness(read.window)),
             Optional.of(
@@ -242,9 +244,8 @@ final class RequestLearning {
                             capacity.map(Capacity::requestsPerSecond).orElse(read.times.capacity()),
                             parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
                     capacity.map(Capacity::badShare),
-                    parameters.learnsCapacity() && Double.isInfinite(read.times.capacity()),
-                    parameters.learnsCapacity() ? learner.usedShare() : 1,
-                    parameters.latency())),
+                    usedShare(capacity),
+parameters.latency())),
             new Lesson.Remarks(
                 note(tried).or(slow::note),
                 sentences(),
@@ -252,12 +253,15 @@ final class RequestLearning {
                 learner.limited(),
                 incident(tried, knownGood)
                     .or(() -> slow.incident(read.times))
-                    .or(witness::incident)))
+                    .or(resources::incident)))
         .with(survival);
   }
 
-  private Causes learn() {
-    learner.advanceTo(end);
+    private double usedShare(Optional<Capacity> capacity) {
+    return capacity.map(known -> Math.min(learner.usedShare(), known.usedShare())).orElse(1.0);
+  }
+
+  private Causes learn() { learner.advanceTo(end, conditions);
     Optional<Sample> sample =
         newest
             .requests()
@@ -273,10 +277,10 @@ final class RequestLearning {
     }
     read.earlier.ifPresent(
         read.recalls ? earlier -> learner.recall(earlier, conditions, end) : learner::recallHours);
-    Optional<RequestCost.Reading> cost = witness.cost(read.window).filter(any -> !isShared());
-    learner.weigh(cost, end);
-    witness.tell(learner, read.times.requestsPerSecond());
-    if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
+    if (resources.hasJustFilled()) {
+ learner.voidVerdict(end);
+}
+if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
       learner.servesAtMost(survival.deaths().cap().rate());
     }
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
@@ -288,7 +292,7 @@ final class RequestLearning {
                         learner.observe(
                             each, turnover(each.seconds(), each.replicas()), conditions))
                 .orElse(Causes.NONE));
-    learner.noteCost(learned.capacity(), cost);
+    
     if (!newest.isPromised()) {
       learner.forgetLosses();
     }
@@ -311,7 +315,8 @@ final class RequestLearning {
     CapacityLearner begun = learner.copy();
     begun.begin(
         load / Math.max(1, running - parameters.spareReplicas().within(running)), conditions, end);
-    return begun.capacity(conditions.objective(), end).filter(any -> parameters.learnsCapacity());
+    double most = Math.min(resources.rateLike(begun.usualRate(conditions.objective())), survival.deaths().cap().at(end));
+ return begun.capacity(conditions, most, end).filter(any -> parameters.learnsCapacity());
   }
 
   /** The response time decides only where the capacity is not learned. */
@@ -319,7 +324,7 @@ final class RequestLearning {
     return parameters.learnsCapacity()
         ? new SlowResponses.Finding(
             Optional.empty(), 0, DataQuality.COMPLETE, learned.slowResponses())
-        : new SlowResponses(context, read.times, learned.slowResponses())
+        : new SlowResponses(context, learner.hasRoom() ? read.times.withoutSpike() : read.times, learned.slowResponses())
             .judge(fleet, read.cpuPercent);
   }
 
@@ -338,11 +343,10 @@ final class RequestLearning {
             && !reported.observed()
             && !reported.rollingOut()
             && read.window.quality().isComplete()
-            && read.outcomes.isPresent();
+            && read.outcomes.isPresent() && !resources.areInDoubt();
     int lowest =
         steady
-            ? Math.max(
-                Math.max(fleet.limits().min(), knownGood), witness.lowestProbe(load, means.peak()))
+            ? Math.max(fleet.limits().min(), knownGood)
             : running;
     int replicas =
         learner.probe(
@@ -380,7 +384,7 @@ final class RequestLearning {
                         span,
                         expectsWork || turnover(each.seconds(), each.fewest()).mayBeCold()
                             ? 0
-                            : read.times.seconds() / learner.cost().factor(),
+                            : read.times.seconds() / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
                         each.most() > 0
                                 && learner.trialReplicas(0) == 0
                                 && !learner.isLoadInflated()
@@ -452,6 +456,6 @@ final class RequestLearning {
                         "the history has not told a capacity: it needs an hour of load with the counts of replicas")
                     .filter(any -> read.recalls && read.earlier.isEmpty()))
             .flatMap(Optional::stream);
-    return Stream.concat(ofRequests, witness.sentences(learner.cost())).toList();
+    return Stream.concat(ofRequests, resources.sentences()).toList();
   }
 }

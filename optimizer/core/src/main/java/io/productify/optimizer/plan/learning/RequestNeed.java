@@ -21,6 +21,7 @@ import java.util.Optional;
  *     requests
  * @param provenLoad that for which a probe has shown the running replicas to be enough; else 0
  * @param probeSteps the steps until the replicas of the next plan would serve, and a minute more
+ * @param looksFull whether replicas that count their own requests do; empty behind a proxy
  */
 public record RequestNeed(
     PlanningParameters parameters,
@@ -29,7 +30,7 @@ public record RequestNeed(
     double peak,
     boolean keepsMargin,
     double provenLoad,
-    int probeSteps)
+    int probeSteps, Optional<Boolean> looksFull)
     implements Need {
 
   /** The beginning of the grounds of a headroom that a probe has lowered. */
@@ -39,7 +40,7 @@ public record RequestNeed(
   private static final double USUAL_HEADROOM = 1.25;
 
   static RequestNeed unlearned(PlanningParameters parameters) {
-    return new RequestNeed(parameters, Optional.empty(), 0, 0, true, 0, 1);
+    return new RequestNeed(parameters, Optional.empty(), 0, 0, true, 0, 1, Optional.empty());
   }
 
   @Override
@@ -52,9 +53,17 @@ public record RequestNeed(
     return probe > 0;
   }
 
-  /** Lowers the headroom to the count of a probe, unless it makes room for a rise. */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
+    Headroom whole =
+        headroom.with(
+            capacity.map(known -> known.withFixedUse(headroom.requestsPerSecond())).orElse(headroom.requestsPerSecond()),
+            looksFull.map(headroom.slo()::countedInside).orElse(headroom.slo()));
+    return probed(whole, forecast, fleet);
+  }
+
+  /** Lowers the headroom to the count of a probe, unless it makes room for a rise. */
+  private Headroom probed(Headroom headroom, Forecast forecast, Fleet fleet) {
     double[] needs = soon(headroom.requestsPerSecond());
     // Before a forecast rise, the need of the first steps may already be that of the rise.
     double present =
@@ -95,7 +104,7 @@ public record RequestNeed(
     boolean hasRoom =
         !keepsMargin
             && headroom.leastRoom() == 0
-            && capacity.filter(known -> known.basis() == Capacity.Basis.LOWER_BOUND).isPresent();
+            && capacity.filter(Capacity::isOpen).isPresent();
     if (!(hasRoom || provenLoad > 0)) {
       return headroom;
     }

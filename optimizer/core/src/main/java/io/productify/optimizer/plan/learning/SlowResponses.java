@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.latency.CurrentResponseTime;
 import io.productify.optimizer.load.DataQuality;
@@ -9,7 +10,6 @@ import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.Horizon;
 import io.productify.optimizer.plan.request.PlanningContext;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,8 @@ import java.util.function.Supplier;
  *   much slower    busy, or not known         overload            more, and again while that helps
  * </pre>
  *
- * <p>Replicas that helped stay for a day, as far as the load needs them. Where the outcomes of
+ * <p>Replicas that helped stay for ten minutes, as far as the load needs them, and longer each time
+ * that the overload comes back after that. Where the outcomes of
  * requests are counted, they decide instead, unless the capacity is not learned.
  */
 public final class SlowResponses {
@@ -50,15 +51,18 @@ public final class SlowResponses {
    */
   private static final double SAFE_UTILIZATION = 0.8;
 
+    private static final int FIRST_HOLD_SECONDS = 600;
+
   /**
    * The state between two requests.
    *
    * @param trial the last scale-up because answers were slow
    * @param cpu the last mean processor use that was read, percent
+   * @param hold the time for which the replicas that last helped stay
    */
-  public record Memory(Optional<Trial> trial, Optional<SignalReading.Sample> cpu) {
+  public record Memory(Optional<Trial> trial, Optional<SignalReading.Sample> cpu, Backoff hold) {
 
-    static final Memory NONE = new Memory(Optional.empty(), Optional.empty());
+    static final Memory NONE = new Memory(Optional.empty(), Optional.empty(), Backoff.NONE);
   }
 
   /**
@@ -95,7 +99,7 @@ public final class SlowResponses {
             .filter(
                 trial ->
                     trial.hasHelped()
-                        ? now - trial.before().epochSecond() < Duration.ofDays(1).toSeconds()
+                        ? state.hold().holds(now)
                         : !trial.isForgotten(now, patienceSeconds(context.horizon())));
   }
 
@@ -137,7 +141,7 @@ public final class SlowResponses {
         usual ? Optional.empty() : plannedWithBaseline(": planned with "),
         Math.min(kept, fleet.highestNext()),
         DataQuality.COMPLETE,
-        new Memory(next.or(state::trial), state.cpu()));
+        remembering(next.or(state::trial), state.cpu()));
   }
 
   private Finding whileQueueing(Fleet fleet, OptionalDouble cpuPercent) {
@@ -167,7 +171,7 @@ public final class SlowResponses {
                 : Plan.Note.responseTime(times.comparison() + ": more requests may be waiting")),
         Math.min(wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
         DataQuality.SATURATED,
-        new Memory(Optional.of(next), cpu));
+        remembering(Optional.of(next), cpu));
   }
 
   /** Returns a trial while answers are still slow; empty if another is due. */
@@ -195,9 +199,10 @@ public final class SlowResponses {
    */
   private int wanted(Trial trial) {
     double each = SAFE_UTILIZATION * trial.before().throughput() / trial.from();
-    return trial.hasHelped()
-        ? (int) Math.min(trial.to(), Math.ceil(times.requestsPerSecond() / each))
-        : trial.to();
+    double needed = times.requestsPerSecond() / each;
+    // The noise of the load starts no replica.
+    double kept = Math.min(needed, Math.max(replicas, BUSY_SHARE * needed));
+    return trial.hasHelped() ? (int) Math.min(trial.to(), Math.ceil(kept)) : trial.to();
   }
 
   /** Keeps the replicas that the processor use needs, but none that were added in vain. */
@@ -214,8 +219,15 @@ public final class SlowResponses {
         plannedWithBaseline(", but replicas use little of their processor: planned with "),
         Math.min(needed, fleet.withPending()),
         DataQuality.COMPLETE,
-        new Memory(
-            last.map(trial -> trial.ended(trial.result(), trial.to(), now)), Optional.of(cpu)));
+        remembering(last.map(trial -> trial.ended(trial.result(), trial.to(), now)), Optional.of(cpu)));
+  }
+
+    private Memory remembering(Optional<Trial> next, Optional<SignalReading.Sample> cpu) {
+    boolean helped = last.filter(Trial::isOpen).isPresent() && next.filter(Trial::hasHelped).isPresent();
+    Backoff hold = state.hold();
+    boolean soon = now - hold.sinceEpochSecond() - hold.seconds() < hold.seconds();
+    return new Memory(
+        next, cpu, helped ? (soon ? hold : Backoff.NONE).repeated(now, FIRST_HOLD_SECONDS) : hold);
   }
 
   private static int patienceSeconds(Horizon horizon) {

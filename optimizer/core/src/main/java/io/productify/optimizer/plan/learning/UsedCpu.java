@@ -107,10 +107,8 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private Lesson lesson(Read read) {
     PlanningParameters parameters = read.context.parameters();
     LearnedCpu known = learned.cpu();
-    Saturation saturation =
-        known
-            .saturation()
-            .after(read.cpu, CpuWitness.situation(read.context, read.fleet, read.load.latest()));
+    Saturation.Look use = Saturation.Look.of(read.cpu);
+Saturation saturation = known.saturation().after(use, ReplicaResources.situation(read.context, read.fleet, read.load.latest()));
     boolean observed = read.context.request().reported().observed();
     double request = read.cpu.usable(read.request);
     // Plans keep replicas below the ceiling, so their history would lower it day by day.
@@ -135,8 +133,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             idle,
             ceilingCores,
             first ? read.fleet.running() : known.firstCount(),
-            saturation,
-            known.line());
+            saturation);
     String unit = asked.target().identity().loadOrDefault().orchestrator().cpuUnit();
     CpuNeed need =
         new CpuNeed(
@@ -146,14 +143,14 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             learned.with(startup(read.context, read.cpu), learned.capacity()).with(next),
             need,
             floors(read, next, ceiling),
-            saturation.hidesLoad(read.cpu) ? DataQuality.SATURATED : DataQuality.COMPLETE,
+            saturation.hidesLoad(use) ? DataQuality.SATURATED : DataQuality.COMPLETE,
             Optional.empty(),
             new Lesson.Remarks(
                 Optional.empty(),
-                saturation.remark(read.cpu).stream().toList(),
+                saturation.remark(use).stream().toList(),
                 List.of(),
                 0,
-                Incident.ofCpu(saturation, read.cpu, unit)))
+                Incident.of(saturation, use, Incident.cpuLimit(saturation.limit(read.cpu), unit))))
         .holdingAVanishedLoad(
             read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
@@ -167,7 +164,8 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
 
   private static List<Floor> floors(Read read, LearnedCpu next, Ceiling ceiling) {
     Fleet fleet = read.fleet;
-    int full = next.saturation().hidesLoad(read.cpu) ? fleet.withPending() : 0;
+    Saturation.Look use = Saturation.Look.of(read.cpu);
+int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
     PlanningParameters parameters = read.context.parameters();
     boolean guessed =
         parameters.maxCpuShare().isEmpty()
@@ -176,8 +174,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
     return Stream.concat(
             Stream.of(Floor.ofTheFirstDay(fleet)).filter(any -> guessed),
             Stream.of(
-                Floor.ofFullCpu(
-                    Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet))),
+                Floor.ofAFullResource(Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet)), use.limit()),
                 Floor.ofTheCeiling(
                     next.idleCores() < ceiling.cores()
                         ? Math.min(

@@ -73,9 +73,9 @@ public final class CpuReason {
    * Describes the CPU beside counted requests.
    *
    * @param request the cores of a replica; 0 if they are not known
-   * @param work that of a request, as a multiple of the one that the capacity was proven with
+   * @param work that of a request, as a multiple of the usual one
    */
-  public static String ofAWitness(double cores, String unit, double request, double work) {
+  public static String besideRequests(double cores, String unit, double request, double work) {
     return "a warm replica uses %s %s".formatted(Figures.plain(cores), unit)
         + (request > 0 ? " (%d %%)".formatted(Math.round(100 * cores / request)) : "")
         + (work > 1

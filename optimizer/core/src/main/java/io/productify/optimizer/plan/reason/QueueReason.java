@@ -23,8 +23,8 @@ public final class QueueReason {
                 Figures.plain(queue.capacity()),
                 switch (queue.basis()) {
                   case TYPED -> "";
-                  case LOWER_BOUND -> " (learned, and may be more)";
-                  case LIMIT -> " (learned from a backlog)";
+                  case LOWER_BOUND, GUESS -> " (learned, and may be more)";
+                  case LIMIT, MEASURED -> " (learned from a backlog)";
                 })
         + plan.problem()
             .terms()

@@ -8,7 +8,6 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.headroom.Headroom;
-import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.plan.demand.DemandModel.Demand.DeferrableStream;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import java.math.BigDecimal;
@@ -53,12 +52,8 @@ public final class RequestReason {
             .orElse("")
         + replicas(plan.count(), capacity(problem))
         + capacity
-            .map(
-                learned ->
-                    problem.terms().slo().filter(SloStatus::isCountedInside).isPresent()
-                        ? shown(learned)
-                        : learned(learned, load, plan.timed()))
-            .orElse("")
+            .map(learned -> learned.probed() ? learned(learned, load, plan.timed()) : shown(learned))
+.orElse("")
         + (problem.replica().guessed() ? GUESS : "")
         + (plan.withinLatency() ? " within latency_ms" : "")
         + problem
@@ -161,12 +156,30 @@ public final class RequestReason {
         : ": %d replicas, %s each".formatted(count, capacity);
   }
 
+    /** Says how full the resource is that limits a replica: {@code threads 74 % busy, target 85 %}. */
+  public static Optional<String> utilization(Capacity capacity) {
+    return capacity
+        .resource()
+        .map(
+            resource ->
+                "%s %d %% busy, target %d %%"
+                    .formatted(
+                        resource.name(),
+                        Math.round(100 * resource.utilization()),
+                        Math.round(100 * capacity.target(resource))));
+  }
+
+  private static String measured(Capacity capacity) {
+    return " (measured: %s)".formatted(utilization(capacity).orElseThrow());
+  }
+
   private static String shown(Capacity capacity) {
     double peak = capacity.evidence().provenRate();
     return switch (capacity.basis()) {
       case TYPED -> "";
+      case MEASURED -> measured(capacity);
       case LIMIT -> " (replicas have died at a higher rate)";
-      case LOWER_BOUND ->
+      case LOWER_BOUND, GUESS ->
           peak > capacity.requestsPerSecond()
               ? " (with room below the %s that one has shown)".formatted(plain(peak))
               : " (no more is known to be safe)";
@@ -200,10 +213,11 @@ public final class RequestReason {
                     : "%s served".formatted(plain(evidence.provenRate())),
                 DAY_AND_CLOCK.format(
                     Instant.ofEpochSecond(evidence.sinceEpochSecond())
-                        .atZone(load.past().calendar().zone())),
-                drop);
+                        .atZone(load.past().calendar().zone())), drop + utilization(capacity).map(use -> "; " + use).orElse(""));
     return switch (capacity.basis()) {
       case TYPED -> "";
+      case MEASURED -> measured(capacity);
+      case GUESS -> " (a guess, until replicas have served well for two minutes)";
       case LOWER_BOUND -> " (learned, and may be more: " + figures;
       case LIMIT -> " (learned at the knee: " + figures;
     };

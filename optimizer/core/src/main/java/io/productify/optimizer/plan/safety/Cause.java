@@ -22,11 +22,16 @@ public enum Cause {
   GUESSED(
       "%s, and a replica is guessed to serve %s",
       "",
-      "Only the size of a replica is known, so [set the capacity](../how-to/set-the-capacity.md).",
+      "Nothing has been measured yet, or only the size of a replica is known. If this stays, [set the capacity](../how-to/set-the-capacity.md).",
       "117 requests/s",
       "40"),
-  TYPED(
-      "%s, and a replica serves %s",
+    MEASURED(
+      "%s, and %s",
+      "",
+      "The capacity follows from the [utilization](capacity.md#measured-utilization) of the resource that fills first.",
+      "117 requests/s",
+      "threads 74 % busy, target 85 %"),
+  TYPED("%s, and a replica serves %s",
       "", "The capacity is typed, or a backlog has shown it.", "117 requests/s", "40"),
   CEILING(
       "%s, and a replica may use %s",
@@ -65,12 +70,16 @@ public enum Cause {
       "the work of the last minutes needed them",
       "",
       "The counter [sees no overload](inside-counters.md), so the count follows a fall late."),
+    UNMEASURED(
+      "their utilization has to be measured again first",
+      "",
+      "A resource was full, or its series are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, or has been missing for 15 minutes."),
   ABOVE_THE_CEILING(
       "fewer would exceed the ceiling now", "", "The CPU is forecast to fall, and has not yet."),
   EXPENSIVE_HOUR(
       "requests took more CPU at this time on earlier days",
       "",
-      "The replicas for [recurring work](capacity.md#cpu-as-a-witness) come before it."),
+      "The replicas for [recurring work](capacity.md#measured-utilization) come before it."),
   MEMORY(
       "fewer might use over 90 %% of their memory",
       "", "A higher memory limit would [allow fewer](safety-rules.md#replicas-that-die)."),

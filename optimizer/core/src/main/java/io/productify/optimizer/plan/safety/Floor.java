@@ -54,9 +54,19 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
     return new Floor(workers, Correction.Kind.SLOW_ANSWERS, Cause.DROPPED_ITEMS);
   }
 
-  public static Floor ofFullCpu(int replicas) {
+  /**
+   * @param limit such as {@code CPU limit}
+   */
+  public static Floor ofAFullResource(int replicas, String limit) {
     return new Floor(
-        replicas, Correction.Kind.SLOW_ANSWERS, Cause.TRIAL, "the CPU limit hides the true load");
+        replicas,
+        Correction.Kind.SLOW_ANSWERS,
+        Cause.TRIAL,
+        "the %s hides the true load".formatted(limit));
+  }
+
+  public static Floor ofUnmeasuredUse(int replicas) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.UNMEASURED);
   }
 
   public static Floor ofTheCeiling(int replicas) {

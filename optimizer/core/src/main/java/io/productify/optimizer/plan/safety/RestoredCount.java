@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * A count that came back after a failure. It stays until there is evidence for less: it falls with
- * the load, and by a tenth after each half hour at whose end it serves well. Without such a step it
+ * the load, and by a tenth after each five minutes at whose end it serves well. Without such a step it
  * ends after a day.
  *
  * @param again whether requests failed while an earlier one held the count up. A capacity that is
@@ -16,13 +16,8 @@ record RestoredCount(Count count, boolean again) {
 
   static final RestoredCount NONE = new RestoredCount(new Count(0, 1, 0), false);
 
-  private static final int STEP_SECONDS = 1800;
-
-  /**
-   * A capacity that is learned has been corrected meanwhile, so a step needs only the time of its
-   * proof.
-   */
-  private static final int LEARNING_STEP_SECONDS = 300;
+  /** The time in which a step shows whether it is served well. */
+  private static final int STEP_SECONDS = 300;
 
   private static final int DAY_SECONDS = 86_400;
 
@@ -45,13 +40,13 @@ record RestoredCount(Count count, boolean again) {
     return count.replicas() == 0 || Math.abs(epochSecond - count.epochSecond()) >= DAY_SECONDS;
   }
 
-  RestoredCount afterServingWell(long epochSecond, boolean learns) {
+  RestoredCount afterServingWell(long epochSecond) {
     if (hasEnded(epochSecond)) {
       return NONE;
     }
     boolean due =
         epochSecond - count.epochSecond()
-            >= (again ? DAY_SECONDS / 2 : learns ? LEARNING_STEP_SECONDS : STEP_SECONDS);
+            >= (again ? DAY_SECONDS / 2 : STEP_SECONDS);
     return due
         ? new RestoredCount(
             new Count(

@@ -55,7 +55,7 @@ public final class Rollback {
             next,
             good.after(seen, well),
             failures.isFailing() ? onset : new Onset(seen.ordered(), heldUp),
-            well ? restored.afterServingWell(now, seen.learns()) : restored);
+            well ? restored.afterServingWell(now) : restored);
     return next.lasts() ? observed.restoring(seen) : observed;
   }
 

@@ -1,5 +1,8 @@
 package io.productify.optimizer.learn.capacity;
 
+import java.util.List;
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -31,6 +34,7 @@ class CapacityLearnerTest {
   private double responseSeconds = 0.1;
   private boolean measuresRate = true;
   private Turnover turnover = STEADY;
+  private MeasuredCapacity measured = MeasuredCapacity.NONE;
 
   private Conditions conditions() {
     return new Conditions(
@@ -43,10 +47,7 @@ class CapacityLearnerTest {
         true,
         measuresRate,
         true,
-        true,
-        false,
-        0);
-  }
+        true, false, measured); }
 
   /** Returns the refusals that become known as bad in some steps of 15 s. */
   private double play(int steps, int replicas, double offered, double limited) {
@@ -55,7 +56,7 @@ class CapacityLearnerTest {
     double bad = 0;
     for (int step = 0; step < steps; step++) {
       now += 15;
-      learner.advanceTo(now);
+      learner.advanceTo(now, conditions());
       learner.begin((all - refused) / replicas, conditions(), now);
       Causes causes =
           learner.observe(
@@ -83,7 +84,7 @@ class CapacityLearnerTest {
     int most = 0;
     for (int step = 0; step < steps; step++) {
       now += 15;
-      learner.advanceTo(now);
+      learner.advanceTo(now, conditions());
       learner.begin(500.0 / replicas, conditions(), now);
       learner.observe(
           new Sample(now, 15, 7500, replicas, 500, 500.0 / replicas, failedShare, 0, 0, seconds),
@@ -128,7 +129,50 @@ class CapacityLearnerTest {
   }
 
   private double capacity() {
-    return learner.capacity(PROMISE, now).orElseThrow().requestsPerSecond();
+    return learner.capacity(conditions(), Double.POSITIVE_INFINITY, now).orElseThrow().requestsPerSecond();
+  }
+
+    /** Serves 62.5 requests/s on each of eight replicas, whose CPU would be full at 200. */
+  private double capacityAtAThirdOfTheCpu() {
+    Resource cpu = Resource.of("CPU", 1, 0.31, new Resource.Demand(0.005, 0));
+    measured = new MeasuredCapacity(List.of(cpu), 500, Optional.empty(), 0);
+    tried(40, 8, 0, 0.1);
+    return capacity();
+  }
+
+  private void failUntilMoreReplicasCome() {
+    int replicas = tried(6, 8, 0.1, 0.1);
+    assertThat(replicas).isGreaterThan(8);
+    tried(16, replicas, 0, 0.1);
+  }
+
+  @Test
+  void oneCoincidenceLowersNoCapacityWhileUtilizationShowsRoom() {
+    double before = capacityAtAThirdOfTheCpu();
+
+    for (int coincidence = 0; coincidence < 3; coincidence++) {
+      failUntilMoreReplicasCome();
+      assertThat(capacity()).isEqualTo(before);
+      tried(60, 8, 0, 0.1);
+    }
+  }
+
+  @Test
+  void aShortageThatComesBackAtTheSameRateIsBelieved() {
+    double before = capacityAtAThirdOfTheCpu();
+
+    failUntilMoreReplicasCome();
+    failUntilMoreReplicasCome();
+
+    assertThat(capacity()).isLessThan(0.8 * before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.4, 12, false", "0.4, 48, true", "1, 2, true"})
+  void withRoomOnlySevereOrLastingWaitingGetsReplicas(double seconds, int steps, boolean tries) {
+    capacityAtAThirdOfTheCpu();
+
+    assertThat(tried(steps, 8, 0, seconds) > 0).isEqualTo(tries);
   }
 
   private void findARateLimiter() {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -36,9 +37,7 @@ class LearnedReplicaTest {
         true,
         true,
         true,
-        withoutLossMargin,
-        false,
-        0);
+        withoutLossMargin, false, MeasuredCapacity.NONE);
   }
 
   @BeforeEach

@@ -75,7 +75,7 @@ class ShownCapacityTest {
   void slowerRequestsLowerItAndFasterOnesProveNothing() {
     ShownCapacity shown = ShownCapacity.NONE.with(new Served(16, 4));
 
-    assertThat(shown.rate(0.5, 1, 0)).isEqualTo(6);
-    assertThat(shown.rate(0.1, 1, 0)).isEqualTo(12);
+    assertThat(shown.rate(0.5, 1)).isEqualTo(6);
+    assertThat(shown.rate(0.1, 1)).isEqualTo(12);
   }
 }

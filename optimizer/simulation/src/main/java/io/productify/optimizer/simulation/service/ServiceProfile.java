@@ -28,6 +28,7 @@ public final class ServiceProfile {
   boolean failsFast;
   boolean countsInside;
   boolean exportsPoolSize;
+  int threads;
   Optional<MemoryProfile> memory = Optional.empty();
   boolean worksForLeftClients;
   double speedSpread;
@@ -86,6 +87,15 @@ public final class ServiceProfile {
   /** Lets such a replica export the number of its workers. */
   public ServiceProfile exportsPoolSize(boolean exports) {
     exportsPoolSize = exports;
+    return this;
+  }
+
+    /**
+   * Lets such a replica export more threads than it has workers, as Tomcat does in front of a few
+   * cores or connections. Requests then wait in a thread, so their time includes that.
+   */
+  public ServiceProfile exportsThreads(int count) {
+    threads = count;
     return this;
   }
 
@@ -218,7 +228,7 @@ public final class ServiceProfile {
         + noise
         + (countsInside ? ", counted inside" : "")
         + (exportsPoolSize ? ", exports its pool" : "")
-        + memory.map(own -> ", " + own).orElse("")
+        + (threads > 0 ? ", exports " + threads + " threads" : "") + memory.map(own -> ", " + own).orElse("")
         + cpu.map(own -> ", " + own).orElse("");
   }
 }

@@ -67,7 +67,7 @@ public record LearnedPool(
         relief.rate() > 0
             ? Math.min(shown.seconds(), relief.workers() / relief.rate())
             : shown.seconds();
-    double half = shown.rate(seconds, 1, 0) / 2;
+    double half = shown.rate(seconds, 1) / 2;
     return Math.max(
         half,
         Math.max(relief.rate(), ShownCapacity.shareOf(shown.workers()) * full.before().rate()));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** CPU beside counted requests. Each case is compared with the same policy without the witness. */
-class CpuWitnessTest {
+class CpuBesideRequestsTest {
 
   private static Scenario service(ServiceProfile profile, boolean witness) {
     return new Scenario().service(profile).onKubernetes().policy(Parameter.CPU_WITNESS, witness);

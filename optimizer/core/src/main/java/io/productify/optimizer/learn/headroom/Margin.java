@@ -1,0 +1,85 @@
+package io.productify.optimizer.learn.headroom;
+
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.load.MetricsWindow;
+import java.util.Arrays;
+import org.apache.commons.math3.stat.StatUtils;
+
+/**
+ * The least room above the recent load, whether the capacity is measured, learned or configured. It
+ * is the larger of two margins, and the part of a replica that its capacity leaves unused counts
+ * towards it.
+ *
+ * <pre>
+ * lost requests                  the {@link LossMargin}
+ * less than two days of load     the largest recent rise within a replica's start, at least a ninth
+ * </pre>
+ *
+ * @param requestsPerSecond the recent load with the margin; 0 if there is none
+ * @param afterLosses that with the margin of lost requests alone; 0 if they ask for none
+ * @param grounds for people
+ */
+public record Margin(double requestsPerSecond, double afterLosses, String grounds) {
+
+  /** Until the headroom rules have a record, the load uses at most 90 % of the capacity. */
+  public static final double LEAST_WHILE_LEARNING = 1 / 9.0;
+
+  private static final int MINUTE_SECONDS = 60;
+  private static final int RECENT_SECONDS = 1800;
+  private static final double ROUNDING = 1e-9;
+
+  /**
+   * @param learning whether too little load is known to trust a rule
+   * @param losses the margin that lost requests ask for, as a share of the load
+   */
+  static Margin of(HeadroomTask task, boolean learning, double losses) {
+    LoadWindow minutes = byMinutes(task.window());
+    double level = StabilizationWindow.ofLoad(minutes);
+    double rise = learning && level > 0 ? rise(task, minutes) / level : 0;
+    double margin = Math.max(losses, learning ? Math.max(LEAST_WHILE_LEARNING, rise) : 0);
+    double factor = Math.max(learning ? 1 : 0, task.usedShare() * (1 + margin));
+    String cause = "";
+    if (margin == losses) {
+      cause = task.ofCpu() ? ", because work was above the ceiling" : ", because requests were lost";
+    } else if (margin == rise) {
+      cause = ", because it has risen so fast";
+    }
+    return new Margin(
+        margin > 0 ? factor * level : 0,
+        losses > 0 ? task.usedShare() * (1 + losses) * level : 0,
+        factor > 1 + ROUNDING
+            ? "the newest load and %d %% more%s"
+                .formatted((int) Math.ceil(100 * (factor - 1) - ROUNDING), cause)
+            : "the newest load");
+  }
+
+  /**
+   * Returns the largest rise of the last half hour within the time from a change of the load until
+   * new replicas serve. Where the load has fallen since, so has the rise.
+   */
+  private static double rise(HeadroomTask task, LoadWindow minutes) {
+    double[] rates = minutes.requestsPerSecond();
+    int step = minutes.grid().stepSeconds();
+    int lead = task.startupSteps() + Math.max(1, task.pace().orderSteps()) + MINUTE_SECONDS / step;
+    double level = StabilizationWindow.ofLoad(minutes);
+    double highest = 0;
+    for (int i = Math.max(1, rates.length - RECENT_SECONDS / step); i < rates.length; i++) {
+      double risen = rates[i] - rates[Math.max(0, i - lead)];
+      highest = Math.max(highest, risen * (rates[i] > level ? level / rates[i] : 1));
+    }
+    return highest;
+  }
+
+  /**
+   * Returns the moving mean of a minute. A margin on the highest step would come on top of its
+   * noise.
+   */
+  private static LoadWindow byMinutes(LoadWindow window) {
+    double[] rates = MetricsWindow.filled(window.requestsPerSecond());
+    int points = Math.max(1, MINUTE_SECONDS / window.grid().stepSeconds());
+    double[] means = new double[rates.length];
+    Arrays.setAll(
+        means, i -> i < points ? rates[i] : StatUtils.sum(rates, i + 1 - points, points) / points);
+    return new LoadWindow(window.grid(), means);
+  }
+}

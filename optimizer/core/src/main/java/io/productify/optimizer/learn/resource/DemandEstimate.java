@@ -1,0 +1,106 @@
+package io.productify.optimizer.learn.resource;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.util.Optional;
+
+/**
+ * Estimates the {@link Resource.Demand} of one resource: the use of the last minutes, without the
+ * {@link FixedUse}, divided by their requests. Immutable.
+ *
+ * @param key the hash of the resource's name
+ * @param recent an exponentially weighted sum of the last minutes
+ * @param usual that of the last day
+ * @param seenEpochSecond when the resource last had series
+ * @param fullEpochSecond when it was last full; 0 if never
+ * @param outdated whether that was after the last measurement
+ */
+public record DemandEstimate(
+    int key, Usage recent, Usage usual, FixedUse fixed, long seenEpochSecond, long fullEpochSecond, boolean outdated) {
+
+  private static final int RECENT_SECONDS = 300;
+  private static final int USUAL_SECONDS = 86_400;
+
+  /** Fewer requests than these tell no demand, so a quiet service is averaged for longer. */
+  private static final double TELLING_REQUESTS = 200;
+
+  /**
+   * The demand may rise to this multiple of the usual one, and beyond it only as responses get
+   * longer. More is the use of something else, which would order the replicas that use more of it.
+   */
+  private static final double MOST_RISE = 2;
+
+  /** Where the fixed use is above this share, the rest is too noisy to lower the demand. */
+  private static final double MOSTLY_FIXED = 0.5;
+
+  private static final double MOST_FIXED = 0.9;
+
+  static DemandEstimate unknown(int key) {
+    return new DemandEstimate(key, Usage.NONE, Usage.NONE, FixedUse.NONE, 0, 0, false);
+  }
+
+  /** Adds a measurement. The first one after the resource was full replaces the recent ones. */
+  public DemandEstimate after(Usage newest) {
+    double age = newest.seconds() / RECENT_SECONDS;
+    double kept = outdated ? 0 : Math.exp(-Math.min(age, newest.requests() / TELLING_REQUESTS));
+    double most = fixed.value() * newest.seconds() + highest(newest) * newest.requests();
+    return new DemandEstimate(
+        key,
+        recent.plus(newest, kept),
+        usual.plus(newest.usingAtMost(most), Math.exp(-newest.seconds() / USUAL_SECONDS)),
+        fixed.after(newest),
+        seenEpochSecond, fullEpochSecond, false);
+  }
+
+  /** A full resource hides a part of the load, and so of the demand. */
+  public DemandEstimate fullAt(long epochSecond) { return new DemandEstimate(key, recent, usual, fixed, seenEpochSecond, epochSecond, true);
+  }
+
+  /** Returns to the usual demand, because more replicas have not relieved the resource. */
+  public DemandEstimate asUsual() {
+    double kept = Math.min(1, RECENT_SECONDS / Math.max(1, usual.seconds()));
+    return new DemandEstimate(
+        key, usual.plus(Usage.NONE, kept), usual, fixed, seenEpochSecond, fullEpochSecond, false);
+  }
+
+  public DemandEstimate seenAt(long epochSecond) {
+    return new DemandEstimate(key, recent, usual, fixed, epochSecond, fullEpochSecond, outdated);
+  }
+
+  /** Returns the present demand; empty until requests have used the resource. */
+  public Optional<Resource.Demand> demand() {
+    if (!(recent.use() > 0 && usual.use() > 0)) {
+      return Optional.empty();
+    }
+    boolean noisy = fixed.value() * recent.seconds() > MOSTLY_FIXED * recent.use();
+    double measured = Math.max(perRequest(recent), noisy ? usualPerRequest() : 0);
+    double perRequest = Math.min(highest(recent), measured);
+    double unexplained = (recent.use() - perRequest * recent.requests()) / recent.seconds();
+    return Optional.of(
+        new Resource.Demand(perRequest, Math.max(0, Math.min(fixed.value(), unexplained))));
+  }
+
+  /** Returns the demand of a request in the last day; 0 if it is not known. */
+  public double usualPerRequest() {
+    return usual.use() > 0 ? perRequest(usual) : 0;
+  }
+
+  private double perRequest(Usage usage) {
+    return (usage.use() - Math.min(MOST_FIXED * usage.use(), fixed.value() * usage.seconds()))
+        / usage.requests();
+  }
+
+  private double highest(Usage usage) {
+    double longer = Math.max(0, usage.meanResponseSeconds() - usual.meanResponseSeconds());
+    return usual.use() > 0 ? MOST_RISE * (usualPerRequest() + longer) : Double.POSITIVE_INFINITY;
+  }
+
+  DemandEstimate exchange(Checkpoint state) {
+    return new DemandEstimate(
+        key,
+        recent.exchange(state, "recent"),
+        usual.exchange(state, "usual"),
+        fixed.exchange(state.part("fixed")),
+        state.whole("seen", seenEpochSecond),
+        state.whole("full", fullEpochSecond), state.flag("outdated", outdated));
+  }
+}

@@ -1,0 +1,65 @@
+package io.productify.optimizer.learn.resource;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The estimates of all resources of an application. Immutable. */
+public record LearnedDemands(List<DemandEstimate> all) {
+  public static final LearnedDemands NONE = new LearnedDemands(List.of());
+
+  /** A resource whose series have been missing for this time is forgotten. */
+  private static final int MISSING_SECONDS = 900;
+
+  /** Demands within this factor are not worth saving again. */
+  private static final double SAME_DEMAND = 1.25;
+
+  public DemandEstimate of(String name) {
+    return withKey(name.hashCode());
+  }
+
+  private DemandEstimate withKey(int key) {
+    return all.stream()
+        .filter(each -> each.key() == key)
+        .findAny()
+        .orElseGet(() -> DemandEstimate.unknown(key));
+  }
+
+  /** Returns the estimates of the resources that were just seen, and of those that were lately. */
+  public LearnedDemands after(List<DemandEstimate> seen, long epochSecond) {
+    Stream<DemandEstimate> missing =
+        all.stream()
+            .filter(known -> seen.stream().noneMatch(each -> each.key() == known.key()))
+            .filter(known -> Math.abs(epochSecond - known.seenEpochSecond()) < MISSING_SECONDS);
+    return new LearnedDemands(
+        Stream.concat(seen.stream().map(each -> each.seenAt(epochSecond)), missing).toList());
+  }
+
+  /** Tells whether a resource that was measured is missing now, or has been full since. */
+  public boolean areInDoubt(long epochSecond) {
+    return all.stream()
+        .filter(each -> each.demand().isPresent())
+        .anyMatch(each -> each.outdated() || each.seenEpochSecond() != epochSecond);
+  }
+
+    /** Returns when a resource was last full; 0 if none has been. */
+  public long fullEpochSecond() {
+    return all.stream().mapToLong(DemandEstimate::fullEpochSecond).max().orElse(0);
+  }
+
+  /** Returns a number that changes whenever the state is worth saving again. */
+  public int revision() {
+    return all.stream()
+        .map(each -> Math.round(Math.log(each.usualPerRequest()) / Math.log(SAME_DEMAND)))
+        .toList()
+        .hashCode();
+  }
+
+  public LearnedDemands exchange(Checkpoint state) {
+    return new LearnedDemands(
+        state
+            .rows("keys", 1, all.stream().map(each -> new double[] {each.key()}))
+            .map(row -> withKey((int) row[0]).exchange(state.part(Long.toString((long) row[0]))))
+            .toList());
+  }
+}

@@ -1,0 +1,95 @@
+package io.productify.optimizer.learn.resource;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * The rates that the resources of a replica allow. Each is the lowest of all resources, in requests
+ * per second.
+ *
+ * @param load that of all replicas now
+ * @param earlierTarget CPU at the target of the autoscaler that ran before, which is known to work
+ * @param fullEpochSecond when a resource was last full; 0 if none has been
+ */
+public record MeasuredCapacity(
+    List<Resource> resources, double load, Optional<Resource> earlierTarget, long fullEpochSecond) {
+  public static final MeasuredCapacity NONE = new MeasuredCapacity(List.of(), 0, Optional.empty(), 0);
+
+  /** Returns the resource that reaches its ceiling first. */
+  public Optional<Resource> limiting() {
+    return resources.stream().min(Comparator.comparingDouble(each -> now(each, each.ceiling())));
+  }
+
+  /** Returns the rate up to which all have room at this load; 0 if nothing is measured. */
+  public double targetRate() {
+    return resources.isEmpty() ? 0 : lowest(each -> now(each, each.target()));
+  }
+
+  /** Returns the rate at which one reaches its ceiling at this load; infinite without any. */
+  public double ceilingRate() {
+    return lowest(each -> now(each, each.ceiling()));
+  }
+
+  /** Tells whether a resource has been full since a time, which explains waiting and errors. */
+  public boolean wasFullSince(long epochSecond) {
+    return fullEpochSecond > 0 && fullEpochSecond >= epochSecond;
+  }
+
+  /** Returns the highest capacity, apart from the fixed use; infinite without a resource. */
+  public double highestCapacity() {
+    return lowest(each -> each.rateAt(each.ceiling()));
+  }
+
+  /** Returns the capacity that the user's settings vouch for; 0 without such a setting. */
+  public double statedCapacity() {
+    double stated =
+        resources.stream().anyMatch(Resource::stated)
+            ? lowest(each -> each.rateAt(each.target()))
+            : 0;
+    return Math.max(stated, Math.min(highestCapacity(), earlierCapacity()));
+  }
+
+  private double earlierCapacity() {
+    return earlierTarget.map(cpu -> cpu.rateAt(cpu.target())).orElse(0.0);
+  }
+
+  /** Tells whether a capacity is that of the earlier target, which has its headroom included. */
+  public boolean includesHeadroom(double capacity) {
+    return capacity == earlierCapacity();
+  }
+
+  /** Returns the resource that sets a capacity; empty if something else does. */
+  public Optional<Resource> setting(double capacity) {
+    return earlierTarget
+        .filter(any -> includesHeadroom(capacity))
+        .or(
+            () ->
+                resources.stream()
+                    .filter(
+                        each ->
+                            each.rateAt(each.ceiling()) == capacity
+                                || each.rateAt(each.target()) == capacity)
+                    .findFirst());
+  }
+
+  /** Returns the load for which replicas of a capacity also have room for the fixed use. */
+  public double withFixedUse(double requestsPerSecond, double capacity) {
+    return resources.stream()
+        .filter(any -> requestsPerSecond > 0)
+        .mapToDouble(
+            each ->
+                (requestsPerSecond + each.demand().fixedLoad())
+                    * Math.min(1, capacity / each.rateAt(each.target())))
+        .reduce(requestsPerSecond, Math::max);
+  }
+
+  private double now(Resource resource, double utilization) {
+    return resource.demand().rateAt(utilization * resource.limit(), load);
+  }
+
+  private double lowest(ToDoubleFunction<Resource> rate) {
+    return resources.stream().mapToDouble(rate).reduce(Double.POSITIVE_INFINITY, Math::min);
+  }
+}

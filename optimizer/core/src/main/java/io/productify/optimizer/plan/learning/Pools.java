@@ -1,0 +1,96 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.learn.pool.PoolWindow;
+import io.productify.optimizer.learn.resource.Queueing;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ResourceUse;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.Slowness;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the resources of a replica beside its CPU, as far as their limit is known.
+ *
+ * @param load the window of the requests
+ * @param stated the setting {@code concurrency_per_replica}
+ * @param seesWaiting whether the response times include the wait for a worker
+ */
+record Pools(
+    MetricsWindow load,
+    List<ResourceUse> exported,
+    Optional<Integer> stated,
+    int replicas,
+    boolean seesWaiting) {
+
+  /** A limit is judged by the use of so many points. */
+  private static final int POINTS = 20;
+
+  /** Returns the pool of workers first, if its size is known. */
+  List<ResourceUse> all() {
+    return Stream.concat(
+            workers().stream(),
+            exported.stream().filter(each -> !each.holdsRequests() && each.limit() > 0))
+        .toList();
+  }
+
+  /**
+   * Returns the pool that a request holds from its beginning to its end. Where the replicas count
+   * their own requests, Little's law gives its use more exactly than a sampled gauge does.
+   */
+  Optional<ResourceUse> workers() {
+    Optional<ResourceUse> own =
+        load.level(Series.POOL_SIZE)
+            .flatMap(size -> byResponseTimes("threads", size))
+            .filter(Pools::fits)
+            .or(() -> exported.stream().filter(each -> each.holdsRequests() && fits(each)).findAny());
+    if (stated.isEmpty()) {
+      return own;
+    }
+    double size = stated.get();
+    // In a larger pool, the requests beyond the stated ones wait for something else.
+    boolean larger = own.filter(pool -> pool.limit() > size).isPresent();
+    return own.or(() -> exported.stream().filter(ResourceUse::holdsRequests).findAny())
+        .map(pool -> sized(pool, size, larger))
+        .or(() -> byResponseTimes("workers", size).map(pool -> sized(pool, size, seesWaiting)));
+  }
+
+  /** A server that works on far more requests than it has workers has some other limit. */
+  private static boolean fits(ResourceUse pool) {
+    double[] busy = Arrays.stream(pool.busy()).filter(Double::isFinite).sorted().toArray();
+    return pool.limit() >= 1
+        && busy.length > 0
+        && busy[busy.length / 2] < Slowness.KNEE * pool.limit();
+  }
+
+  private static ResourceUse sized(ResourceUse pool, double size, boolean withWaiting) {
+    Queueing queue = new Queueing(size);
+    return new ResourceUse(
+        pool.name(),
+        size,
+        Arrays.stream(pool.busy())
+            .map(each -> withWaiting && each > 0 ? size * queue.utilizationAt(each) : each)
+            .toArray(),
+        true);
+  }
+
+  private Optional<ResourceUse> byResponseTimes(String name, double size) {
+    double[] rates = load.column(Series.REQUEST_RATE).orElseThrow();
+    return load.column(Series.RESPONSE_TIME)
+        .map(
+            seconds ->
+                IntStream.range(Math.max(0, rates.length - POINTS), rates.length)
+                    .mapToDouble(
+                        i -> rates[i] == 0 ? 0 : rates[i] * seconds[i] / Math.max(1, replicas))
+                    .toArray())
+        .map(busy -> new ResourceUse(name, size, busy, true));
+  }
+
+  /** Returns the work of the busiest replica, as a multiple of the mean. */
+  double imbalance() {
+    return PoolWindow.imbalance(load);
+  }
+}

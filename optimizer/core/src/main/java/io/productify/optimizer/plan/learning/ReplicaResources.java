@@ -1,0 +1,359 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.ForecastTask;
+import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.learn.cpu.ExpensiveHours;
+import io.productify.optimizer.learn.cpu.LearnedCpu;
+import io.productify.optimizer.learn.cpu.Saturation;
+import io.productify.optimizer.learn.outcomes.Interval;
+import io.productify.optimizer.learn.outcomes.ServingReplicas;
+import io.productify.optimizer.learn.resource.DemandEstimate;
+import io.productify.optimizer.learn.resource.LearnedDemands;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.resource.Usage;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ResourceUse;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.reason.CpuReason;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Floor;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/**
+ * Measures the CPU and the {@link Pools} of the replicas in one plan, beside their counted
+ * requests.
+ */
+final class ReplicaResources {
+  private static final String CPU = Saturation.Look.CPU;
+
+  /** Rates show a new count within this time. */
+  private static final int LAG_SECONDS = 45;
+
+  /** For this time new replicas may be slow by themselves, and more of them would be too. */
+  private static final int COLD_SECONDS = 180;
+
+  /** Demands within this factor are the same. */
+  private static final double SAME_DEMAND = 1.1;
+
+  /** A request for a plan, with the history of its load. */
+  record Asked(PlanningContext context, Fleet fleet, ForecastTask.Past past) {}
+
+  /**
+   * The requests that the resources are compared with.
+   *
+   * @param seesWaiting whether their response times include the wait for a worker
+   * @param inflated whether many of them may take no work
+   * @param unrelieved whether they are slow, and more replicas did not help
+   */
+  record Requests(
+      MetricsWindow window,
+      ResponseTimes times,
+      NewestInterval newest,
+      boolean seesWaiting,
+      boolean inflated,
+      boolean unrelieved) {}
+
+  private final Asked asked;
+  private final PlanningParameters parameters;
+  private final ResourceSeries series;
+  private final Requests requests;
+  private final CpuWindow cpu;
+  private final Pools pools;
+  private final List<ResourceUse> pooled;
+  private final long end;
+  private final LearnedCpu before;
+  private final Saturation.Look fullest;
+  private final Saturation saturation;
+  private final LearnedDemands demands;
+
+  ReplicaResources(Asked asked, Learned learned, ResourceSeries series, Requests requests) {
+    PlanningContext context = asked.context;
+    this.asked = asked;
+    this.parameters = context.parameters();
+    this.series = series;
+    this.requests = requests;
+    this.end = requests.window.grid().endEpochSecond();
+    TimeGrid now = TimeGrid.endingAt(context.now(), context.horizon().stepSeconds(), 1);
+    this.cpu =
+        new CpuWindow(
+            series.cpu().orElseGet(() -> new MetricsWindow(now, Map.of())),
+            asked.fleet.running(),
+            context.startupSeconds());
+    this.pools =
+        new Pools(
+            requests.window,
+            series.exported(),
+            parameters.concurrencyPerReplica(),
+            since(LAG_SECONDS).fewest(),
+            requests.seesWaiting);
+    this.pooled = parameters.learnsCapacity() ? pools.all() : List.of();
+    this.before = learned.cpu();
+    this.fullest = fullest();
+    double answers =
+        interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond());
+    this.saturation = before.saturation().after(fullest, situation(context, asked.fleet, answers));
+    this.demands =
+        learned
+            .demands()
+            .after(
+                Stream.concat(
+                        cpu.warmCores().stream().mapToObj(any -> ofCpu(learned.demands().of(CPU))),
+                        pooled.stream().map(each -> ofPool(each, learned.demands().of(each.name()))))
+                    .toList(),
+                end);
+  }
+
+  static Saturation.Situation situation(PlanningContext context, Fleet fleet, double work) {
+    return new Saturation.Situation(
+        work,
+        fleet.running(),
+        fleet.limits().ceiling(),
+        Conditions.SETTLING_SECONDS + context.startupSeconds());
+  }
+
+  private ResponseTimes times() {
+    return requests.times;
+  }
+
+  private Optional<Interval> interval() {
+    return requests.newest.requests();
+  }
+
+  private ServingReplicas since(int seconds) {
+    return requests.newest.intervals().serving().since(end - seconds);
+  }
+
+  /** A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched. */
+  private Saturation.Look fullest() {
+    Saturation.Look ofCpu = Saturation.Look.of(cpu);
+    return pooled.stream()
+        .filter(any -> !requests.seesWaiting)
+        .map(
+            pool ->
+                new Saturation.Look(
+                    pool.name(), end, since(LAG_SECONDS).fewest(), lasting(pool), 0))
+        .reduce(ofCpu, (one, other) -> other.share() > one.share() ? other : one);
+  }
+
+  /** Returns the utilization that all of the newest points have; 0 if one is missing. */
+  private double lasting(ResourceUse pool) {
+    int replicas = Math.max(asked.fleet.running(), since(LAG_SECONDS).most());
+    double share =
+        Arrays.stream(newest(pool.busy(), LAG_SECONDS)).min().orElse(0)
+            * since(LAG_SECONDS).fewest()
+            / Math.max(1, replicas)
+            / pool.limit();
+    return share > 0 ? share : 0;
+  }
+
+  private double[] newest(double[] points, int seconds) {
+    int length = Math.max(1, seconds / requests.window.grid().stepSeconds());
+    return Arrays.copyOfRange(points, Math.max(0, points.length - length), points.length);
+  }
+
+  private double mean(double[] points, int seconds) {
+    return Arrays.stream(newest(points, seconds))
+        .filter(each -> each >= 0)
+        .average()
+        .orElse(Double.NaN);
+  }
+
+  private DemandEstimate ofCpu(DemandEstimate known) {
+    if (cpu.isFull()) {
+      return saturation.inVain().holds(end) ? known.asUsual() : known.fullAt(end);
+    }
+    return measured(known, cpu.steadyCores(), true);
+  }
+
+  private DemandEstimate ofPool(ResourceUse pool, DemandEstimate known) {
+    boolean full = lasting(pool) >= Resource.FULL;
+    if (requests.unrelieved || (full && saturation.inVain().holds(end))) {
+      return known.asUsual();
+    }
+    ServingReplicas serving = requests.newest.intervals().serving();
+    boolean warm =
+        serving.startedShare(asked.fleet.running(), end, COLD_SECONDS) == 0
+            && !serving.wereRolledOut(end, COLD_SECONDS);
+    return full ? known.fullAt(end) : measured(known, pool.busy(), warm);
+  }
+
+  /** Adds the newest interval, if the same replicas have done all of its work. */
+  private DemandEstimate measured(DemandEstimate known, double[] useOfOne, boolean warm) {
+    return interval()
+        .filter(each -> warm && !requests.inflated && each.most() > 0 && each.load() > 0)
+        .filter(each -> isSteady(since(each.seconds() + LAG_SECONDS)))
+        .map(
+            each ->
+                new Usage(
+                    each.seconds(),
+                    each.seconds() * each.load(),
+                    each.seconds() * each.most() * mean(useOfOne, each.seconds()),
+                    each.seconds() * each.load() * each.responseSeconds()))
+        .filter(usage -> usage.use() >= 0)
+        .map(known::after)
+        .orElse(known);
+  }
+
+  private boolean isSteady(ServingReplicas serving) {
+    return serving.fewest() == asked.fleet.running() && serving.most() == asked.fleet.running();
+  }
+
+  MeasuredCapacity capacity() {
+    return new MeasuredCapacity(
+        Stream.concat(
+                cpuResource().stream(), pooled.stream().flatMap(each -> resource(each).stream()))
+            .toList(),
+        times().requestsPerSecond(),
+        statedCpu(parameters.targetCpuShare(), request()), demands.fullEpochSecond());
+  }
+
+  private Optional<Resource> resource(ResourceUse pool) {
+    boolean stated = pool.holdsRequests() && parameters.concurrencyPerReplica().isPresent();
+    double used = mean(pool.busy(), Conditions.SETTLING_SECONDS);
+    return demands
+        .of(pool.name())
+        .demand()
+        .filter(any -> used >= 0)
+        .map(demand -> Resource.of(pool.name(), pool.limit(), used, demand))
+        .map(each -> queueing(each.atMost(Resource.FULL / pools.imbalance())))
+        .map(each -> stated ? each.asStated() : each);
+  }
+
+  /** Where no waiting is seen, nothing can correct the formula. */
+  private Resource queueing(Resource resource) {
+    Resource planned = resource.queueing(times().baselineSeconds(), parameters.latency());
+    return requests.seesWaiting ? planned : planned.atMost(planned.target());
+  }
+
+  /** A request alone is no limit. */
+  private Optional<Resource> cpuResource() {
+    double limit = cpu.firstLimit();
+    return statedCpu(parameters.maxCpuShare(), cpu.usable(request()))
+        .or(() -> cpuOf(limit).filter(any -> Double.isFinite(limit)).map(this::queueing));
+  }
+
+  private Optional<Resource> statedCpu(OptionalDouble share, double request) {
+    double highest = Resource.HIGHEST_UTILIZATION * cpu.firstLimit() / request;
+    return cpuOf(request)
+        .filter(any -> share.isPresent() && request > 0)
+        .map(each -> each.statedAt(Math.min(highest, share.orElseThrow())));
+  }
+
+  private Optional<Resource> cpuOf(double cores) {
+    return demands
+        .of(CPU)
+        .demand()
+        .filter(any -> cpu.warmCores().isPresent())
+        .map(demand -> Resource.of(CPU, cores, cpu.warmCores().orElseThrow(), demand));
+  }
+
+  private double request() {
+    return cpu.request(asked.context.request().reported().allocation()).orElse(0.0);
+  }
+
+  /** Returns the CPU of a request, as a multiple of the usual one; 1 unless it is clearly more. */
+  double cpuFactor() {
+    DemandEstimate estimate = demands.of(CPU);
+    return estimate
+        .demand()
+        .map(demand -> demand.perRequest() / estimate.usualPerRequest())
+        .filter(factor -> factor > SAME_DEMAND)
+        .orElse(1.0);
+  }
+
+  /**
+   * Returns the rate that takes as much CPU as another usually does; infinite unless requests take
+   * more, and no limit tells whether there is room for that.
+   */
+  double rateLike(double usualRate) {
+    return cpuFactor() > 1 && cpuResource().isEmpty()
+        ? usualRate / cpuFactor()
+        : Double.POSITIVE_INFINITY;
+  }
+
+  /**
+   * Returns the replicas for expensive requests that are due; else 0.
+   *
+   * @param usualRate the usual requests per second that a replica is known to serve well
+   */
+  int expensiveReplicas(double usualRate) {
+    PlanningContext context = asked.context;
+    int ahead =
+        Conditions.SETTLING_SECONDS
+            + context.startupSeconds()
+            + context.time().plannedSeconds()
+            + context.request().reported().orderIntervalSeconds();
+    DemandEstimate estimate = demands.of(CPU);
+    double coresEach =
+        Math.min(
+            usualRate * estimate.usualPerRequest(),
+            Resource.HIGHEST_UTILIZATION * cpu.firstLimit());
+    return estimate
+        .demand()
+        .filter(any -> coresEach > 0)
+        .map(demand -> new ExpensiveHours(asked.past, series.cpuHistory(), demand.fixed()))
+        .map(hours -> hours.replicas(context.now().getEpochSecond(), ahead, coresEach))
+        .orElse(0);
+  }
+
+  /** Tells whether a trial against a full resource has begun in this plan. */
+  boolean hasJustFilled() {
+    return saturation.trial().isOpen() && !before.saturation().trial().isOpen();
+  }
+
+  /** Tells whether replicas may count fewer requests than come. */
+  boolean hidesRequests() {
+    return !requests.seesWaiting && saturation.hidesLoad(fullest);
+  }
+
+  /** Returns a state with what was learned of the resources. */
+  Learned addedTo(Learned learned) {
+    return learned.with(new LearnedCpu(0, 0, 0, saturation)).with(demands);
+  }
+
+    /** Tells whether a resource has been full since it was measured, or its series are missing. */
+  boolean areInDoubt() {
+    return demands.areInDoubt(end);
+  }
+
+  List<Floor> floors() {
+    int standing = asked.context.standing(asked.fleet);
+    return List.of(
+        Floor.ofAFullResource(
+            Math.max(
+                hidesRequests() ? standing : 0,
+                asked.context.inOneOrder(saturation.replicas(), asked.fleet)),
+            fullest.limit()),
+        Floor.ofUnmeasuredUse(areInDoubt() ? standing : 0));
+  }
+
+  /** Returns its remarks for an operator. */
+  Stream<String> sentences() {
+    return Stream.of(
+            cpu.warmCores().stream()
+                .mapToObj(
+                    cores ->
+                        CpuReason.besideRequests(cores, unit(), cpu.usable(request()), cpuFactor()))
+                .findAny(),
+            saturation.remark(fullest))
+        .flatMap(Optional::stream);
+  }
+
+  Optional<Incident> incident() {
+    return Incident.of(saturation, fullest, Incident.cpuLimit(saturation.limit(cpu), unit()));
+  }
+
+  private String unit() {
+    return Orchestrator.ofSource(asked.context.request().check().source()).cpuUnit();
+  }
+}

@@ -1,0 +1,103 @@
+package io.productify.optimizer.learn.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.productify.optimizer.learn.Checkpoint;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A request takes 50 ms of CPU, and each measurement has 3 % of noise. */
+class DemandEstimateTest {
+  private static final IntToDoubleFunction EVENING = minute -> Math.max(10, 100 - minute * 0.75);
+
+  private SplittableRandom random = new SplittableRandom(1);
+  private DemandEstimate estimate = LearnedDemands.NONE.of("CPU");
+  private double responseSeconds = 0.25;
+
+  private Resource.Demand play(int minutes, IntToDoubleFunction load, double each, double fixed) {
+    for (int minute = 0; minute < minutes; minute++) {
+      double rate = load.applyAsDouble(minute);
+      double use = (each * rate + fixed) * (1 + 0.03 * random.nextGaussian());
+      estimate = estimate.after(new Usage(60, 60 * rate, 60 * use, 60 * rate * responseSeconds));
+    }
+    return estimate.demand().orElseThrow();
+  }
+
+  @Test
+  void nothingIsKnownBeforeRequestsHaveUsedTheResource() {
+    assertThat(estimate.demand()).isEmpty();
+    assertThat(estimate.after(new Usage(60, 600, 0, 60)).demand()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void aCrawlerDoesNotMakeTheRequestsOfTheNightExpensive(int seed) {
+    random = new SplittableRandom(seed);
+    Resource.Demand night = play(240, EVENING, 0.05, 1);
+
+    // Their mean use is 150 ms.
+    assertThat(night.perRequest()).isBetween(0.047, 0.07);
+    assertThat(night.fixed()).isBetween(0.8, 1.03);
+  }
+
+  @Test
+  void aReleaseAtNightIsNoFixedUse() {
+    play(240, EVENING, 0.05, 0);
+    Resource.Demand released = play(30, minute -> 10, 0.08, 0);
+
+    assertThat(released.perRequest()).isCloseTo(0.08, withinPercentage(5));
+  }
+
+  @Test
+  void aCrawlerThatHasLeftMakesNoRequestCheap() {
+    play(240, EVENING, 0.05, 1);
+
+    assertThat(play(30, minute -> 10, 0.05, 0).perRequest()).isGreaterThan(0.045);
+  }
+
+  @Test
+  void useThatMakesNoResponseLongerAtMostDoublesTheDemand() {
+    play(1440, minute -> 100, 0.05, 0);
+
+    assertThat(play(15, minute -> 100, 0.5, 0).perRequest()).isLessThan(0.105);
+    responseSeconds = 0.7;
+    assertThat(play(30, minute -> 100, 0.5, 0).perRequest()).isCloseTo(0.5, withinPercentage(5));
+  }
+
+  @Test
+  void theFirstMeasurementAfterAFullResourceReplacesTheRecentOnes() {
+    play(60, minute -> 100, 0.05, 0);
+    estimate = estimate.fullAt(1000);
+
+    assertThat(LearnedDemands.NONE.after(List.of(estimate), 1000).areInDoubt(1000)).isTrue();
+    assertThat(play(1, minute -> 100, 0.08, 0).perRequest()).isCloseTo(0.08, withinPercentage(10));
+    assertThat(LearnedDemands.NONE.after(List.of(estimate), 1060).areInDoubt(1060)).isFalse();
+  }
+
+  @Test
+  void aResourceWhoseSeriesAreMissingIsInDoubtForAQuarterOfAnHour() {
+    play(10, minute -> 100, 0.05, 0);
+    LearnedDemands seen = LearnedDemands.NONE.after(List.of(estimate), 1000);
+
+    assertThat(seen.after(List.of(), 1899).areInDoubt(1899)).isTrue();
+    assertThat(seen.after(List.of(), 1900)).isEqualTo(LearnedDemands.NONE);
+  }
+
+  @Test
+  void itSurvivesARestart() {
+    Resource.Demand before = play(240, EVENING, 0.05, 1);
+    Checkpoint saved = new Checkpoint();
+    LearnedDemands.NONE.after(List.of(estimate), 1000).exchange(saved);
+
+    Resource.Demand after =
+        LearnedDemands.NONE.exchange(Checkpoint.read(saved.text())).of("CPU").demand().orElseThrow();
+
+    assertThat(after.perRequest()).isCloseTo(before.perRequest(), withinPercentage(0.1));
+    assertThat(after.fixed()).isCloseTo(before.fixed(), withinPercentage(0.1));
+  }
+}

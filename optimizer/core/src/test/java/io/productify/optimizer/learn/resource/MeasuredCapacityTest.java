@@ -1,0 +1,55 @@
+package io.productify.optimizer.learn.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MeasuredCapacityTest {
+
+  /** It is full at 40 requests/s. */
+  private static final Resource CPU = Resource.of("CPU", 2, 1, new Resource.Demand(0.05, 0));
+
+  /** They are full at 20 requests/s, and a crawler holds four of all. */
+  private static final Resource THREADS = Resource.of("threads", 8, 6, new Resource.Demand(0.4, 4));
+
+  private static MeasuredCapacity of(Resource... resources) {
+    return new MeasuredCapacity(List.of(resources), 90, Optional.empty(), 0);
+  }
+
+  @Test
+  void theResourceThatFillsFirstSetsTheCapacity() {
+    MeasuredCapacity both = of(CPU, THREADS);
+
+    assertThat(both.highestCapacity()).isCloseTo(18, within(1e-9));
+    assertThat(both.setting(both.highestCapacity())).contains(THREADS);
+    assertThat(both.setting(12)).isEmpty();
+  }
+
+  @Test
+  void theFixedUseCountsAsLoadOnlyAsFarAsItsResourceIsTheLimit() {
+    assertThat(of(CPU, THREADS).withFixedUse(90, 18)).isCloseTo(100, within(1e-9));
+    assertThat(of(CPU, THREADS).ceilingRate()).isCloseTo(18 * 0.9, within(1e-9));
+    assertThat(of(CPU, THREADS).withFixedUse(90, 9)).isEqualTo(90);
+    assertThat(of(CPU, THREADS).withFixedUse(0, 18)).isZero();
+  }
+
+  @Test
+  void onlyAStatedLimitVouchesForACapacityAndNoMoreThanTheOthersAllow() {
+    assertThat(of(CPU, THREADS).statedCapacity()).isZero();
+    assertThat(of(CPU.statedAt(0.4), THREADS).statedCapacity()).isCloseTo(16, within(1e-9));
+    assertThat(of(CPU.statedAt(0.8), THREADS).statedCapacity()).isCloseTo(18, within(1e-9));
+  }
+
+  @Test
+  void theTargetOfAnEarlierAutoscalerIsAFloorWithItsHeadroomIncluded() {
+    MeasuredCapacity known =
+        new MeasuredCapacity(List.of(CPU), 90, Optional.of(CPU.statedAt(0.7)), 0);
+
+    assertThat(known.statedCapacity()).isCloseTo(28, within(1e-9));
+    assertThat(known.includesHeadroom(known.statedCapacity())).isTrue();
+    assertThat(known.highestCapacity()).isCloseTo(36, within(1e-9));
+  }
+}
