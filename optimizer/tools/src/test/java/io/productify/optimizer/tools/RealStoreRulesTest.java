@@ -12,6 +12,8 @@ import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.RealPrometheus;
 import io.productify.optimizer.adapters.prometheus.RemoteWrite;
+import io.productify.optimizer.adapters.prometheus.ResourceFile;
+import io.productify.optimizer.adapters.prometheus.ResourceSeries;
 import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
 import io.productify.optimizer.adapters.prometheus.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
@@ -220,6 +222,7 @@ class RealStoreRulesTest {
                             NamedLoad.cpu(orchestrator)))
                 .toList());
       }
+      resources(vertx, url);
       awaited(ScrapedSetup.read(vertx, settings(url), NOW));
       commands(url, folder);
     } finally {
@@ -295,6 +298,54 @@ class RealStoreRulesTest {
             500);
   }
 
+  private static void writeResources(RemoteWrite series, String name) {
+    for (ResourceSeries resource : ResourceFile.SHIPPED) {
+      Stream.concat(resource.use().stream(), resource.limit().gauges().stream())
+          .forEach(
+              one ->
+                  series.gauge(
+                      "%s{namespace=prod,pod=%s-0%s}"
+                          .formatted(
+                              one.metric(),
+                              name,
+                              one.matchers().stream()
+                                  .map(each -> "," + each)
+                                  .collect(Collectors.joining())),
+                      1));
+    }
+  }
+
+  /** Reads each resource by pods and by matchers: alone, in a batch, and after a shared search. */
+  private static void resources(Vertx vertx, String url) {
+    PrometheusSettings all = settings(url);
+    for (ResourceSeries resource : ResourceFile.SHIPPED) {
+      PrometheusSettings settings =
+          new PrometheusSettings(
+              all.endpoint(), all.window(), all.series().withResources(List.of(resource)));
+      try (PrometheusMetricsSource source =
+          new PrometheusMetricsSource(vertx, settings, () -> {})) {
+        for (int second : List.of(0, 15, 330)) {
+          for (String name : WORKLOADS) {
+            Optional<String> matchers =
+                Optional.of("pod=" + name + "-0").filter(any -> name.length() % 2 == 1);
+            assertThat(
+                    source
+                        .readResources(
+                            new MetricsSource.ResourceQuery(
+                                target(name, "statefulset", new NamedLoad("traefik", name)),
+                                Orchestrator.KUBERNETES,
+                                matchers,
+                                NOW.plusSeconds(second)))
+                        .toCompletableFuture()
+                        .join())
+                .as(resource.id())
+                .hasSize(1);
+          }
+        }
+      }
+    }
+  }
+
   private static ScalingTarget target(String name, String job, NamedLoad load) {
     return ScalingTarget.of(name, new Identity(name, "prod", job, Optional.of(load), List.of()), "")
         .withRefusalsApart();
@@ -364,6 +415,7 @@ class RealStoreRulesTest {
       }
     }
     WORKLOADS.forEach(name -> writeCpu(series, name));
+    WORKLOADS.forEach(name -> writeResources(series, name));
     series.to(prometheus);
     return fleets;
   }

@@ -6,6 +6,7 @@ import io.productify.optimizer.adapters.prometheus.Endpoint;
 import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.ReadLimits;
+import io.productify.optimizer.adapters.prometheus.ResourceFile;
 import io.productify.optimizer.adapters.prometheus.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.adapters.prometheus.WindowSettings;
@@ -55,11 +56,13 @@ public final class PrometheusWiring {
 
   static SeriesSettings series(OptimizerConfig config) {
     return new SeriesSettings(
-        config.appLabel(),
-        config.labelMatchers().orElse(List.of()),
-        given(config.series()),
-        config.appAliases(),
-        loadSources(config));
+            config.appLabel(),
+            config.labelMatchers().orElse(List.of()),
+            given(config.series()),
+            config.appAliases(),
+            loadSources(config))
+        .withResources(
+            config.resourcesFile().map(ResourceFile::shippedAnd).orElse(ResourceFile.SHIPPED));
   }
 
   public static LoadSources loadSources(OptimizerConfig config) {

@@ -4,16 +4,19 @@ import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsSource.ResourceQuery;
 import io.productify.optimizer.load.MetricsSource.Search;
 import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.NotReadYetException;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Reporters;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.replicas.Roster;
+import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
@@ -46,6 +49,7 @@ final class ApplicationReader {
   private final WindowReader windows;
   private final FleetReader fleet;
   private final WitnessReader witnesses;
+  private final ResourceReader resources;
   private final SignalReader signals;
   private final PresentReader presents;
   private final Map<ScalingTarget, Load> loads;
@@ -71,6 +75,7 @@ final class ApplicationReader {
     this.signals = new SignalReader(settings, signalNames);
     this.fleet = new FleetReader(windows, settings, queue, this::refresh);
     this.witnesses = new WitnessReader(settings, windows, fleet, queue);
+    this.resources = new ResourceReader(client, settings, queue);
     this.presents = new PresentReader(client, settings, signals, rhythms);
     this.loads =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
@@ -112,6 +117,22 @@ final class ApplicationReader {
     Instant end = Instant.ofEpochSecond(settings.windowAt(now).endEpochSecond());
     windows.replicas().roster(cpu).expect(running, end.getEpochSecond());
     return witnesses.read(load, now, () -> refresh(List.of(load), end));
+  }
+
+  CompletionStage<List<ResourceUse>> readResources(ResourceQuery query) {
+    ScalingTarget target = query.target();
+    return resources.read(
+        () ->
+            OwnSeries.of(
+                query,
+                found(target.app())
+                    .flatMap(any -> known(target).queries(client.dialect()).ofSource()),
+                settings.series()),
+        query.now());
+  }
+
+  Uni<List<LabelMatcher>> namesOfReplicas(Instant now) {
+    return resources.names(now);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.load.source.PodNames;
+import io.productify.optimizer.load.source.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -240,6 +241,14 @@ final class CpuSeries {
               "",
               counter -> "%1$s unless %1$s == %1$s offset %2$ds".formatted(counter, span));
     };
+  }
+
+  /** Returns an expression of any series that the pods of Kubernetes workloads export. */
+  String ofPods(Selector series, UnaryOperator<String> expression) {
+    return tagged(
+        expression.apply(PromQl.selector(series.where(List.of(pods())).where(matchers))),
+        POD,
+        "(.+?)" + podNames().ending());
   }
 
   private String positive(String metric, String further) {

@@ -18,10 +18,6 @@ import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
 import io.productify.optimizer.load.source.Selector;
 import io.productify.optimizer.load.source.Sight;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,10 +29,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** Reads load sources from YAML: the shipped {@code load-sources.yml}, and a user's own file. */
 public final class LoadSourceFile {
@@ -96,17 +88,9 @@ public final class LoadSourceFile {
   private static final Map<String, Integer> UNITS = Map.of("seconds", 1, "milliseconds", 1000);
 
   /** The sources that every optimizer knows. */
-  public static final List<LoadSource> SHIPPED = shipped();
+  public static final List<LoadSource> SHIPPED = read(YamlFields.shipped("/load-sources.yml"));
 
   private LoadSourceFile() {}
-
-  private static List<LoadSource> shipped() {
-    try (InputStream yaml = LoadSourceFile.class.getResourceAsStream("/load-sources.yml")) {
-      return read(Objects.requireNonNull(yaml));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
 
   /**
    * Returns the shipped sources and those of a file, which replace shipped ones of the same name.
@@ -116,26 +100,13 @@ public final class LoadSourceFile {
   public static List<LoadSource> shippedAnd(Path file) {
     Map<String, LoadSource> sources = new LinkedHashMap<>();
     SHIPPED.forEach(source -> sources.put(source.name(), source));
-    try (InputStream yaml = Files.newInputStream(file)) {
-      within("optimizer.load-sources-file", () -> read(yaml))
-          .forEach(source -> sources.put(source.name(), source));
-    } catch (IOException e) {
-      throw new IllegalArgumentException("optimizer.load-sources-file cannot be read: " + file, e);
-    }
+    YamlFields.file("optimizer.load-sources-file", file, LoadSourceFile::read)
+        .forEach(source -> sources.put(source.name(), source));
     return List.copyOf(sources.values());
   }
 
-  private static List<LoadSource> read(InputStream yaml) {
-    LoaderOptions options = new LoaderOptions();
-    options.setAllowDuplicateKeys(false);
-    Object root;
-    try {
-      root = new Yaml(new SafeConstructor(options)).load(yaml);
-    } catch (YAMLException e) {
-      throw new IllegalArgumentException(
-          "it is not valid YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
-    }
-    return map(root == null ? Map.of() : root).entrySet().stream()
+  private static List<LoadSource> read(Map<?, ?> entries) {
+    return entries.entrySet().stream()
         .map(
             entry -> {
               String name = String.valueOf(entry.getKey());

@@ -7,8 +7,10 @@ import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.LabelMatcher;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
@@ -108,6 +110,19 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   public CompletionStage<Optional<MetricsWindow>> readWitness(
       ScalingTarget cpu, int running, Instant now) {
     return applications.readWitness(cpu, running, now);
+  }
+
+  @Override
+  public CompletionStage<List<ResourceUse>> readResources(ResourceQuery query) {
+    return applications.readResources(query);
+  }
+
+  /**
+   * Returns the matchers that may name the replicas which export any resource, the most telling
+   * label first. The stage fails like that of {@link #read}.
+   */
+  public CompletionStage<List<LabelMatcher>> namesOfReplicas(Instant now) {
+    return applications.namesOfReplicas(now).subscribeAsCompletionStage();
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param names metric names that differ from the default ones, by {@link Series.Metric#key}
  * @param appAliases for an application, further label values that mean the same application
  * @param sources the other sources that a policy may name
+ * @param resources those that replicas may export
  * @param requestMatchers those of the matchers that are known to select among the requests of a
  *     replica, such as {@code path!=/health}, and not among replicas
  */
@@ -35,16 +36,17 @@ public record SeriesSettings(
     Map<String, String> names,
     Map<String, List<String>> appAliases,
     LoadSources sources,
+    List<ResourceSeries> resources,
     List<LabelMatcher> requestMatchers) {
 
-  /** Creates the configured settings. */
+  /** Creates settings with the shipped resources. */
   public SeriesSettings(
       String appLabel,
       List<String> matchers,
       Map<String, String> names,
       Map<String, List<String>> appAliases,
       LoadSources sources) {
-    this(appLabel, matchers, names, appAliases, sources, List.of());
+    this(appLabel, matchers, names, appAliases, sources, ResourceFile.SHIPPED, List.of());
   }
 
   /** Creates settings with the shipped sources. */
@@ -62,6 +64,7 @@ public record SeriesSettings(
     names.forEach((key, name) -> PromQl.requireMetricName("optimizer.series." + key, name));
     matchers = List.copyOf(matchers);
     names = Map.copyOf(names);
+    resources = List.copyOf(resources);
     appAliases =
         appAliases.entrySet().stream()
             .collect(
@@ -140,11 +143,17 @@ public record SeriesSettings(
         names,
         appAliases,
         new LoadSources(List.of(source), sources.queryAllowed()),
+        resources,
         requestMatchers);
   }
 
+  public SeriesSettings withResources(List<ResourceSeries> others) {
+    return new SeriesSettings(
+        appLabel, matchers, names, appAliases, sources, others, requestMatchers);
+  }
+
   SeriesSettings withRequestMatchers(List<LabelMatcher> found) {
-    return new SeriesSettings(appLabel, matchers, names, appAliases, sources, found);
+    return new SeriesSettings(appLabel, matchers, names, appAliases, sources, resources, found);
   }
 
   /** Tells whether a replica may have only requests that the load leaves out. */

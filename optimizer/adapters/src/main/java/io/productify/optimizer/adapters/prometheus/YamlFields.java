@@ -1,11 +1,21 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.load.source.LabelMatcher;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.YAMLException;
 
 /**
  * Reads the values of parsed YAML. A mistake is an {@code IllegalArgumentException} that names its
@@ -14,6 +24,36 @@ import org.jspecify.annotations.Nullable;
 final class YamlFields {
 
   private YamlFields() {}
+
+  /** Returns the entries of a file on the class path. */
+  static Map<?, ?> shipped(String name) {
+    try (InputStream yaml = YamlFields.class.getResourceAsStream(name)) {
+      return entries(Objects.requireNonNull(yaml));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Reads the entries of a user's file, which a key of the configuration names. */
+  static <T> T file(String configKey, Path file, Function<Map<?, ?>, T> reading) {
+    try (InputStream yaml = Files.newInputStream(file)) {
+      return within(configKey, () -> reading.apply(entries(yaml)));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(configKey + " cannot be read: " + file, e);
+    }
+  }
+
+  private static Map<?, ?> entries(InputStream yaml) {
+    LoaderOptions options = new LoaderOptions();
+    options.setAllowDuplicateKeys(false);
+    try {
+      Object root = new Yaml(new SafeConstructor(options)).load(yaml);
+      return map(root == null ? Map.of() : root);
+    } catch (YAMLException e) {
+      throw new IllegalArgumentException(
+          "it is not valid YAML: " + String.valueOf(e.getMessage()).replaceAll("\\s+", " "), e);
+    }
+  }
 
   static <T> List<T> each(Map<?, ?> fields, String key, Function<String, T> reading) {
     return within(

@@ -1,6 +1,8 @@
 package io.productify.optimizer.adapters.recording;
 
 import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
+import io.productify.optimizer.adapters.prometheus.ResourceFile;
+import io.productify.optimizer.adapters.prometheus.ResourceSeries;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;
@@ -34,6 +36,7 @@ final class Pseudonyms {
               NamedLoad.BUILT_IN.stream(),
               PolicyField.keys().stream(),
               Arrays.stream(Orchestrator.values()).map(Orchestrator::label),
+              ResourceFile.SHIPPED.stream().map(ResourceSeries::name),
               LoadSourceFile.SHIPPED.stream().map(LoadSource::name))
           .flatMap(Function.identity())
           .collect(Collectors.toUnmodifiableSet());

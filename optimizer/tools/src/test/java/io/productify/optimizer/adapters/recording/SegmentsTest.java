@@ -66,7 +66,7 @@ class SegmentsTest {
   }
 
   private static FrameStore storeOf(List<List<byte[]>> newestFirst) {
-    return (target, until, wantsMore) -> newestFirst.forEach(wantsMore::test);
+    return (target, until, wantsMore) -> assertThat(newestFirst).allMatch(wantsMore);
   }
 
   private static RecordingWriter.Written written(List<List<byte[]>> segments, boolean anonymous) {

@@ -222,6 +222,12 @@ public interface OptimizerConfig {
   Optional<Path> loadSourcesFile();
 
   /**
+   * YAML file with further <a href="reference/resources.md#your-own-resource">resources of a
+   * replica</a>, such as a pool of workers; one with the key of a shipped resource replaces it.
+   */
+  Optional<Path> resourcesFile();
+
+  /**
    * Whether a policy may name its own query as its load. Every holder of the token can then read
    * all series in Prometheus.
    */
