@@ -7,6 +7,7 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.fleet.ServiceLoads;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.ApplicationOptions;
 import io.productify.optimizer.tools.options.PrometheusReader;
@@ -20,6 +21,7 @@ import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -60,6 +62,12 @@ public final class Doctor extends Tool {
   private @Nullable String task;
 
   @Option(
+      names = "--replica-matchers",
+      paramLabel = "MATCHERS",
+      description = "Label matchers that select the replicas' own series, such as job=shop.")
+  private @Nullable String replicaMatchers;
+
+  @Option(
       names = "--platform",
       paramLabel = "NAME",
       description = "nomad, swarm or kubernetes; default: optimizer.platform.")
@@ -93,6 +101,7 @@ public final class Doctor extends Tool {
                     ? Platform.of("optimizer.platform", config.platform())
                     : Platform.of("--platform", platformName));
     Optional<ScalingTarget> target = checked(() -> target(settings, platform));
+    Optional<String> ofReplicas = checked(() -> replicaMatchers(target, settings));
     if (config.timezone().isEmpty()
         && target.filter(one -> config.appTimezone().containsKey(one.name())).isEmpty()) {
       print(
@@ -109,7 +118,7 @@ public final class Doctor extends Tool {
       Function<ScalingTarget, Diagnosis> diagnosis =
           one -> new Diagnosis(settings, signals, one, now, platform);
       if (target.isPresent()) {
-        return report(diagnosis.apply(target.get()), loads);
+        return report(diagnosis.apply(target.get()), loads, ofReplicas);
       }
       int ofNomad =
           platform == Platform.NOMAD
@@ -126,6 +135,24 @@ public final class Doctor extends Tool {
     return application.isGiven() || task != null
         ? Optional.of(application.target(task == null ? "" : task, settings, () -> platform))
         : Optional.empty();
+  }
+
+  private Optional<String> replicaMatchers(
+      Optional<ScalingTarget> target, PrometheusSettings settings) {
+    if (replicaMatchers == null) {
+      return Optional.empty();
+    }
+    require(
+        target
+            .map(one -> one.identity().loadOrDefault())
+            .filter(settings.series().sources()::mayCountErrors)
+            .isPresent(),
+        "--replica-matchers needs a --load of requests that counts errors");
+    try {
+      return Optional.of((String) Parameter.REPLICA_MATCHERS.accept(replicaMatchers));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("--replica-matchers " + e.getMessage(), e);
+    }
   }
 
   private int list(List<FoundLoad> loads, PrometheusSettings settings, Platform platform) {
@@ -173,8 +200,15 @@ public final class Doctor extends Tool {
     return table.toString();
   }
 
-  private int report(Diagnosis diagnosis, List<FoundLoad> loads) {
-    if (printsAFault(diagnosis.findings(loads))) {
+  private int report(Diagnosis diagnosis, List<FoundLoad> loads, Optional<String> ofReplicas) {
+    List<Diagnosis.Finding> findings = new ArrayList<>(diagnosis.findings(loads));
+    if (findings.stream().noneMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
+      findings.addAll(
+          new ResourceDiagnosis(
+                  diagnosis.settings(), diagnosis.target(), diagnosis.now(), diagnosis.platform())
+              .findings(ofReplicas));
+    }
+    if (printsAFault(findings)) {
       return failed(
           diagnosis.isQueue()
               ? "there would be no plan that follows the queue"

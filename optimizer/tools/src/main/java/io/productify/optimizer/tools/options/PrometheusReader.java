@@ -9,15 +9,18 @@ import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsSource.ResourceQuery;
 import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.simulation.service.Trace;
@@ -152,6 +155,33 @@ public final class PrometheusReader {
             return awaited(
                 source.read(
                     new MetricsQuery(target, target.isCpu() ? 0 : 1, now, Size.OPTIONAL, false)));
+          }
+        });
+  }
+
+  /** Returns the resources of the replicas. The load comes first, because it may name them. */
+  public static List<ResourceUse> resources(PrometheusSettings settings, ResourceQuery query) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return awaited(
+                source
+                    .read(new MetricsQuery(query.target(), 1, query.now(), Size.REPORTED, false))
+                    .thenCompose(window -> source.readResources(query)));
+          }
+        });
+  }
+
+  /** Returns the matchers that may name the replicas which export any resource. */
+  public static List<LabelMatcher> namesOfReplicas(PrometheusSettings settings, Instant now) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return awaited(source.namesOfReplicas(now));
           }
         });
   }

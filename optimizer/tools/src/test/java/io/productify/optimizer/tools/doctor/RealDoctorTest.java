@@ -63,6 +63,9 @@ class RealDoctorTest {
         .gauge(
             "kube_pod_container_resource_requests{namespace=prod,pod=web-6d4f8b7c9d-x7k2p,container=server,resource=cpu}",
             0.5)
+        .gauge("tomcat_threads_busy_threads{application=shop,instance=a}", 148)
+        .gauge("tomcat_threads_config_max_threads{application=shop,instance=a}", 200)
+        .gauge("phpfpm_active_processes{job=fpm,namespace=prod,pod=billing-0}", 3)
         .scrapedEvery(60)
         .counter("http_server_request_duration_seconds_count{job=pushed}", 7)
         .to(prometheus);
@@ -151,6 +154,26 @@ class RealDoctorTest {
     assertThat(outcome.code()).isEqualTo(code);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "micrometer:shop;ok threads 74 % busy: 148 of 200 in the mean replica;concurrency_per_replica",
+        "traefik:shop@nomad;set replica_matchers = \"application=shop\"\\s+ok threads 74 %;note limit",
+        "--platform swarm traefik:shop@nomad;set swarmctl.replica_matchers: \"application=shop\";note limit",
+        "traefik:billing@nomad;set replica_matchers, such as to application=shop or job=fpm;note limit",
+        "traefik:billing@nomad --replica-matchers job=fpm;ok workers 3.0 busy.*\\s+note limit unknown: set concurrency_per_replica;note resources",
+        "--platform kubernetes --load traefik:billing@nomad --namespace prod --app billing;ok workers 3.0 busy;replica_matchers",
+        "--platform kubernetes traefik:billing@nomad;name the workload with --namespace and --app;ok workers",
+        "micrometer:quiet;nothing shows an overload.* set concurrency_per_replica;ok threads"
+      })
+  void itSaysHowBusyTheReplicasAreOrWhatWouldTell(String arguments, String found, String absent) {
+    Outcome outcome = doctor(arguments);
+
+    assertThat(outcome.out().replaceAll(" +", " ")).containsPattern(found).doesNotContain(absent);
+    assertThat(outcome.code()).isZero();
+  }
+
   @Test
   void aPrometheusWithoutLoadOrOutOfReachIsOneLine() {
     Outcome empty = doctor(NOW.minusSeconds(86_400), prometheus.url(), "");
@@ -167,6 +190,8 @@ class RealDoctorTest {
     "--load query, --query",
     "--load http:cart --query up, --query needs --load query",
     "--platform k8s, swarm or kubernetes",
+    "traefik:shop --replica-matchers shop, --replica-matchers is invalid",
+    "--replica-matchers job=shop, --replica-matchers needs a --load",
     "--job shop, --load"
   })
   void aWrongOptionIsNamed(String arguments, String message) {
