@@ -66,7 +66,13 @@ class SegmentsTest {
   }
 
   private static FrameStore storeOf(List<List<byte[]>> newestFirst) {
-    return (target, until, wantsMore) -> assertThat(newestFirst).allMatch(wantsMore);
+    return (target, until, wantsMore) -> {
+      for (List<byte[]> segment : newestFirst) {
+        if (!wantsMore.test(segment)) {
+          return;
+        }
+      }
+    };
   }
 
   private static RecordingWriter.Written written(List<List<byte[]>> segments, boolean anonymous) {
