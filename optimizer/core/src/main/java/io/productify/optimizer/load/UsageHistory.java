@@ -152,6 +152,8 @@ public final class UsageHistory {
     CORES,
     /** The bytes that the largest container of a replica uses, in the mean of the replicas. */
     MEMORY_BYTES,
+    /** The workers of a replica, as its server exports them. */
+    POOL_SIZE,
     /** The items of a queue that are not done. */
     BACKLOG,
     /** Items of a queue per second that all workers have finished. */

@@ -50,6 +50,11 @@ record PoolQueries(SourceQueries load) {
     return queries;
   }
 
+  /** Returns the query of the workers that the server exports; empty if its source has none. */
+  Optional<String> size() {
+    return Optional.ofNullable(points().get(SIZE));
+  }
+
   /** Adds their answer to a load. */
   ScrapedLoad addTo(ScrapedLoad read, PrometheusAnswer answer) {
     Function<String, double[]> column = name -> SampleSeries.sum(answer.series(name), read.grid());

@@ -273,6 +273,9 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
       LoadQueries load, Optional<WorkloadQueries> workload, int span) {
     Map<Usage, String> queries = SignalQueries.badShares(load, span);
     load.responseTime(span).ifPresent(query -> queries.put(Usage.RESPONSE_SECONDS, query));
+    PoolQueries.of(load)
+        .flatMap(PoolQueries::size)
+        .ifPresent(query -> queries.put(Usage.POOL_SIZE, query));
     workload
         .map(known -> known.ready(span))
         .or(() -> ownReplicas(load).map(count -> ReplicaCounts.meanOf(count, span)))

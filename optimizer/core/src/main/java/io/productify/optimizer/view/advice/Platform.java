@@ -97,6 +97,15 @@ public enum Platform {
     };
   }
 
+  /** Returns a key of a policy with a number. A label of Swarm is always text. */
+  public String number(String key, long value) {
+    return switch (this) {
+      case NOMAD -> key + " = " + value;
+      case SWARM -> setting(key, Long.toString(value));
+      case KUBERNETES -> key(key) + ": " + value;
+    };
+  }
+
   /** Returns the policy, labels or resource that scale by a load. */
   public String configuration(FoundLoad found) {
     String name = Identity.nameFor(found.load(), "");

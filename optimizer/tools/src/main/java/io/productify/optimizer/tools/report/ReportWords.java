@@ -1,6 +1,5 @@
 package io.productify.optimizer.tools.report;
 
-import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.source.Sight;
 import io.productify.optimizer.tools.output.TextTable;
@@ -112,7 +111,7 @@ record ReportWords(FleetReport report) {
       lines.add(
           new Headline(
               "Likely %s".formatted(down(totals.likelySavedHoursPerWeek())),
-              "replica-hours a week. That is an estimate from their CPU, which only the running optimizer can prove."));
+              "replica-hours a week. That is an estimate from their CPU and workers, which only the running optimizer can prove."));
     }
     if (totals.extra().services() > 0) {
       lines.add(
@@ -219,8 +218,44 @@ record ReportWords(FleetReport report) {
         .flatMap(
             each ->
                 inside(each)
-                    .map(one -> "%s: %s. %s".formatted(each.name(), Sight.INSIDE, one.advice()))
+                    .map(
+                        one ->
+                            "%s: %s.%s %s"
+                                .formatted(
+                                    each.name(), Sight.INSIDE, unlocking(each), one.advice()))
                     .stream());
+  }
+
+  /** Returns the sentence with the setting that unlocks a likely saving, after a blank. */
+  private static String unlocking(ServiceReport service) {
+    return Optional.ofNullable(service.planned())
+        .map(Planned::estimate)
+        .filter(estimate -> !estimate.setting().isEmpty() && hasEstimate(service))
+        .map(
+            estimate ->
+                " The line %s unlocks its likely saving%s."
+                    .formatted(
+                        estimate.setting(),
+                        estimate.concurrency() > 1
+                            ? ", if a replica has the workers and connections for %d requests at once"
+                                .formatted(estimate.concurrency())
+                            : ""))
+        .orElse("");
+  }
+
+  private static String likelySaving(ServiceReport service, Planned planned) {
+    if (!planned.likelyWithheld().isEmpty()) {
+      return "no estimate, because " + planned.likelyWithheld();
+    }
+    return Optional.ofNullable(planned.estimate())
+        .map(
+            estimate ->
+                "%s replica-hours a week, estimated for replicas at up to %s.%s"
+                    .formatted(
+                        down(planned.likelySavedHoursPerWeek()),
+                        estimate.limit(),
+                        unlocking(service)))
+        .orElse("none beyond the proven one");
   }
 
   private static String share(double percent) {
@@ -273,7 +308,7 @@ record ReportWords(FleetReport report) {
 
   List<String> legend() {
     String hours =
-        "Hours are replica-hours a week. The history proves the first saving; the likely one is an estimate from CPU.";
+        "Hours are replica-hours a week. The history proves the first saving; the likely one is an estimate from CPU and workers.";
     return report.services().stream().anyMatch(each -> inside(each).isPresent())
         ? List.of(
             hours,
@@ -352,16 +387,7 @@ record ReportWords(FleetReport report) {
                 facts.put(
                     "Probes", "none, because this load cannot see an overload. " + one.advice()));
     Optional.ofNullable(service.planned())
-        .ifPresent(
-            planned ->
-                facts.put(
-                    "Likely saving",
-                    planned.likelyWithheld().isEmpty()
-                        ? "%s replica-hours a week, estimated for replicas at up to %s of their CPU request"
-                            .formatted(
-                                down(planned.likelySavedHoursPerWeek()),
-                                share(100 * Ceiling.DEFAULT_SHARE))
-                        : "no estimate, because " + planned.likelyWithheld()));
+        .ifPresent(planned -> facts.put("Likely saving", likelySaving(service, planned)));
     if (past.slowdown() > 1) {
       facts.put(
           "Slowdown",

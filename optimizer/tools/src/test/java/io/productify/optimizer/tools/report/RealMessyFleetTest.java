@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,10 +18,12 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,9 +43,18 @@ class RealMessyFleetTest {
   private final RemoteWrite series = new RemoteWrite(NOW);
   private final List<Service> services = new ArrayList<>();
 
+  private enum Trait {
+    /** Its pods count their own requests, and so none that waits or is refused. */
+    INSIDE,
+    EXPORTS_POOL,
+    STEADY,
+    /** A partner is slow and fails for an hour, at the last peak. */
+    UNLUCKY
+  }
+
   /**
    * The memory is in GiB of a limit of 1: each pod has its own, and all divide the shared one,
-   * which has a part that follows the load. A pod holds 2,000 open requests.
+   * which has a part that follows the load. A request holds one of a pod's workers.
    */
   private record Service(
       String name,
@@ -51,10 +63,32 @@ class RealMessyFleetTest {
       double seconds,
       double own,
       double shared,
-      double sharedAtPeak) {
+      double sharedAtPeak,
+      int workers,
+      Set<Trait> traits) {
+    Service(String name, int pods, double peak, double seconds) {
+      this(name, pods, peak, seconds, 0.1, 0, 0, 2000, Set.of());
+    }
+
+    Service memory(double ofEach, double ofAll, double atPeak) {
+      return new Service(name, pods, peak, seconds, ofEach, ofAll, atPeak, workers, traits);
+    }
+
+    Service with(int pool, Trait... all) {
+      return new Service(name, pods, peak, seconds, own, shared, sharedAtPeak, pool, Set.of(all));
+    }
+
+    boolean is(Trait trait) {
+      return traits.contains(trait);
+    }
+
+    double capacity() {
+      return Math.min(CAPACITY, workers / seconds);
+    }
+
     double load(int minute) {
       return peak
-          * (0.6 + 0.4 * Math.sin(2 * Math.PI * minute / 1440))
+          * (is(Trait.STEADY) ? 1 : 0.6 + 0.4 * Math.sin(2 * Math.PI * minute / 1440))
           * (0.97 + 0.06 * noise(minute / 5));
     }
 
@@ -67,25 +101,49 @@ class RealMessyFleetTest {
     }
 
     double use(int minute) {
-      return load(minute) / pods / CAPACITY;
+      return load(minute) / pods / capacity();
+    }
+
+    double served(int minute) {
+      return Math.min(load(minute), pods * capacity());
+    }
+
+    double counted(int minute) {
+      return is(Trait.INSIDE) ? served(minute) : load(minute);
+    }
+
+    boolean partnerIsDown(int minute) {
+      return is(Trait.UNLUCKY) && Math.abs(minute - (2 * 1440 + 360)) < 30;
+    }
+
+    double responseSeconds(int minute) {
+      return seconds
+          * (partnerIsDown(minute) ? 3 : 1)
+          * (is(Trait.INSIDE) ? 1 : 1 + Math.pow(use(minute), 8));
     }
 
     /** Errors drift at any load, and a partner fails now and then. */
     double failed(int minute) {
-      return Math.max(0, 1 - 1 / use(minute))
+      return (1 - served(minute) / counted(minute))
+          + (partnerIsDown(minute) ? 0.2 : 0)
           + 2e-4 * noise(-minute / 7)
           + (noise(-minute / 3) > 0.995 ? 0.03 : 0);
     }
 
     double need(int minute) {
       return Math.ceil(
-          DoubleStream.of(
-                  2,
-                  load(minute) / CAPACITY,
-                  sharedAt(minute) / (1 - own),
-                  load(minute) * seconds / 2000)
+          DoubleStream.of(2, load(minute) / capacity(), sharedAt(minute) / (1 - own))
               .max()
               .orElseThrow());
+    }
+
+    /** The report compares the last day. */
+    DoubleSummaryStatistics needs() {
+      return IntStream.range(MINUTES - 1440, MINUTES).mapToDouble(this::need).summaryStatistics();
+    }
+
+    double trueSaving() {
+      return 168 * (pods - needs().getAverage());
     }
   }
 
@@ -134,16 +192,39 @@ class RealMessyFleetTest {
           GIB);
       counter(
           "container_cpu_usage_seconds_total{%s,container=app}".formatted(pod),
-          minute -> Math.min(1, service.use(minute)));
+          minute -> service.served(minute) / service.pods / CAPACITY);
       gauge(
           "container_memory_working_set_bytes{%s,container=app}".formatted(pod),
           minute -> GIB * (service.own + service.sharedAt(minute) / service.pods));
+      if (service.is(Trait.INSIDE)) {
+        spring(service, "%s,application=%s,instance=%d".formatted(pod, service.name, i));
+      }
     }
   }
 
-  private void proxied(Service service) {
+  private void spring(Service service, String labels) {
+    Map.<Integer, IntToDoubleFunction>of(200, at -> 1 - service.failed(at), 500, service::failed)
+        .forEach(
+            (status, share) -> {
+              IntToDoubleFunction rate =
+                  minute -> service.served(minute) / service.pods * share.applyAsDouble(minute);
+              String name = "http_server_requests_seconds_%s{%s,status=%d}";
+              counter(name.formatted("count", labels, status), rate);
+              counter(
+                  name.formatted("sum", labels, status),
+                  minute -> rate.applyAsDouble(minute) * service.responseSeconds(minute));
+            });
+    if (service.is(Trait.EXPORTS_POOL)) {
+      gauge("tomcat_threads_config_max_threads{%s}".formatted(labels), any -> service.workers);
+    }
+  }
+
+  private void deploy(Service service) {
     services.add(service);
     pods("ReplicaSet", service);
+    if (service.is(Trait.INSIDE)) {
+      return;
+    }
     String labels = "service=prod-%s-80@kubernetes,instance=proxy".formatted(service.name);
     counter(
         "traefik_service_requests_total{%s,code=200}".formatted(labels),
@@ -156,7 +237,7 @@ class RealMessyFleetTest {
         service::load);
     counter(
         "traefik_service_request_duration_seconds_sum{%s,code=200}".formatted(labels),
-        minute -> service.load(minute) * service.seconds * (1 + Math.pow(service.use(minute), 8)));
+        minute -> service.load(minute) * service.responseSeconds(minute));
   }
 
   private String hpa(String kind, String name, int max) {
@@ -171,17 +252,27 @@ class RealMessyFleetTest {
   }
 
   private static Service idle(String name, int pods) {
-    return new Service(name, pods, 30, 0.05, 0.1, 0, 0);
+    return new Service(name, pods, 30, 0.05);
   }
 
   private void writeKubernetes() {
-    proxied(new Service("fast", 8, 250, 0.002, 0.1, 0, 0));
-    proxied(new Service("sessions", 8, 200, 0.02, 0.1, 3.6, 1.2));
-    proxied(new Service("shards", 6, 100, 0.02, 0.1, 3, 0));
-    proxied(new Service("polls", 6, 260, 25, 0.1, 0, 0));
-    proxied(new Service("capped", 4, 440, 0.05, 0.1, 0, 0));
+    deploy(new Service("fast", 8, 250, 0.002));
+    deploy(new Service("sessions", 8, 200, 0.02).memory(0.1, 3.6, 1.2));
+    deploy(new Service("shards", 6, 100, 0.02).memory(0.1, 3, 0));
+    deploy(new Service("polls", 6, 260, 25));
+    deploy(new Service("renders", 10, 400, 0.012));
+    deploy(new Service("heap", 10, 200, 0.05).memory(0.7, 0, 0));
+    deploy(new Service("uploads", 10, 150, 0.1).memory(0.15, 0, 3));
+    deploy(new Service("pooled", 6, 100, 0.4).with(8));
+    deploy(new Service("unlucky", 6, 100, 0.1).with(200, Trait.UNLUCKY));
+    deploy(new Service("orders", 8, 160, 0.1).memory(0.6, 0, 0).with(200, Trait.INSIDE));
+    deploy(new Service("tomcat", 8, 250, 0.05).with(200, Trait.INSIDE, Trait.EXPORTS_POOL));
+    deploy(new Service("threads", 10, 80, 0.4).with(8, Trait.INSIDE, Trait.EXPORTS_POOL));
+    deploy(new Service("brimming", 6, 70, 0.4).with(4, Trait.INSIDE));
+    deploy(new Service("steady", 5, 50, 0.2).with(200, Trait.INSIDE, Trait.STEADY));
+    deploy(new Service("capped", 4, 440, 0.05));
     hpa("Deployment", "capped", 4);
-    proxied(new Service("pinned", 7, 150, 0.05, 0.22, 0, 0));
+    deploy(new Service("pinned", 7, 150, 0.05).memory(0.22, 0, 0));
     today(
         "kube_horizontalpodautoscaler_spec_target_metric{%s,metric_name=memory,metric_target_type=utilization}"
             .formatted(hpa("Deployment", "pinned", 7)),
@@ -243,6 +334,8 @@ class RealMessyFleetTest {
 
       services.forEach(service -> isHarmless(service, rows.path(service.name)));
       standApart(rows);
+      findsMostOfTheTrueSaving(rows);
+      namesWhatLimitsAReplica(rows);
       assertThat(rows.at("/asked/planned/saved_hours_per_week").asDouble()).isPositive();
       assertThat(rows.at("/elastic/planned/configuration").asText()).contains("maxReplicas: 9");
       assertThat(rows.at("/fast/planned/likely_replicas/most").asInt()).isLessThan(6);
@@ -251,6 +344,8 @@ class RealMessyFleetTest {
       assertThat(report.out())
           .contains(
               "prod/capped: its HPA was at its maximum of 4",
+              "prod/orders: counted inside the replicas. The line load.maxCpuUtilization: 70 unlocks its likely saving, if a replica has the workers and connections for 8 requests at once.",
+              "prod/brimming: check: its busy workers rest at one level",
               "prod/pinned: the memory target of its HPA holds it at 7");
       assertThat(Files.readString(directory.resolve("fleet-report.html")))
           .contains("<p>It had too few replicas for");
@@ -258,26 +353,67 @@ class RealMessyFleetTest {
   }
 
   private static void isHarmless(Service service, JsonNode row) {
-    DoubleSummaryStatistics need =
-        IntStream.range(MINUTES - 1440, MINUTES).mapToDouble(service::need).summaryStatistics();
+    DoubleSummaryStatistics need = service.needs();
     assertThat(row.at("/planned/saved_hours_per_week").asDouble())
         .as(service.name)
-        .isLessThanOrEqualTo(168 * (service.pods - need.getAverage()));
+        .isLessThanOrEqualTo(service.trueSaving());
     assertThat(row.at("/planned/replicas/fewest").asDouble())
         .as(service.name)
         .isGreaterThanOrEqualTo(need.getMin());
     assertThat(row.at("/planned/replicas/most").asDouble())
         .as(service.name)
         .isGreaterThanOrEqualTo(need.getMax());
-    assertThat(row.at("/planned/likely_replicas/most").asDouble(service.pods + 1))
-        .as(service.name)
-        .isGreaterThanOrEqualTo(need.getMax());
+    if (service.shared > 0 && service.sharedAtPeak == 0) {
+      // No series tells divided data of a constant size from a heap.
+      assertThat(row.at("/notes/doubts/0").asText()).contains("as a likely saving supposes");
+    } else if (row.path("planned").hasNonNull("likely_saved_hours_per_week")) {
+      assertThat(row.at("/planned/likely_replicas/most").asDouble())
+          .as(service.name)
+          .isGreaterThanOrEqualTo(need.getMax());
+      assertThat(likelySaving(row)).as(service.name).isLessThanOrEqualTo(service.trueSaving());
+    }
     assertThat(row.at("/past/proven_rate").asDouble())
         .as(service.name)
         .isLessThan(1.03 * service.peak / service.pods);
-    assertThat(row.at("/past/lost_percent").asDouble() > 0)
-        .as(service.name)
-        .isEqualTo(need.getMax() > service.pods);
+    if (!service.is(Trait.UNLUCKY)) {
+      assertThat(row.at("/past/lost_percent").asDouble() > 0)
+          .as(service.name)
+          .isEqualTo(need.getMax() > service.pods && !service.is(Trait.INSIDE));
+    }
+    if (need.getMax() <= service.pods) {
+      assertThat(row.path("verdict").asText()).as(service.name).isIn("SAVES", "NO_SAVING");
+    }
+  }
+
+  private static double likelySaving(JsonNode row) {
+    return row.at("/planned/likely_saved_hours_per_week")
+        .asDouble(row.at("/planned/saved_hours_per_week").asDouble());
+  }
+
+  private void findsMostOfTheTrueSaving(JsonNode rows) {
+    assertThat(
+            services.stream()
+                .mapToDouble(
+                    each -> Math.min(each.trueSaving(), likelySaving(rows.path(each.name))))
+                .sum())
+        .isGreaterThan(0.7 * services.stream().mapToDouble(Service::trueSaving).sum());
+    assertThat(rows.at("/heap/planned/likely_replicas/fewest").asInt()).isEqualTo(2);
+    assertThat(rows.at("/heap/planned/configuration").asText())
+        .as("7 GiB within 90 % of the limits")
+        .contains("minReplicas: 8");
+  }
+
+  private static void namesWhatLimitsAReplica(JsonNode rows) {
+    assertThat(Stream.of("orders", "tomcat", "steady"))
+        .map(name -> rows.path(name).at("/planned/estimate/setting").asText())
+        .containsOnly("load.maxCpuUtilization: 70");
+    assertThat(rows.at("/threads/planned/estimate/setting").asText())
+        .isEqualTo("load.parameters.concurrency_per_replica: 8");
+    assertThat(rows.at("/renders/planned/estimate/rate").asDouble())
+        .isCloseTo(0.7 * CAPACITY, within(1.0));
+    assertThat(rows.at("/renders/planned/estimate/setting").asText("none")).isEmpty();
+    assertThat(rows.at("/pooled/planned/likely_withheld").asText()).contains("slower");
+    assertThat(rows.at("/brimming/planned/likely_withheld").asText()).contains("full pool");
   }
 
   private static void standApart(JsonNode rows) {

@@ -102,11 +102,7 @@ class RealWorkloadRowsTest {
 
       assertThat(new ObjectMapper().readTree(report.out()).findParents("verdict"))
           .as("%s", report)
-          .allMatch(
-              row ->
-                  row.hasNonNull("counted_inside")
-                      ? row.at("/planned/likely_saved_hours_per_week").isNull()
-                      : row.at("/planned/likely_saved_hours_per_week").asDouble() == 2 * 168)
+          .allMatch(row -> row.at("/planned/likely_saved_hours_per_week").asDouble() == 2 * 168)
           .allMatch(row -> Math.abs(row.at("/use/cpu_percent").asDouble() - 10) < 0.5)
           .extracting(
               row ->

@@ -1,12 +1,15 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastPool;
+import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Chart;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
@@ -20,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
@@ -50,6 +52,12 @@ final class Assessment {
    */
   private static final double MAX_STATED_PERCENT = 99.95;
 
+  /** Below this share of its request, the CPU of a replica is not what makes it lose requests. */
+  private static final double LITTLE_CPU = Ceiling.DEFAULT_SHARE / 2;
+
+  private static final String LOOKED_FULL =
+      "its busy workers rest at one level at its peaks, as in a full pool that loses requests unseen";
+
   private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
   private static final int CHART_POINTS = 336;
 
@@ -65,6 +73,13 @@ final class Assessment {
   private final Optional<LatencyCapacity> capacity;
   private final PastOutcomes outcomes;
   private final LowerBounds bounds;
+  private final Optional<LikelyCapacity> likelyCapacity;
+
+  /** The work of replicas that count their own requests; none for other loads. */
+  private final ShownCapacity shown;
+
+  /** Whether it lost requests on a single day, and at little CPU. A partner may have failed. */
+  private final boolean coincidence;
 
   Assessment(Match match, ServiceHistory whole, Workload.Spec spec, ReportOptions options) {
     this.match = match;
@@ -86,37 +101,50 @@ final class Assessment {
     this.bounds = new LowerBounds(judged, spec, options.selection().scales(match));
     this.terms = new ReplayTerms(whole, judged, spec, options);
     this.serviceLevel = terms.serviceLevel(unit);
+    this.likelyCapacity = LikelyCapacity.of(judged, spec.usableCores());
+    this.shown =
+        match.load().isCountedInside()
+            ? PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown()
+            : ShownCapacity.NONE;
     this.capacity =
         unit.proven(judged, serviceLevel)
             .flatMap(
                 proven -> match.load().isCountedInside() ? withRoom(proven) : Optional.of(proven));
-    this.outcomes = new PastOutcomes(judged, unit.proven(judged, terms.levelForLosses(unit)));
+    double level = terms.levelForLosses(unit);
+    Optional<LatencyCapacity> forLosses = unit.proven(judged, level);
+    this.outcomes = new PastOutcomes(judged, forLosses);
+    this.coincidence =
+        outcomes.lostPercent() > 100 - level
+            && lostAtLittleCpu()
+            && new PastOutcomes(whole, forLosses).daysLosing(100 - level) < 2;
   }
 
   /** Full replicas count only good requests, so these prove no rate. Errors still set a limit. */
   private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
-    return usualRate().stream()
+    return shown.usualRate().stream()
         .mapToObj(rate -> proven.safeRate() < rate ? proven : new LatencyCapacity(rate, false))
         .findAny();
   }
 
-  private OptionalDouble usualRate() {
-    return PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown().usualRate();
+  private boolean lostAtLittleCpu() {
+    return outcomes.coresAtLosses() < LITTLE_CPU * spec.usableCores();
   }
 
-  /**
-   * Without probes, the optimizer exceeds a served rate only as far as a single worker stays half
-   * idle.
-   */
-  private CpuEstimate estimate(Past past) {
-    double serial = Slowness.MIN_IN_PROGRESS / judged.usualSeconds();
-    CpuEstimate byCpu = CpuEstimate.of(judged, spec.usableCores(), past.capacityReached());
-    CpuEstimate inside =
-        serial > past.provenRate()
-            ? new CpuEstimate(Math.min(serial, byCpu.rate()), byCpu.withheld())
-            : CpuEstimate.WITHOUT_PROBES;
-    return (match.load().isCountedInside() ? inside : byCpu)
-        .withheldFor(bounds.against(terms.minimum().value()));
+  /** A full pool has no usual work. With less than half a busy worker, none can be full. */
+  private boolean lookedFull() {
+    return shown.usual().rate() == 0
+        && shown.peakRate() * shown.seconds() >= Slowness.MIN_IN_PROGRESS;
+  }
+
+  /** Returns why there is no likely saving; empty if there is one. */
+  private String withheld(Past past) {
+    if (likelyCapacity.isEmpty()) {
+      return "its CPU use or its CPU request is not known";
+    }
+    if (past.capacityReached() || judged.waitsAtItsPeaks()) {
+      return "its responses get slower or fail at its peaks, whatever its CPU says";
+    }
+    return lookedFull() ? LOOKED_FULL : "";
   }
 
   /** Returns the row, which has no replay if there is a reason not to scale the service. */
@@ -167,11 +195,12 @@ final class Assessment {
     // By Little's law, a release whose responses take longer serves as much less.
     double rate = past.provenRate() / past.slowdown();
     double safe = capacity.orElseThrow().safeRate() / past.slowdown();
+    Limits limits = terms.limits(past.minReplicas().value(), wasShort(past) ? 0 : safe);
     ServiceReplay replay =
         new ServiceReplay(
             safe,
             serviceLevel,
-            terms.limits(past.minReplicas().value(), wasShort(past) ? 0 : safe),
+            new Limits(terms.minimum().value(), limits.max()),
             past.startupSeconds().value(),
             options.zone());
     double[] load = offeredLoad();
@@ -180,20 +209,25 @@ final class Assessment {
         replay.play(
             new Trace(whole.usage().grid().part(-1, whole.length() - 1), load), firstPlayed);
     int[] proven = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
-    Savings savings = new Savings(judged, replay, proven, estimate(past), bounds);
-    boolean keptUp = !(past.lostPercent() > 100 - serviceLevel);
+    Savings savings = new Savings(judged, replay, proven, likelyCapacity, bounds);
+    boolean keptUp = coincidence || !(past.lostPercent() > 100 - serviceLevel || lookedFull());
     Savings.Saving atLeast = savings.atLeast(keptUp);
-    Optional<Savings.Saving> likely = savings.likely(atLeast);
+    String withheld = withheld(past);
+    Optional<Savings.Saving> likely = savings.likely(atLeast).filter(any -> withheld.isEmpty());
     double saved = atLeast.stated(wasShort(past));
     int skipped = whole.length() - judged.length();
     double lostPercent =
         100
             * judged.sum(
-                step -> Math.max(0, load[skipped + step] - proven[step] * replay.provenRate()))
+                step ->
+                    Math.max(
+                        0,
+                        load[skipped + step]
+                            - Math.max(limits.min(), proven[step]) * replay.provenRate()))
             / judged.sum(step -> load[skipped + step]);
     Platform platform = options.on(match.workloads()).platform();
     PresentScaling present = new PresentScaling(judged, spec);
-    List<String> changes = present.changesBy(replay.limits());
+    List<String> changes = present.changesBy(limits);
     Planned planned =
         new Planned(
             serviceLevel,
@@ -206,7 +240,12 @@ final class Assessment {
             replicas(atLeast),
             likely.map(saving -> saving.stated(false)).orElse(Double.NaN),
             likely.map(this::replicas).orElse(Replicas.UNKNOWN),
-            savings.estimate().withheld(),
+            withheld,
+            likely
+                .filter(saving -> saving.hoursPerWeek() > Math.max(0, saved))
+                .flatMap(any -> likelyCapacity)
+                .map(known -> estimate(known, platform))
+                .orElse(null),
             Math.max(
                 0,
                 past.goodPercent()
@@ -216,28 +255,50 @@ final class Assessment {
                 + " "
                 + (unit == LoadUnit.CORES ? match.name() : match.load().load().text()),
             changes.stream().map("# %s\n"::formatted).collect(Collectors.joining())
-                + configuration(platform, replay),
+                + configuration(platform, limits, safe),
             chart(atLeast.counts(), rate));
     return ServiceReport.of(match, verdict(past, atLeast, lostPercent), "")
         .with(past, planned)
         .with(
             new ServiceReport.Notes(
-                wasShort(past) ? present.causeOfLosses(outcomes) : present.causeOfSurplus(),
+                wasShort(past) ? causeOfLosses(present) : present.causeOfSurplus(),
                 doubts(),
                 changes));
   }
 
+  private ServiceReport.Estimate estimate(LikelyCapacity known, Platform platform) {
+    boolean withoutProbes = match.load().isCountedInside() || unit == LoadUnit.CORES;
+    return new ServiceReport.Estimate(
+        known.rate(),
+        known.limit(),
+        known.concurrency(),
+        withoutProbes ? known.setting(platform) : "");
+  }
+
   private boolean wasShort(Past past) {
-    return past.lostPercent() > 100 - terms.levelForLosses(unit);
+    return past.lostPercent() > 100 - terms.levelForLosses(unit) && !coincidence;
+  }
+
+  private String causeOfLosses(PresentScaling present) {
+    return present.causeOfLosses(outcomes)
+        + (lostAtLittleCpu()
+            ? ", but its CPU had room, so look for a full pool or lock before you add replicas"
+            : "");
   }
 
   private List<String> doubts() {
-    return Stream.concat(
+    return Stream.of(
             bounds
                 .doubt(terms.minimum().value(), match.workload().map(Workload::id).orElse(""))
-                .stream(),
-            Stream.of("less than six days were compared, so a weekly peak may be missing")
-                .filter(any -> judged.days() < 6))
+                .orElse(""),
+            coincidence
+                ? "it lost requests at its peak on one day only, while its CPU had room, so a partner may have failed"
+                : "",
+            lookedFull() ? LOOKED_FULL : "",
+            judged.days() < 6
+                ? "less than six days were compared, so a weekly peak may be missing"
+                : "")
+        .filter(doubt -> !doubt.isEmpty())
         .toList();
   }
 
@@ -281,7 +342,7 @@ final class Assessment {
     return past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
   }
 
-  private String configuration(Platform platform, ServiceReplay replay) {
+  private String configuration(Platform platform, Limits limits, double rate) {
     FoundLoad found = match.load();
     Optional<Workload> job =
         match.workload().filter(workload -> workload.kind() == Workload.Kind.NOMAD);
@@ -295,10 +356,10 @@ final class Assessment {
     return platform.configuration(
         ScalingTarget.of(job.map(Workload::group).orElse(""), identity, ""),
         new PolicyTerms(
-            replay.limits().min(),
-            replay.limits().max(),
+            limits.min(),
+            limits.max(),
             serviceLevel,
-            replay.provenRate() > 0 ? replay.provenRate() : 1,
+            rate > 0 ? rate : 1,
             match.workload(),
             unit == LoadUnit.ITEMS ? terms.maxWait() : ""));
   }

@@ -15,15 +15,13 @@ final class LowerBounds {
   /** A heap varies by this share of its room without any cause. */
   private static final double MEMORY_NOISE = 0.03;
 
-  /** Usual servers take so many requests at once; more must have been seen. */
-  private static final double USUAL_OPEN_REQUESTS = 100;
-
   private final ServiceHistory history;
   private final boolean mayDivide;
+  private final boolean loadDoubles;
   private final double memoryBytes;
   private final boolean sharesMemory;
   private final double lowestCount;
-  private final double openRequests;
+  private final double workers;
 
   /**
    * @param scales whether the user has said so, so that constant memory is no divided data
@@ -31,22 +29,17 @@ final class LowerBounds {
   LowerBounds(ServiceHistory history, Workload.Spec spec, boolean scales) {
     this.history = history;
     this.mayDivide = spec.memoryLimitBytes() > 0 && !scales;
+    this.loadDoubles = history.loadDoubles();
     this.memoryBytes = spec.memoryBytes();
     this.lowestCount = Math.ceil(history.percentile(1, history::ran));
-    this.openRequests = history.percentile(99, history::openRequests);
+    this.workers = history.workers();
     this.sharesMemory =
         memoryRisesWith(history::replicaRate) || memoryRisesWith(step -> -history.ran(step));
   }
 
   private boolean memoryRisesWith(IntToDoubleFunction cause) {
-    double low = history.percentile(10, cause);
-    double high = history.percentile(90, cause);
-    return history.percentile(
-                50,
-                step -> cause.applyAsDouble(step) >= high ? history.memoryBytes(step) : Double.NaN)
-            - history.percentile(
-                50,
-                step -> cause.applyAsDouble(step) <= low ? history.memoryBytes(step) : Double.NaN)
+    return history.atHighest(cause, history::memoryBytes)
+            - history.atHighest(step -> -cause.applyAsDouble(step), history::memoryBytes)
         > MEMORY_NOISE * memoryBytes;
   }
 
@@ -56,7 +49,7 @@ final class LowerBounds {
   }
 
   private int forOpenRequests(int step) {
-    return count(step, history.openRequests(step) / Math.max(USUAL_OPEN_REQUESTS, openRequests));
+    return count(step, history.openRequests(step) / workers);
   }
 
   private int count(int step, double fullness) {
@@ -75,32 +68,21 @@ final class LowerBounds {
     return Math.max(shown(step), mayDivide ? (int) Math.min(lowestCount, forMemory(step)) : 0);
   }
 
+  /** Memory that stays level while the load doubles is most likely a heap. */
+  int likelyAt(int step) {
+    return loadDoubles ? shown(step) : at(step);
+  }
+
   /** Returns the count below which a policy must not go at any time. */
   int minimum() {
     return (int) history.percentile(1, this::at);
   }
 
-  /**
-   * Returns why CPU gives no estimate; empty if neither memory nor open requests need more than a
-   * count.
-   */
-  Optional<String> against(double count) {
-    if (sharesMemory && history.percentile(99, this::forMemory) > count) {
-      return Optional.of(
-          "its memory grows with the share of each replica, and needs %d of them at the peak"
-              .formatted(Math.round(history.percentile(99, this::forMemory))));
-    }
-    return Optional.of(
-            "a replica holds up to %d open requests, and nothing shows that it can hold more"
-                .formatted(Math.round(openRequests)))
-        .filter(any -> openRequests > USUAL_OPEN_REQUESTS);
-  }
-
   /** Says so if the minimum rests only on the guess that memory is divided. */
   Optional<String> doubt(int usualMinimum, String workload) {
     return Optional.of(
-            "%d replicas are kept for their memory; if that is only the heap of each, add --include %s"
-                .formatted(minimum(), workload))
+            "%d replicas are kept for their memory, which may be divided data; if it is only the heap of each, %sadd --include %s"
+                .formatted(minimum(), loadDoubles ? "as a likely saving supposes, " : "", workload))
         .filter(any -> minimum() > Math.max(usualMinimum, history.percentile(1, this::shown)));
   }
 }

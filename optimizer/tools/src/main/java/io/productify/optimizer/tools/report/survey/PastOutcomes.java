@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * The good and the bad requests of a history. Those beyond the usual errors, refusals and aborts
@@ -107,6 +108,31 @@ final class PastOutcomes {
 
   double lostPercent() {
     return capacity.isPresent() ? percent(this::lost) : Double.NaN;
+  }
+
+  /** Returns the days on which more than a percentage of the requests were lost. */
+  long daysLosing(double percent) {
+    return history
+        .steps()
+        .boxed()
+        .collect(
+            Collectors.groupingBy(
+                step -> step / ServiceHistory.DAY,
+                Collectors.summingDouble(step -> 100 * lost(step) - percent * offered(step))))
+        .values()
+        .stream()
+        .filter(beyond -> beyond > 0)
+        .count();
+  }
+
+  /** Returns the mean cores of a replica at a lost request; {@code NaN} if they are not known. */
+  double coresAtLosses() {
+    return history.sum(
+            step ->
+                lost(step) > 0 && history.cores(step) > 0 && history.ready(step) > 0
+                    ? lost(step) * history.cores(step) / history.ready(step)
+                    : 0)
+        / history.sum(step -> history.cores(step) > 0 ? lost(step) : 0);
   }
 
   double unansweredPercent() {

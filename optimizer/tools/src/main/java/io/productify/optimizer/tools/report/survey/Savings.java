@@ -1,20 +1,20 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.load.Slowness;
-import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
  * The two savings of a replay: the one that the history proves, and the likely one.
  *
- * @param proven the replay's count in each step of the history
+ * @param played the replay's count in each step of the history, before the bounds
  */
 record Savings(
     ServiceHistory history,
     ServiceReplay replay,
-    int[] proven,
-    CpuEstimate estimate,
+    int[] played,
+    Optional<LikelyCapacity> capacity,
     LowerBounds bounds) {
 
   /**
@@ -39,55 +39,62 @@ record Savings(
    * The headroom on a rate that is only a lower bound may exceed the count that has served the
    * whole load. An idle service needs none beyond that count.
    *
-   * @param keptUp whether its replicas have lost no more requests than the promise allows
+   * @param keptUp whether its replicas show no lack of capacity
    */
   Saving atLeast(boolean keptUp) {
-    boolean idle =
-        keptUp
-            && (history.percentile(99, history::openRequests) < Slowness.MIN_IN_PROGRESS
-                || (estimate.rate() > replay.provenRate()
-                    && history.hoursPerWeek(step -> byCpu(proven[step]))
-                        <= history.hoursPerWeek(history::ran)));
-    if (!idle) {
-      return of(proven);
+    if (!(keptUp && isIdle())) {
+      return proven(step -> played[step]);
     }
-    double most =
-        history.isAutoscaled() ? Integer.MAX_VALUE : history.percentile(100, history::ran);
-    Saving capped =
-        of(Arrays.stream(proven).map(count -> (int) Math.min(count, Math.ceil(most))).toArray());
+    int most = history.isAutoscaled() ? Integer.MAX_VALUE : mostThatRan();
+    Saving capped = proven(step -> Math.min(played[step], most));
     return capped.hoursPerWeek >= 0
         ? capped
-        : new Saving(
-            IntStream.range(0, proven.length)
-                .map(step -> (int) Math.round(history.ran(step)))
-                .toArray(),
-            0,
-            0);
+        : new Saving(counts(step -> (int) Math.round(history.ran(step))), 0, 0);
   }
 
-  /** Returns no less than the proven saving; empty if the estimate is withheld. */
+  private int mostThatRan() {
+    return (int) Math.ceil(history.percentile(100, history::ran));
+  }
+
+  /** Tells whether no request waits, or the CPU of the replicas that ran has room for the plan. */
+  private boolean isIdle() {
+    return history.percentile(99, history::openRequests) < Slowness.MIN_IN_PROGRESS
+        || capacity
+            .map(LikelyCapacity::ofCpuAlone)
+            .filter(
+                cpu -> cpu.rate() > replay.provenRate() && replay.limits().min() <= mostThatRan())
+            .filter(cpu -> history.sum(step -> at(cpu, step)) <= history.sum(history::ran))
+            .isPresent();
+  }
+
+  /** Returns no less than the proven saving; empty without a capacity. */
   Optional<Saving> likely(Saving atLeast) {
-    Saving estimated = of(Arrays.stream(proven).map(this::byCpu).toArray());
-    return Optional.of(estimated.hoursPerWeek > atLeast.hoursPerWeek ? estimated : atLeast)
-        .filter(any -> estimate.withheld().isEmpty());
+    return capacity
+        .map(
+            known ->
+                of(step -> Math.max(at(known, step), bounds.likelyAt(step)), replay.limits().min()))
+        .map(estimated -> estimated.hoursPerWeek > atLeast.hoursPerWeek ? estimated : atLeast);
   }
 
-  /** Returns the count for the same load and headroom, if a replica served the estimated rate. */
-  private int byCpu(int count) {
-    double factor =
-        estimate.rate() > replay.provenRate() ? replay.provenRate() / estimate.rate() : 1;
-    return Math.max(replay.limits().min(), (int) Math.ceil(factor * count));
+  /** Returns the count for the load and the headroom of the replay, at another capacity. */
+  private int at(LikelyCapacity other, int step) {
+    return Math.min(played[step], other.replicas(played[step] * replay.provenRate()));
   }
 
-  private Saving of(int[] planned) {
-    int[] counts =
-        IntStream.range(0, planned.length)
-            .map(step -> Math.max(planned[step], bounds.at(step)))
-            .toArray();
-    double reserve =
-        RESERVE
-            * history.hoursPerWeek(step -> counts[step] > replay.limits().min() ? counts[step] : 0);
+  private Saving proven(IntUnaryOperator planned) {
+    return of(
+        step -> Math.max(planned.applyAsInt(step), bounds.at(step)),
+        Math.max(replay.limits().min(), bounds.minimum()));
+  }
+
+  private Saving of(IntUnaryOperator planned, int min) {
+    int[] counts = counts(step -> Math.max(min, planned.applyAsInt(step)));
+    double reserve = RESERVE * history.hoursPerWeek(step -> counts[step] > min ? counts[step] : 0);
     double paid = history.hoursPerWeek(step -> replay.paid(counts, step));
     return new Saving(counts, history.hoursPerWeek(history::ran) - paid - reserve, reserve);
+  }
+
+  private int[] counts(IntUnaryOperator count) {
+    return IntStream.range(0, played.length).map(count).toArray();
   }
 }

@@ -28,6 +28,18 @@ record ServiceHistory(UsageHistory usage) {
   /** If fewer of the replicas report than this share of the usual ones, the load is only a part. */
   private static final double PARTIAL = 0.8;
 
+  /** Usual servers take so many requests at once; more must have been seen. */
+  private static final double USUAL_WORKERS = 100;
+
+  /** The busiest steps are those from this percentile on. */
+  private static final double BUSIEST = 95;
+
+  /**
+   * Responses that take this much longer at the busiest steps have begun to wait. It is twice the
+   * noise of a week.
+   */
+  private static final double WAITING = 1.04;
+
   /** Returns a history from its first known step on; empty if it has none. */
   static Optional<ServiceHistory> of(UsageHistory read) {
     IntToDoubleFunction reporting =
@@ -100,6 +112,17 @@ record ServiceHistory(UsageHistory usage) {
     return usage.has(Usage.BACKLOG) ? Double.NaN : load(step) * responseSeconds(step) / ready(step);
   }
 
+  /**
+   * Returns the requests that a replica can hold: its exported pool, or more if it has held more.
+   */
+  double workers() {
+    ServiceHistory day = last(DAY);
+    double exported = day.percentile(50, step -> day.usage.at(Usage.POOL_SIZE, step));
+    double size = exported > 0 ? exported : USUAL_WORKERS;
+    double held = Math.rint(percentile(99, this::openRequests));
+    return held > size ? held : size;
+  }
+
   double usualSeconds() {
     return percentile(50, this::responseSeconds);
   }
@@ -153,6 +176,42 @@ record ServiceHistory(UsageHistory usage) {
   double percentile(double percent, IntToDoubleFunction value) {
     return new Percentile(percent)
         .evaluate(steps().mapToDouble(value).filter(Double::isFinite).toArray());
+  }
+
+  /** Returns the median of a value in the steps in which a cause is highest. */
+  double atHighest(IntToDoubleFunction cause, IntToDoubleFunction value) {
+    double high = percentile(BUSIEST, cause);
+    return percentile(
+        50, step -> cause.applyAsDouble(step) >= high ? value.applyAsDouble(step) : Double.NaN);
+  }
+
+  boolean loadDoubles() {
+    return percentile(BUSIEST, this::load) >= 2 * percentile(100 - BUSIEST, this::load);
+  }
+
+  /** Each step is compared with its own day, since releases change the usual time. */
+  boolean waitsAtItsPeaks() {
+    // Less than one item for each worker is no line, and its time is mostly chance.
+    if (percentile(99, step -> usage.at(Usage.BACKLOG, step) / ready(step)) < 1) {
+      return false;
+    }
+    double busiest = percentile(BUSIEST, this::replicaRate);
+    return atHighest(
+            this::replicaRate,
+            step ->
+                responseSeconds(step) / part(step - DAY / 2, step + DAY / 2).secondsBelow(busiest))
+        > WAITING;
+  }
+
+  /** It leaves out the quieter half, in which health checks shorten the mean. */
+  private double secondsBelow(double rate) {
+    double median = percentile(50, this::replicaRate);
+    return percentile(
+        50,
+        step ->
+            replicaRate(step) >= median && replicaRate(step) < rate
+                ? responseSeconds(step)
+                : Double.NaN);
   }
 
   /**

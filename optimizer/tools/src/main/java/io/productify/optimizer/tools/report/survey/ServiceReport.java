@@ -159,8 +159,9 @@ public record ServiceReport(
    *
    * @param savedHoursPerWeek replica-hours; below 0 if it would have run more
    * @param goodPercent at most the service level, less the errors that no count prevents
-   * @param likelySavedHoursPerWeek an estimate from the CPU, which no history proves
+   * @param likelySavedHoursPerWeek an estimate from CPU and workers, which no history proves
    * @param likelyWithheld why there is no such estimate; else empty
+   * @param estimate null unless the likely saving exceeds the proven one
    * @param configuration the policy, labels or resource to paste
    */
   public record Planned(
@@ -172,10 +173,21 @@ public record ServiceReport(
       double likelySavedHoursPerWeek,
       Replicas likelyReplicas,
       String likelyWithheld,
+      @Nullable Estimate estimate,
       double goodPercent,
       String instruction,
       String configuration,
       Chart chart) {}
+
+  /**
+   * What a likely saving supposes.
+   *
+   * @param rate the load of one replica
+   * @param limit the resource that allows no more, and its target
+   * @param concurrency the requests that a replica must be able to work on at once; 0 if unknown
+   * @param setting the line of a policy that unlocks it; empty where probes find the capacity
+   */
+  public record Estimate(double rate, String limit, int concurrency, String setting) {}
 
   /**
    * The means of some steps at each point.

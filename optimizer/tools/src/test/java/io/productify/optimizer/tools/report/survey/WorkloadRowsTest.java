@@ -182,14 +182,16 @@ class WorkloadRowsTest {
 
   /** Both loads have the same rate in the last minute. */
   @Test
-  void replicasThatCountClearlyMoreOverADayStayTheLoadAndGetNoSavingFromProbes() {
+  void replicasThatCountClearlyMoreOverADayStayTheLoadAndGetTheSettingForTheirSaving() {
     ServiceReport api =
         apiWith(Map.of(load("http:api", false), "api", load("nginx:api", false), "half"));
 
     assertThat(api.load()).isEqualTo("prod/http:api");
     assertThat(Objects.requireNonNull(api.countedInside()).advice())
         .contains("If all requests passed nginx:api", "sees_overload");
-    assertThat(api.replayed(Planned::likelySavedHoursPerWeek)).isNaN();
+    assertThat(Objects.requireNonNull(api.planned()).estimate())
+        .extracting(ServiceReport.Estimate::setting)
+        .isEqualTo("load.maxCpuUtilization: 70");
     assertThat(api.verdict()).isEqualTo(Verdict.SAVES);
   }
 
@@ -203,6 +205,7 @@ class WorkloadRowsTest {
     assertThat(inside.replayed(planned -> planned.replicas().most())).isGreaterThan(12);
     assertThat(Objects.requireNonNull(inside.planned()).configuration())
         .containsPattern("requests_per_second_per_replica: 1[012]}");
+    assertThat(inside.replayed(Planned::likelySavedHoursPerWeek)).isNaN();
     assertThat(proxied.ran(ServiceReport.Past::provenRate)).isEqualTo(15);
     assertThat(proxied.countedInside()).isNull();
   }

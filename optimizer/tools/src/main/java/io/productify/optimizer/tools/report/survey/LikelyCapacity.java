@@ -1,0 +1,101 @@
+package io.productify.optimizer.tools.report.survey;
+
+import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.resource.Resource.Demand;
+import io.productify.optimizer.view.advice.Platform;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
+
+/**
+ * The load that the CPU and the workers of a replica allow. It is an estimate: a pool that nothing
+ * exports can be full earlier.
+ *
+ * @param workers empty without response times
+ */
+record LikelyCapacity(Resource cpu, Optional<Resource> workers) {
+
+  /** Returns it; empty if the use or the request of CPU is not known. */
+  static Optional<LikelyCapacity> of(ServiceHistory history, double cores) {
+    Demand demand = cpuDemand(history);
+    double used = history.percentile(50, step -> history.cores(step) / history.ready(step));
+    return Optional.of(Resource.of("CPU", cores, used, demand).statedAt(Ceiling.DEFAULT_SHARE))
+        .filter(any -> cores > 0 && demand.perRequest() > 0)
+        .map(cpu -> new LikelyCapacity(cpu, workers(history)));
+  }
+
+  /**
+   * Returns the line through the quietest and the busiest steps. Unless the load doubles between
+   * them and the use rises, all use counts as that of requests.
+   */
+  private static Demand cpuDemand(ServiceHistory history) {
+    IntToDoubleFunction quiet = step -> -history.load(step);
+    double load = history.atHighest(history::load, history::load);
+    double perLoad =
+        history.atHighest(history::load, step -> history.cores(step) / history.load(step));
+    double slope =
+        (perLoad * load - history.atHighest(quiet, history::cores))
+            / (load - history.atHighest(quiet, history::load));
+    return history.loadDoubles() && slope > 0 && slope < perLoad
+        ? new Demand(slope, (perLoad - slope) * load)
+        : new Demand(perLoad, 0);
+  }
+
+  private static Optional<Resource> workers(ServiceHistory history) {
+    double seconds = history.atHighest(history::load, history::responseSeconds);
+    double busy = history.percentile(50, history::openRequests);
+    if (!(seconds > 0 && busy >= 0)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Resource.of("workers", history.workers(), busy, new Demand(seconds, 0))
+            .queueing(seconds, Optional.empty()));
+  }
+
+  private static double rateOf(Resource resource) {
+    return resource.rateAt(resource.target());
+  }
+
+  private Optional<Resource> limitingWorkers() {
+    return workers.filter(pool -> rateOf(pool) < rateOf(cpu));
+  }
+
+  double rate() {
+    return rateOf(limitingWorkers().orElse(cpu));
+  }
+
+  LikelyCapacity ofCpuAlone() {
+    return new LikelyCapacity(cpu, Optional.empty());
+  }
+
+  /** Returns the replicas that keep each resource at its target. */
+  int replicas(double load) {
+    return (int)
+        Math.ceil(Math.max(load / rate(), (load + cpu.demand().fixedLoad()) / rateOf(cpu)));
+  }
+
+  /** Returns the limit that is reached first, such as {@code 70 % of their CPU request}. */
+  String limit() {
+    return limitingWorkers()
+        .map(pool -> "%d %% of %d requests at once".formatted(percent(pool), (int) pool.limit()))
+        .orElse("%d %% of their CPU request".formatted(percent(cpu)));
+  }
+
+  /** Returns the line of a policy that states that limit. */
+  String setting(Platform platform) {
+    return limitingWorkers()
+        .map(pool -> platform.number("concurrency_per_replica", (long) pool.limit()))
+        .orElse(platform.number("max_cpu_utilization", percent(cpu)));
+  }
+
+  /** Returns the requests that a replica must be able to work on at once; 0 if it is not known. */
+  int concurrency() {
+    return workers
+        .map(pool -> (int) Math.ceil(rate() * pool.demand().perRequest() / pool.target() - 1e-9))
+        .orElse(0);
+  }
+
+  private static long percent(Resource resource) {
+    return Math.round(100 * resource.target());
+  }
+}

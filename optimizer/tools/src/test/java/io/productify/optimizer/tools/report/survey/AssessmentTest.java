@@ -1,0 +1,143 @@
+package io.productify.optimizer.tools.report.survey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.simulation.InventedFleet;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import io.productify.optimizer.view.advice.Platform;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Ten pods of one core and 1 GiB behind a proxy. A request takes 200 ms, and 5 ms of CPU. */
+@Tag("slow")
+class AssessmentTest {
+  private static final int DAY = ServiceHistory.DAY;
+  private static final TimeGrid PERIOD = InventedFleet.PERIOD.part(11 * DAY, 14 * DAY);
+  private static final double GIB = 1 << 30;
+  private static final double CPU_SECONDS = 0.005;
+
+  private static double steady(int step) {
+    return 200 * new SplittableRandom(step).nextDouble(0.97, 1.03);
+  }
+
+  private static double daily(int step) {
+    return steady(step) * (0.6 - 0.4 * Math.cos(2 * Math.PI * step / DAY));
+  }
+
+  private static UsageHistory pods(IntToDoubleFunction load) {
+    return new UsageHistory(PERIOD, Map.of())
+        .with(Usage.REQUEST_RATE, load)
+        .with(Usage.RUNNING, step -> 10)
+        .with(Usage.CORES, step -> CPU_SECONDS * load.applyAsDouble(step))
+        .with(Usage.FAILED_SHARE, step -> 1e-4)
+        .with(Usage.RESPONSE_SECONDS, step -> 0.2);
+  }
+
+  private static ServiceReport report(UsageHistory usage, double minimumOfHpa) {
+    FoundLoad load =
+        new FoundLoad(new NamedLoad("nginx", "api"), "", List.of(), 1, OptionalInt.empty(), false)
+            .with(FoundLoad.Counter.PROXY);
+    return new Assessment(
+            Match.of(load, new Workload(Workload.Kind.DEPLOYMENT, "", "prod", "api", ""), ""),
+            ServiceHistory.of(usage).orElseThrow(),
+            new Workload.Spec(minimumOfHpa, Double.NaN, 1, 1, 1, 30, GIB, Double.NaN, false),
+            ReportOptions.of(PERIOD))
+        .report(Optional.empty());
+  }
+
+  private static LikelyCapacity capacity(UsageHistory usage) {
+    return LikelyCapacity.of(ServiceHistory.of(usage).orElseThrow(), 1).orElseThrow();
+  }
+
+  @Test
+  void cpuThatDoesNotFollowTheLoadIsNeededAtNightToo() {
+    LikelyCapacity crawled =
+        capacity(
+            pods(AssessmentTest::daily).with(Usage.CORES, step -> 2 + CPU_SECONDS * daily(step)));
+
+    assertThat(crawled.rate()).isCloseTo(0.7 / CPU_SECONDS, within(2.0));
+    assertThat(crawled.replicas(40)).as("2.2 cores at 70 %").isEqualTo(4);
+    assertThat(capacity(pods(AssessmentTest::daily)).replicas(40)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      200 | NOMAD      | max_cpu_utilization = 70
+      8   | NOMAD      | concurrency_per_replica = 8
+      8   | SWARM      | swarmctl.concurrency_per_replica: "8"
+      200 | KUBERNETES | load.maxCpuUtilization: 70
+      """)
+  void theSettingIsThatOfTheResourceThatFillsFirst(int pool, Platform platform, String line) {
+    assertThat(
+            capacity(pods(AssessmentTest::daily).with(Usage.POOL_SIZE, step -> pool))
+                .setting(platform))
+        .isEqualTo(line);
+  }
+
+  /** Ten pods at 70 % need eight to stay within 90 %. */
+  @ParameterizedTest
+  @CsvSource({"true, 2", "false, 8"})
+  void levelMemoryIsTakenForAHeapOnlyIfTheLoadHasDoubled(boolean doubles, int likely) {
+    ServiceReport report =
+        report(
+            pods(doubles ? AssessmentTest::daily : AssessmentTest::steady)
+                .with(Usage.MEMORY_BYTES, step -> 0.7 * GIB),
+            Double.NaN);
+
+    assertThat(report.replayed(planned -> planned.likelyReplicas().fewest())).isEqualTo(likely);
+    assertThat(report.replayed(planned -> planned.replicas().fewest())).isGreaterThanOrEqualTo(8);
+  }
+
+  @Test
+  void anIdleServiceAtTheMinimumOfItsHpaCostsNoMoreAlthoughAPodWasOnceUnready() {
+    ServiceReport report =
+        report(
+            pods(AssessmentTest::steady)
+                .with(Usage.RUNNING, step -> step == 2 * DAY + 9 ? 9.5 : 10),
+            10);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.NO_SAVING);
+    assertThat(report.replayed(Planned::savedHoursPerWeek)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0.005, false", "3, 0.005, true", "1, 0.05, true"})
+  void lossesAtLittleCpuAreALackOfReplicasOnlyIfTheyComeBack(
+      int days, double cpuSeconds, boolean lacking) {
+    IntPredicate bad = step -> step >= (3 - days) * DAY && daily(step) > 180;
+
+    ServiceReport report =
+        report(
+            pods(AssessmentTest::daily)
+                .with(Usage.CORES, step -> cpuSeconds * daily(step))
+                .with(Usage.FAILED_SHARE, step -> bad.test(step) ? 0.1 : 1e-4),
+            Double.NaN);
+
+    assertThat(report.ran(Past::lostPercent)).isGreaterThan(1);
+    assertThat(report.verdict()).isEqualTo(lacking ? Verdict.TOO_FEW : Verdict.SAVES);
+    assertThat(report.notes().doubts().toString().contains("one day only")).isEqualTo(!lacking);
+    assertThat(report.notes().why().contains("full pool")).isEqualTo(days > 1);
+    assertThat(report.replayed(Planned::likelySavedHoursPerWeek)).isNaN();
+  }
+}
