@@ -34,8 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Replicas follow the plans while their metrics have the faults of production. With less than two
- * days of load, a promise plans for two thirds more than the load: 570 requests a second take ten
- * replicas.
+ * days of load, a promise plans for a ninth more than the load, or for its last rise again.
  */
 @Tag("real-prometheus")
 class RealFaultsTest {
@@ -65,6 +64,13 @@ class RealFaultsTest {
   private SimulatedService service(IntToDoubleFunction load, int replicas) {
     SimulatedService service = new SimulatedService(store, vertx, load, replicas);
     services.add(service);
+    return service;
+  }
+
+  /** Returns a service of which 570 requests a second take ten replicas. */
+  private SimulatedService ofSmallReplicas(IntToDoubleFunction load, int replicas) {
+    SimulatedService service = service(load, replicas);
+    service.parameters.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 60 / 0.9);
     return service;
   }
 
@@ -99,7 +105,7 @@ class RealFaultsTest {
 
   @Test
   void replicasThatAreNotScrapedKeepTheCountAndAreNamed() throws Exception {
-    SimulatedService shop = service(second -> 570, 10);
+    SimulatedService shop = ofSmallReplicas(second -> 570, 10);
     shop.damage = lost(replica -> replica < 4, 30, 9999);
     assertThat(shop.playUntil(750)).allMatch(count -> count == 10 || count == 11);
     assertThat(shop.newest().served().doubt().orElseThrow()).matches("[67] of 1[01] replicas.*");
@@ -108,7 +114,7 @@ class RealFaultsTest {
 
   @Test
   void aSurgeDuringALossIsAnsweredInFull() throws Exception {
-    SimulatedService shop = service(second -> second < 180 ? 570 : 1140, 10);
+    SimulatedService shop = ofSmallReplicas(second -> second < 180 ? 570 : 1140, 10);
     shop.damage = lost(replica -> replica < 4, 30, 9999);
     assertThat(shop.playUntil(330)).last().matches(count -> count >= 19);
   }
@@ -127,19 +133,19 @@ class RealFaultsTest {
 
   @Test
   void newReplicasThatAreNeverScrapedAreMissed() throws Exception {
-    SimulatedService shop = service(second -> second < 30 ? 570 : 870, 10);
+    SimulatedService shop = ofSmallReplicas(second -> second < 30 ? 570 : 870, 10);
     shop.damage = lost(replica -> replica >= 10, 0, 9999);
-    assertThat(shop.playUntil(900).subList(8, 61)).allMatch(count -> count >= 14 && count <= 16);
+    assertThat(shop.playUntil(900).subList(8, 61)).allMatch(count -> count >= 14 && count <= 19);
     assertThat(shop.newest().served().doubt().orElseThrow()).startsWith("10 of 1");
   }
 
   @Test
   void aFleetThatAlwaysLacksSomeScrapeShrinksAsFastAsAWholeOne() throws Exception {
     IntToDoubleFunction load = second -> second < 30 ? 1170 : 260;
-    SimulatedService flaky = service(load, 20);
+    SimulatedService flaky = ofSmallReplicas(load, 20);
     flaky.damage =
         (replica, sample) -> Optional.of(sample).filter(s -> (s.second() / 15 + replica) % 7 != 0);
-    List<Integer> whole = service(load, 20).playUntil(300);
+    List<Integer> whole = ofSmallReplicas(load, 20).playUntil(300);
     List<Integer> counts = flaky.playUntil(300);
     assertThat(whole).last().isEqualTo(5);
     assertThat(counts.indexOf(5)).isBetween(whole.indexOf(5) - 1, whole.indexOf(5) + 1);
@@ -148,11 +154,11 @@ class RealFaultsTest {
 
   @Test
   void aFleetThatAlwaysLacksSomeScrapeIsReadWithItsWholeLoadAfterARise() throws Exception {
-    SimulatedService flaky = service(second -> second < 30 ? 570 : 870, 10);
+    SimulatedService flaky = ofSmallReplicas(second -> second < 30 ? 570 : 870, 10);
     flaky.damage =
         (replica, sample) -> Optional.of(sample).filter(s -> (s.second() / 15 + replica) % 7 != 0);
 
-    assertThat(flaky.playUntil(450)).last().isEqualTo(15);
+    assertThat(flaky.playUntil(450)).last().isEqualTo(18);
     assertThat(flaky.newest().load().orElseThrow().collected().load().latest())
         .isCloseTo(870, within(9.0));
     assertThat(flaky.newest().served().doubt()).isEmpty();
@@ -161,7 +167,7 @@ class RealFaultsTest {
   @ParameterizedTest(name = "{0} replicas are {1} s late")
   @CsvSource({"4, 10", "4, 45", "10, 30"})
   void lateSamplesNeitherLowerTheCountNorStopARealFall(int replicas, int seconds) throws Exception {
-    SimulatedService shop = service(second -> second < 120 ? 570 : 270, 10);
+    SimulatedService shop = ofSmallReplicas(second -> second < 120 ? 570 : 270, 10);
     shop.damage = late(replica -> replica < replicas, seconds);
     List<Integer> counts = shop.playUntil(600);
     assertThat(counts.subList(0, 9)).allMatch(count -> count == 10 || count == 11);
@@ -171,19 +177,19 @@ class RealFaultsTest {
   @ParameterizedTest
   @ValueSource(ints = {5, 20, 60})
   void anyScrapeIntervalWorksWithoutASettingAndSurvivesALostScrape(int seconds) throws Exception {
-    SimulatedService shop = service(second -> second < 240 ? 570 : 870, 10);
+    SimulatedService shop = ofSmallReplicas(second -> second < 240 ? 570 : 870, 10);
     shop.scrapeSeconds = seconds;
     shop.damage = lost(replica -> true, 60, 60 + seconds);
     List<Integer> counts = shop.playUntil(540);
     assertThat(counts.subList(0, 17)).allMatch(count -> count == 10 || count == 11);
     assertThat(shop.decisions.subList(0, 17)).allMatch(each -> each.served().doubt().isEmpty());
-    assertThat(counts).last().matches(count -> count == 15 || count == 16);
+    assertThat(counts).last().matches(count -> count == 18 || count == 19);
   }
 
   @ParameterizedTest(name = "a counter is {0} times its value once, at {1} s")
   @CsvSource({"0.999, 30", "0, 30", "1.05, 30", "0.999, -1800", "0, -1800", "1.05, -1800"})
   void oneFalseSampleChangesNothingLasting(double factor, int second) throws Exception {
-    SimulatedService shop = service(at -> 570, 10);
+    SimulatedService shop = ofSmallReplicas(at -> 570, 10);
     shop.damage = miscounted(second, factor);
     List<Integer> counts = shop.playUntil(180);
     assertThat(counts).allMatch(count -> count >= 10).last().matches(count -> count <= 11);
@@ -245,7 +251,7 @@ class RealFaultsTest {
 
   @Test
   void aLargeFleetMeetsItsNeedWithinTwoMinutes() throws Exception {
-    SimulatedService shop = service(second -> second < 0 ? 5900 : 23_500, 100);
+    SimulatedService shop = ofSmallReplicas(second -> second < 0 ? 5900 : 23_500, 100);
     shop.noise = 0;
     assertThat(shop.playUntil(120)).last().matches(count -> count >= 392);
     assertThat(shop.decisions.get(1).reason()).contains("max_scale_up allows 49 more a step");
@@ -290,8 +296,8 @@ class RealFaultsTest {
     double phase = 2 * Math.PI * random.nextDouble();
     IntToDoubleFunction load = second -> 600 + 200 * Math.sin(phase + second / 600.0);
     int replicas = (int) Math.ceil(load.applyAsDouble(0) / 60);
-    SimulatedService healthy = service(load, replicas);
-    SimulatedService damaged = service(load, replicas);
+    SimulatedService healthy = ofSmallReplicas(load, replicas);
+    SimulatedService damaged = ofSmallReplicas(load, replicas);
     healthy.scrapeSeconds = List.of(5, 15, 15, 20).get(random.nextInt(4));
     damaged.scrapeSeconds = healthy.scrapeSeconds;
     for (int faults = 1 + random.nextInt(3); faults > 0; faults--) {

@@ -259,9 +259,7 @@ public record Decision(
    * only a lower bound of that is known.
    */
   public OptionalDouble utilization() {
-    boolean bounded =
-        cpu().isPresent()
-            || capacity().filter(known -> !known.isOpen()).isPresent();
+    boolean bounded = cpu().isPresent() || capacity().filter(known -> !known.isOpen()).isPresent();
     return loadProblem().filter(any -> bounded).stream()
         .mapToDouble(
             posed ->

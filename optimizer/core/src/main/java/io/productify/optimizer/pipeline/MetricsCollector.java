@@ -1,11 +1,8 @@
 package io.productify.optimizer.pipeline;
 
-import java.util.List;
-import io.productify.optimizer.forecast.LoadHistory;
-import io.productify.optimizer.load.ResourceUse;
-import io.productify.optimizer.plan.learning.ResourceSeries;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Histories;
+import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.latency.LatencyBaseline;
@@ -20,6 +17,7 @@ import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.quality.LoadImputation;
@@ -27,6 +25,7 @@ import io.productify.optimizer.load.quality.ReadingRules;
 import io.productify.optimizer.plan.demand.DemandModel.Levels;
 import io.productify.optimizer.plan.engine.Engine.Need;
 import io.productify.optimizer.plan.learning.LoadKind;
+import io.productify.optimizer.plan.learning.ResourceReadings;
 import io.productify.optimizer.plan.learning.ResponseTimes;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
@@ -34,6 +33,7 @@ import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.state.Measurements;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -194,8 +194,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     Optional<LearnedLatency> learned = latency.flatMap(state.measurements()::learnedAt);
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, learned, context.now());
-    CompletionStage<ResourceSeries> resources = resources(kind, context);
-return window.thenCompose(
+    CompletionStage<ResourceReadings> resources = resources(kind, context, window);
+    return window.thenCompose(
         read ->
             kind.read(
                     read.reading(),
@@ -207,13 +207,17 @@ return window.thenCompose(
                             objectives, (known, own) -> measured(read, evidence, known, own))));
   }
 
-  /** The history of CPU is read only of replicas that have series. */
-  private CompletionStage<ResourceSeries> resources(LoadKind kind, PlanningContext context) {
+  /**
+   * The history of CPU is read only of replicas that have series. The window tells how replicas
+   * that count their own requests are selected.
+   */
+  private CompletionStage<ResourceReadings> resources(
+      LoadKind kind, PlanningContext context, CompletionStage<Admitted> load) {
     Instant now = context.now();
     int running = context.request().counts().current();
     CompletionStage<List<ResourceUse>> exported =
         kind.resources()
-            .map(sources.windows()::readResources)
+            .map(query -> load.thenCompose(read -> sources.windows().readResources(query)))
             .orElseGet(() -> CompletableFuture.completedStage(List.of()));
     return kind.cpu()
         .map(cpu -> sources.windows().readWitness(cpu, running, now))
@@ -225,19 +229,20 @@ return window.thenCompose(
                     .map(cpu -> sources.histories().history(cpu, now))
                     .orElseGet(() -> CompletableFuture.completedStage(LoadHistory.NONE))
                     .thenCombine(
-                        exported, (history, uses) -> new ResourceSeries(window, history, uses)));
+                        exported, (history, uses) -> new ResourceReadings(window, history, uses)));
   }
 
   private LoadKind.Sources further(
       PlanningContext context,
       ApplicationState state,
       Admitted read,
-      CompletionStage<ResourceSeries> resources) {
+      CompletionStage<ResourceReadings> resources) {
     PlanningParameters parameters = context.parameters();
     return new LoadKind.Sources(
         sources.windows(),
         sources.objectives(),
-        () -> sources.signals().cpuPercent(context, read.reading().signals()), resources,
+        () -> sources.signals().cpuPercent(context, read.reading().signals()),
+        resources,
         state
             .learners()
             .headroom()

@@ -1,6 +1,5 @@
 package io.productify.optimizer.pipeline;
 
-import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
@@ -12,6 +11,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
+import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
@@ -260,12 +260,16 @@ public final class ShortReason {
     double each = problem.replica().requestsPerSecond();
     Optional<Capacity.Basis> basis = decision.capacity().map(Capacity::basis);
     if (basis.equals(Optional.of(Capacity.Basis.MEASURED))) {
-      return named(Cause.MEASURED, loadNow(), RequestReason.utilization(decision.capacity().orElseThrow()).orElseThrow());
+      return named(
+          Cause.MEASURED,
+          loadNow(),
+          RequestReason.utilization(decision.capacity().orElseThrow()).orElseThrow());
     }
     if (basis.equals(Optional.of(Capacity.Basis.GUESS))) {
       return named(Cause.GUESSED, loadNow(), rounded(each));
     }
-    return decision.capacity()
+    return decision
+        .capacity()
         .filter(learned -> learned.basis() != Capacity.Basis.TYPED)
         .map(learned -> learned.evidence().provenRate())
         .map(

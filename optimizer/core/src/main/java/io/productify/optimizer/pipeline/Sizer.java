@@ -185,7 +185,9 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             offered(load, context.request().counts().current()),
             collected.load().quality(),
             load.lesson().measurement(),
-            load.lesson().need().cpu().stream().mapToDouble(cpu -> cpu.ceiling().usedShare()).findAny());
+            load.lesson().need().cpu().stream()
+                .mapToDouble(cpu -> cpu.ceiling().usedShare())
+                .findAny());
     return Optional.of(task);
   }
 

@@ -29,7 +29,7 @@ class ServiceLevelTest {
   /** 270 / 0.6 = 450 requests/s. */
   @Test
   void theReasonHasThePromiseTheNeededLoadAndTheCount() {
-    Decision decision = plan(Pipelines.window(270), 3);
+    Decision decision = plan(Pipelines.window(405), 3);
     assertThat(decision.desired()).containsOnly(5);
     assertThat(decision.reason())
         .contains("99.9 %", "450 requests/s", "5 replicas", "learning")

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * replica serves 100 requests a second. A step adds at most five replicas, or half of them.
  */
 class SlowResponsesTest {
+  private static final int TEN_MINUTES = 40;
 
   private static final Limits UP_TO_20 = new Limits(1, 20);
 
@@ -315,13 +316,22 @@ class SlowResponsesTest {
   @ValueSource(booleans = {true, false})
   void anOverloadedApplicationKeepsWhatHelped(boolean measured) {
     processorPercent = measured ? OptionalDouble.of(100) : OptionalDouble.empty();
-    assertPlayed(play(4, 400, 80, 0.1), 9, 7);
+    assertPlayed(play(4, 400, 80, 0.1).subList(0, TEN_MINUTES), 9, 7);
+  }
+
+  /** Five replicas are just enough, and the plan alone would run four. */
+  @Test
+  void whatHelpedGoesGraduallyAndStaysLongerIfTheOverloadReturns() {
+    List<Integer> counts = play(4, 400, 80, 0.1);
+
+    assertThat(counts.subList(TEN_MINUTES, 3 * TEN_MINUTES)).containsSubsequence(7, 6, 5, 4, 9);
+    assertThat(counts.subList(3 * TEN_MINUTES, counts.size())).allMatch(count -> count >= 6);
   }
 
   /** 15 replicas would be full. Four fifths of 100 requests for each are 19 replicas. */
   @Test
   void aFarOverloadedApplicationGrowsUntilAnswersAreAsUsual() {
-    assertPlayed(play(4, 1500, 100, 0.1), 20, 19);
+    assertPlayed(play(4, 1500, 100, 0.1).subList(0, TEN_MINUTES), 20, 19);
   }
 
   @ParameterizedTest(name = "processor use known: {0}")

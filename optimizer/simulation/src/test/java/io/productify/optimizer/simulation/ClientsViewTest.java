@@ -57,7 +57,8 @@ class ClientsViewTest {
   @Tag("slow")
   void aRateLimiterBuysOneTrialAndIsNoLoad(double refused, String from) {
     Timeline all =
-        typed()
+        scenario
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 11)
             .with(RATE_LIMITED.of(refused).at(from), OPTIMIZER_CRASH.once().at("30m"))
             .start()
             .play("1h");

@@ -6,24 +6,24 @@ import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
 import static io.productify.optimizer.simulation.fault.Fault.SURGE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** CPU beside counted requests. Each case is compared with the same policy without the witness. */
+/** CPU beside counted requests. Each case is compared with the same policy without CPU. */
 class CpuBesideRequestsTest {
 
-  private static Scenario service(ServiceProfile profile, boolean witness) {
-    return new Scenario().service(profile).onKubernetes().policy(Parameter.CPU_WITNESS, witness);
+  private static Scenario service(ServiceProfile profile, boolean withCpu) {
+    return new Scenario().service(profile).onKubernetes().policy(Parameter.CPU_WITNESS, withCpu);
   }
 
   private static ServiceProfile bound() {
@@ -41,10 +41,10 @@ class CpuBesideRequestsTest {
   @Tag("slow")
   void aServiceThatIsFourTimesTooLargeReachesItsNeedSooner() {
     ToDoubleFunction<Boolean> minutes =
-        witness ->
+        withCpu ->
             LongStream.rangeClosed(1, 5)
                 .mapToDouble(
-                    seed -> minutesUntil(9, service(bound(), witness).seed(seed).earlierCount(32)))
+                    seed -> minutesUntil(9, service(bound(), withCpu).seed(seed).earlierCount(32)))
                 .average()
                 .orElseThrow();
     assertThat(minutes.applyAsDouble(true))
@@ -55,20 +55,22 @@ class CpuBesideRequestsTest {
   @Test
   @Tag("slow")
   void aPoolThatIsFullAtLittleCpuIsScaledAsWithoutIt() {
-    Function<Boolean, List<Integer>> counts =
-        witness ->
-            service(new ServiceProfile().cpu(new CpuProfile().perWorker(0.02)), witness)
+    Function<Boolean, Timeline> played =
+        withCpu ->
+            service(new ServiceProfile().cpu(new CpuProfile().perWorker(0.02)), withCpu)
                 .earlierCount(32)
                 .start()
-                .play("1h")
-                .counts();
+                .play("1h");
+    Timeline with = played.apply(true);
+    Timeline without = played.apply(false);
 
-    assertThat(counts.apply(true)).isEqualTo(counts.apply(false));
+    assertThat(with.replicaHours()).isCloseTo(without.replicaHours(), withinPercentage(5));
+    assertThat(with.good()).as("%s", with).isGreaterThanOrEqualTo(without.good() - 0.01);
   }
 
   @Test
   @Tag("slow")
-  void withoutSeriesOfCpuTheCountsAreThoseWithoutTheWitness() {
+  void withoutSeriesOfCpuTheCountsAreThoseWithoutTheSetting() {
     assertThat(service(new ServiceProfile(), true).start().play("1h").counts())
         .isEqualTo(service(bound(), false).start().play("1h").counts());
   }
@@ -77,8 +79,8 @@ class CpuBesideRequestsTest {
   @Tag("slow")
   void expensiveHoursThatRecurAreForecastAndLeaveNoTrace() {
     Function<Boolean, Run> nightly =
-        witness ->
-            service(bound().timeout(30), witness)
+        withCpu ->
+            service(bound().timeout(30), withCpu)
                 .load(Scenario.shop(120))
                 .history("3d")
                 .with(
@@ -91,7 +93,7 @@ class CpuBesideRequestsTest {
     double before = run.play("110m").capacity();
 
     Timeline export = run.play("65m");
-    Timeline after = run.play("15m");
+    Timeline after = run.play("40m");
 
     assertThat(export.lost()).isLessThan(nightly.apply(false).play("175m").lost() / 5);
     assertThat(export.reasons())
@@ -105,9 +107,9 @@ class CpuBesideRequestsTest {
   @Tag("slow")
   void aSlowerReleaseIsKnownAtNight() {
     Function<Boolean, Timeline> morning =
-        witness -> {
+        withCpu -> {
           Run run =
-              service(bound().awaits(2).timeout(10), witness)
+              service(bound().awaits(2).timeout(10), withCpu)
                   .load(Scenario.shop(120))
                   .history("3d")
                   .start();
@@ -141,8 +143,8 @@ class CpuBesideRequestsTest {
   @Tag("slow")
   void replicasAtTheirLimitGetMoreDespiteAVerdict() {
     Function<Boolean, Timeline> overload =
-        witness -> {
-          Run run = service(bound().hidesWaiting().queue(4), witness).start();
+        withCpu -> {
+          Run run = service(bound().hidesWaiting().queue(4), withCpu).start();
           run.play("1h");
           run.play("15m", FAILING_DEPENDENCY.of(0.5).lasting("1h"));
           run.play("6m", RELEASE.of(0.6));

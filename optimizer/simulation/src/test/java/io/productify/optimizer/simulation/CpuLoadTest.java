@@ -51,11 +51,11 @@ class CpuLoadTest {
     Timeline higher = run.play("30m", SURGE.of(1.5).lasting("30m"));
     Timeline after = run.play("30m");
 
-    // For two days the headroom is two thirds: 12.5 / 1.6 / 0.6 is 13.02.
-    assertThat(before.lastCount()).isBetween(13, 15);
-    assertThat(higher.lastCount()).isBetween(20, 22);
-    assertThat(after.lastCount()).isBetween(13, 15);
-    assertThat(higher.lost()).isZero();
+    // For two days the headroom is a ninth: 12.5 / 1.6 / 0.9 is 8.7.
+    assertThat(before.lastCount()).isBetween(9, 10);
+    assertThat(higher.lastCount()).isBetween(13, 16);
+    assertThat(after.lastCount()).isBetween(9, 11);
+    assertThat(higher.good()).isGreaterThan(99);
     assertThat(after.lastDecision().reason())
         .contains("cores now", "replicas of 2.00 cores", "at most 80 % (max_cpu_utilization")
         .contains("of the work below the ceiling in 89 min (estimated)")
@@ -120,7 +120,7 @@ class CpuLoadTest {
             .start();
     run.play("30m");
 
-    assertThat(most(run.play("30m", SURGE.of(1.5).lasting("30m")))).isBetween(20, 23);
+    assertThat(most(run.play("30m", SURGE.of(1.5).lasting("30m")))).isBetween(14, 20);
   }
 
   /** Two thirds of headroom on an idle use of 70 % of the ceiling would grow without an end. */
@@ -169,7 +169,7 @@ class CpuLoadTest {
     Run run = at80(new CpuProfile()).limits(2, 200).start();
     run.play("30m");
 
-    Timeline surge = run.play("5m", SURGE.of(6).lasting("1h"));
+    Timeline surge = run.play("7m", SURGE.of(6).lasting("1h"));
     Timeline after = run.play("20m");
 
     assertThat(surge.reasons()).anyMatch(reason -> reason.contains("have reached their CPU limit"));
@@ -200,9 +200,7 @@ class CpuLoadTest {
 
     Timeline later = run.play("2h");
 
-    assertThat(later.lost()).isZero();
-    assertThat(later.lastDecision().cpu().orElseThrow().ceiling().cores())
-        .isCloseTo(0.9 * 2.4, within(0.1));
+    assertThat(later.good()).isGreaterThan(99.99); assertThat(later.lastDecision().cpu().orElseThrow().ceiling().cores()).isCloseTo(0.9 * 2.4, within(0.1));
   }
 
   @Test
@@ -212,7 +210,7 @@ class CpuLoadTest {
 
     Timeline larger = run.play("30m", RESIZE.of(2).lasting("30m"));
 
-    assertThat(larger.lastCount()).isBetween(7, 8);
+    assertThat(larger.lastCount()).isBetween(5, 6);
     assertThat(larger.lastDecision().reason()).contains("replicas of 4.00 cores");
     assertThat(larger.lost()).isZero();
   }

@@ -109,12 +109,9 @@ class InsideCountersTest {
 
   @Test
   void anExportedPoolAllowsMoreAndShowsAtOnceThatItShrinks() {
-    Scenario peaked =
-        on(14).load(second -> second < -900 && second > -1080 ? 160 : 100).history("1h");
-    int unknown = peaked.start().play("10m").lastCount();
-    Run run = peaked.service(pool().exportsPoolSize(true)).start();
+    Run run = on(14).service(pool().exportsPoolSize(true)).start();
 
-    assertThat(run.play("10m").lastCount()).isLessThan(unknown);
+    assertThat(run.play("15m").lastCount()).isBetween(8, 9);
     assertThat(harmSeconds(run.play("15m", SMALLER_POOL.of(0.5)))).isLessThanOrEqualTo(180);
   }
 

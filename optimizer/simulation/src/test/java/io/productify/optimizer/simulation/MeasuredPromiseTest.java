@@ -25,11 +25,14 @@ class MeasuredPromiseTest {
 
   @Test
   void beginsWithTheRunningReplicasAndNeedsNoSeriesOfNomad() {
-    Timeline first = scenario.onKubernetes().start().play("15s");
+    Run run = scenario.onKubernetes().start();
+    Timeline first = run.play("15s");
 
+    assertThat(run.play("3m").lastDecision().reason())
+        .contains("requests/s each (learned, and may be more: ", "ms unloaded, since 5 Jan 00:0");
     assertThat(first.lastCount()).isBetween(10, 11);
     assertThat(first.lastDecision().reason())
-        .contains("requests/s each (learned, and may be more: ", "ms unloaded, since 5 Jan 00:00)");
+        .contains("requests/s each (a guess, until replicas have served well");
   }
 
   @Test

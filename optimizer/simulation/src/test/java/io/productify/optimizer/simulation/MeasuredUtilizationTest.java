@@ -93,12 +93,11 @@ class MeasuredUtilizationTest {
 
   @Test
   void theReasonsTellAGuessFromAMeasurement() {
-    Run run = Limit.STATED_WORKERS.scenario().start();
-    Timeline measured = run.play("10m");
+    Timeline measured = Limit.STATED_CPU_INSIDE.scenario().start().play("20m");
     Timeline guessed = on(proxied()).start().play("1m");
 
     assertThat(guessed.lastDecision().reason()).contains("(a guess").doesNotContain("learned");
-    assertThat(measured.lastDecision().reason()).contains("(measured: workers ");
+    assertThat(measured.lastDecision().reason()).contains("(measured: CPU ");
     assertThat(ShortReason.of(measured.lastDecision())).contains("% busy, target");
   }
 

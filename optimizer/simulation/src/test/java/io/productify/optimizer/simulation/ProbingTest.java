@@ -126,7 +126,7 @@ class ProbingTest {
     Timeline all =
         scenario
             .coarse(ReplicaKind.IDEAL)
-            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 17)
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 11.5)
             .policy(Parameter.LEARN_CAPACITY, false)
             .policy(Parameter.SPARE_REPLICAS, spare)
             .start()

@@ -39,7 +39,7 @@ public record Cap(double rate, Backoff backoff) {
   }
 
   /** Returns the rate of a cap that lifts gradually; infinite once it has ended. */
-  double lifted(long epochSecond) {
+  public double lifted(long epochSecond) {
     long over = secondsOver(epochSecond);
     return rate > 0 && over < LIFTING_SECONDS
         ? rate * Math.pow(LIFT, Math.max(0, over) / 60.0)
@@ -63,7 +63,7 @@ public record Cap(double rate, Backoff backoff) {
    * @param beganEpochSecond when the harm began
    * @param full whether the replicas were seen to be full
    */
-  Cap after(double safe, boolean full, long beganEpochSecond, long epochSecond) {
+  public Cap after(double safe, boolean full, long beganEpochSecond, long epochSecond) {
 
     long over = secondsOver(epochSecond);
     if (over < 0 && beganEpochSecond - backoff.sinceEpochSecond() < AT_ONCE_SECONDS) {

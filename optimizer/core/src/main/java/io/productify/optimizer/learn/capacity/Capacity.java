@@ -1,9 +1,9 @@
 package io.productify.optimizer.learn.capacity;
 
-import java.util.Arrays;
-import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Slowness;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  *
  * @param requestsPerSecond the rate of one replica up to which the objectives hold
  * @param basis what it rests on
-  * @param probed whether an overload would show, so that probes may try fewer replicas
+ * @param probed whether an overload would show, so that probes may try fewer replicas
  * @param measured the resources of a replica
  * @param drop its last large fall, for a day
  * @param badShare share of the requests that is bad, by the load divided by this capacity
@@ -23,17 +23,20 @@ import java.util.function.Supplier;
  */
 public record Capacity(
     double requestsPerSecond,
-    Basis basis, boolean probed, MeasuredCapacity measured, Evidence evidence,
+    Basis basis,
+    boolean probed,
+    MeasuredCapacity measured,
+    Evidence evidence,
     Optional<Drop> drop,
     DoubleUnaryOperator badShare,
     Supplier<List<Point>> points) {
 
-    /** Tells whether nothing has shown that a replica serves no more. */
+  /** Tells whether nothing has shown that a replica serves no more. */
   public boolean isOpen() {
     return basis == Basis.LOWER_BOUND || basis == Basis.GUESS;
   }
 
-    /** Returns it as a share of what a replica may serve. The rest counts as headroom. */
+  /** Returns it as a share of what a replica may serve. The rest counts as headroom. */
   public double usedShare() {
     return measured
         .earlierTarget()
@@ -42,9 +45,11 @@ public record Capacity(
         .orElse(1.0);
   }
 
-    /** Returns loads with the room that the fixed use of the resources takes. */
+  /** Returns loads with the room that the fixed use of the resources takes. */
   public double[] withFixedUse(double[] loads) {
-    return Arrays.stream(loads).map(load -> measured.withFixedUse(load, requestsPerSecond)).toArray();
+    return Arrays.stream(loads)
+        .map(load -> measured.withFixedUse(load, requestsPerSecond))
+        .toArray();
   }
 
   /** Returns the resource that sets this capacity, or else the one that would fill first. */
@@ -84,7 +89,7 @@ public record Capacity(
   public enum Basis {
     /** No harm was seen up to the typed capacity. */
     TYPED,
-        /** The utilization of a resource allows no more. */
+    /** The utilization of a resource allows no more. */
     MEASURED,
 
     /** No replica has been seen to serve well yet. */

@@ -1,10 +1,10 @@
 package io.productify.optimizer.learn.capacity;
 
-import io.productify.optimizer.learn.headroom.Margin;
-import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
+import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
 import java.time.Duration;
@@ -43,7 +43,7 @@ public final class CapacityLearner {
   private Shortage shortage = Shortage.NONE;
   private Verdict verdict = Verdict.NONE;
   private Probe probe = Probe.NONE;
-  
+
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
   /** The samples since the last lesson. */
@@ -58,7 +58,7 @@ public final class CapacityLearner {
   /** Whether that sample had many requests without work. */
   private boolean free;
 
-    /** Whether utilization showed room for that sample, and it had no severe or lasting harm. */
+  /** Whether utilization showed room for that sample, and it had no severe or lasting harm. */
   private boolean room;
 
   /** The latency and the weight of a slow request that the model has learned with. */
@@ -76,12 +76,13 @@ public final class CapacityLearner {
     copy.shortage = shortage;
     copy.verdict = verdict;
     copy.probe = probe;
-    
+
     copy.drop = drop;
     copy.window = window;
     copy.limited = limited;
     copy.failing = failing;
-    copy.free = free; copy.room = room;
+    copy.free = free;
+    copy.room = room;
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
     return copy;
@@ -93,7 +94,7 @@ public final class CapacityLearner {
     shortage = shortage.exchange(state.part("shortage"));
     verdict = verdict.exchange(state.part("verdict"));
     probe = probe.exchange(state.part("probe"));
-    
+
     drop =
         new Capacity.Drop(
             state.whole("drop.at", drop.epochSecond()),
@@ -123,7 +124,8 @@ public final class CapacityLearner {
         shortage.trial().newestEpochSecond(),
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
-        probe, model.bottleneck().rate());
+        probe,
+        model.bottleneck().rate());
   }
 
   /**
@@ -145,7 +147,7 @@ public final class CapacityLearner {
       boolean known = Double.isFinite(given);
       shortage = Shortage.NONE;
       window = Sample.NONE;
-      
+
       model =
           LearnedReplica.of(
               known ? given : rate,
@@ -178,7 +180,7 @@ public final class CapacityLearner {
 
   /** Lets the baseline and the cap follow the clock. */
   public void advanceTo(long epochSecond, Conditions conditions) {
- model = model.at(epochSecond).following(conditions);
+    model = model.at(epochSecond).following(conditions);
   }
 
   /**
@@ -195,7 +197,7 @@ public final class CapacityLearner {
       return Causes.NONE;
     }
     free = model.hasFreeRequests(sample);
- room = probe.replicas() == 0 && !shortage.isOpen() && model.hadRoomFor(sample, conditions);
+    room = probe.replicas() == 0 && !shortage.isOpen() && model.hadRoomFor(sample, conditions);
     model =
         free ? model : model.with(model.baseline().withErrorsOf(sample, conditions.objective()));
     failing =
@@ -232,7 +234,9 @@ public final class CapacityLearner {
   /** Ends what the last sample has shown, because an interval has had no request. */
   public void observeNoRequest() {
     limited = 0;
-    failing = false; free = false; room = false;
+    failing = false;
+    free = false;
+    room = false;
   }
 
   /** Returns whether a sample shows that the usual errors, or those of the verdict, are over. */
@@ -339,7 +343,9 @@ public final class CapacityLearner {
    */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
     Baseline.Signal signal =
-        room ? model.classifyWithRoom(harm, conditions.objective()) : model.classify(harm, conditions.objective());
+        room
+            ? model.classifyWithRoom(harm, conditions.objective())
+            : model.classify(harm, conditions.objective());
     room &= signal == Baseline.Signal.NOISE;
     model = model.with(model.baseline().afterHarm(harm, model.knows(harm), conditions.objective()));
     if (signal == Baseline.Signal.NOISE) {
@@ -362,13 +368,20 @@ public final class CapacityLearner {
     boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
     Proof proof = new Proof(harm, conditions);
     boolean beyondTheKnee =
-        mild && !model.trustsUtilization(conditions) && conditions.setsCapacity() && teaches(harm, conditions) && proof.isTelling(model);
+        mild
+            && !model.trustsUtilization(conditions)
+            && conditions.setsCapacity()
+            && teaches(harm, conditions)
+            && proof.isTelling(model);
     model = beyondTheKnee ? proof.exceeded(model) : model;
     if (beyondTheKnee && harm.rate() > model.capacity()) {
       curve.add(harm, knee.excess(harm), model.capacity());
       return lost;
     }
-    model = probed && !mild && !model.trustsUtilization(conditions) ? model.afterAFailedProbe(harm) : model;
+    model =
+        probed && !mild && !model.trustsUtilization(conditions)
+            ? model.afterAFailedProbe(harm)
+            : model;
     shortage = Shortage.of(harm, knee, conditions);
     return 0;
   }
@@ -400,7 +413,7 @@ public final class CapacityLearner {
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
     Conclusion.Drawn drawn = conclusion.draw(verdict);
 
-    model = conclusion.learned();
+    model = conclusion.learned().following(conditions);
     shortage = Shortage.NONE;
     verdict = drawn.verdict();
     limited = drawn.limited();
@@ -478,7 +491,9 @@ public final class CapacityLearner {
                 planned,
                 planned >= objective.ceiling()
                     ? Capacity.Basis.TYPED
-                    : measured.setting(planned).isPresent() ? Capacity.Basis.MEASURED : basis(), true, measured,
+                    : measured.setting(planned).isPresent() ? Capacity.Basis.MEASURED : basis(),
+                true,
+                measured,
                 model.evidence(),
                 Optional.of(drop).filter(any -> isDropped(planned, epochSecond)),
                 load ->
@@ -491,7 +506,7 @@ public final class CapacityLearner {
         .filter(any -> planned > 0);
   }
 
-    private Capacity.Basis basis() {
+  private Capacity.Basis basis() {
     if (model.isAtTheKnee()) {
       return Capacity.Basis.LIMIT;
     }

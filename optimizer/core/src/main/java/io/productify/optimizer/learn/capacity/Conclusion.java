@@ -146,7 +146,9 @@ final class Conclusion {
   /** Learns from replicas that are known to be short, and to which none can be added. */
   private void stayShort() {
     double good = relief.rate() * (1 - relief.failedShare());
-    if (good < model.proven() && relief.failedShare() < 0.5 && !conditions.measured().wasFullSince(relief.beginEpochSecond())) {
+    if (good < model.proven()
+        && relief.failedShare() < 0.5
+        && !conditions.measured().wasFullSince(relief.beginEpochSecond())) {
       model =
           model.capped(
               model.limitAt(relief.rate(), good),
@@ -156,7 +158,7 @@ final class Conclusion {
     }
   }
 
-    private void measure() {
+  private void measure() {
     if (conditions.measuresRate()) {
       boolean helped = ended.trial().hasHelped();
       model =

@@ -11,10 +11,11 @@ import io.productify.optimizer.load.Slowness;
  * the cap. {@link Proof} and {@link RelievedHarm} have the transitions, and {@code
  * replica-cases.txt} an example of each. Immutable.
  *
-  * @param lastServed the last healthy window
+ * @param lastServed the last healthy window
  * @param bottleneck matters only where a resource is measured
  */
-record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample lastServed, Bottleneck bottleneck) {
+record LearnedReplica(
+    Baseline baseline, ProvenRate provenRate, Cap cap, Sample lastServed, Bottleneck bottleneck) {
 
   static final LearnedReplica NONE =
       new LearnedReplica(Baseline.NONE, ProvenRate.NONE, Cap.NONE, Sample.NONE, Bottleneck.NONE);
@@ -27,7 +28,7 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
    */
   private static final double FREE_LOAD = 1.25;
 
-    /** A resource that allows more than this multiple of the proven rate is hardly the limit. */
+  /** A resource that allows more than this multiple of the proven rate is hardly the limit. */
   private static final double FARTHEST_TARGET = 5;
 
   /** Begins with a rate that may be wrong, and a capacity of at least that. */
@@ -69,7 +70,9 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
         provenRate.with(limit().slowerBy(next.seconds() / seconds())),
         now() == 0 && cap.rate() > 0
             ? new Cap(cap.rate(), new Backoff(epochSecond, cap.backoff().seconds()))
-            : cap, lastServed, bottleneck);
+            : cap,
+        lastServed,
+        bottleneck);
   }
 
   LearnedReplica with(Baseline other) {
@@ -89,7 +92,9 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
     return new LearnedReplica(
         next,
         provenRate.with(limit().at(next.seconds())).withStretch(faster ? 1 : stretch()),
-        faster ? Cap.NONE : cap, lastServed, bottleneck);
+        faster ? Cap.NONE : cap,
+        lastServed,
+        bottleneck);
   }
 
   /**
@@ -143,15 +148,24 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
     return bottleneck.confirmed() ? 0 : conditions.measured().statedCapacity();
   }
 
-  /** Tells whether a measured resource is likely the limit, because it is near the proven rate. */
-  boolean isBoundByAResource(Conditions conditions) {
-    return trustsUtilization(conditions)
+  private boolean isNearAResource(Conditions conditions) {
+    return conditions.measured().limiting().isPresent()
         && conditions.measured().targetRate() < FARTHEST_TARGET * provenRate.highest();
   }
 
-  /** Responses that get slower without using more of such a resource lower no capacity. */
+  /** Tells whether a measured resource is likely the limit, because it is near the proven rate. */
+  boolean isBoundByAResource(Conditions conditions) {
+    return trustsUtilization(conditions) && isNearAResource(conditions);
+  }
+
+  /**
+   * Responses that get slower without using more of a near resource lower no capacity, until
+   * another limit is confirmed.
+   */
   LearnedReplica following(Conditions conditions) {
-    return isBoundByAResource(conditions) ? with(provenRate.keptAt(seconds())) : this;
+    return isNearAResource(conditions) && !bottleneck.confirmed()
+        ? with(provenRate.keptAt(seconds()))
+        : this;
   }
 
   /** Tells whether a window is too light for a queue, so that it shows the unloaded time. */
@@ -317,6 +331,7 @@ record LearnedReplica(Baseline baseline, ProvenRate provenRate, Cap cap, Sample 
                 baseline.exchange(state),
                 provenRate.exchange(state),
                 cap.exchange(state.part("cap")),
-                lastServed.exchange(state, "last_served"), bottleneck.exchange(state.part("bottleneck"))));
+                lastServed.exchange(state, "last_served"),
+                bottleneck.exchange(state.part("bottleneck"))));
   }
 }

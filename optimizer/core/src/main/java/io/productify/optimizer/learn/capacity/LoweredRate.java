@@ -31,6 +31,8 @@ record LoweredRate(Checkpoint state) {
                 lowered.sinceEpochSecond(),
                 lowered.limit())
             : lowered,
-        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE, saved.lastServed(), saved.bottleneck());
+        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE,
+        saved.lastServed(),
+        saved.bottleneck());
   }
 }

@@ -83,7 +83,10 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
   private Probe step(Situation now, Sample served, LearnedReplica model, Conditions conditions) {
     double load = Math.min(now.peak, served.rate() * served.replicas());
     Reach reach = new Reach(model, conditions);
-    double highest = Math.min(Math.min(conditions.objective().ceiling(), conditions.measured().ceilingRate()), reach.after(served));
+    double highest =
+        Math.min(
+            Math.min(conditions.objective().ceiling(), conditions.measured().ceilingRate()),
+            reach.after(served));
     int fewest = Math.max(now.lowest, replicasFor(now, highest));
     double known =
         Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + ProvenRate.MARGIN) * model.proven());
@@ -93,7 +96,8 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
     int step = reach.probeStep(now.running, served);
     int next =
         Math.min(
-            replicasFor(now, Math.max(model.proven(), reach.byUtilization(served))), now.running - step);
+            replicasFor(now, Math.max(model.proven(), reach.byUtilization(served))),
+            now.running - step);
     boolean inVain = sinceEpochSecond > model.evidence().sinceEpochSecond();
     int repeated = replicas == 0 ? repeats + 1 : repeats;
     return new Probe(

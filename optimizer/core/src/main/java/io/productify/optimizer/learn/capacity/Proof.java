@@ -62,7 +62,9 @@ record Proof(Sample window, Conditions conditions) {
         new LearnedReplica(
             replica.baseline(),
             replica.provenRate().with(replica.limit().served(surely, replica.now())),
-            outgrown ? Cap.NONE : replica.cap(), window, replica.bottleneck().afterServing(window));
+            outgrown ? Cap.NONE : replica.cap(),
+            window,
+            replica.bottleneck().afterServing(window));
     return conditions.seesOverload() ? next.with(proven(next)) : next;
   }
 
@@ -74,7 +76,8 @@ record Proof(Sample window, Conditions conditions) {
     double most =
         Math.min(
             Math.min(
-                Math.max(ProvenRate.MAX_RISE * replica.capacity(), conditions.measured().targetRate()),
+                Math.max(
+                    ProvenRate.MAX_RISE * replica.capacity(), conditions.measured().targetRate()),
                 conditions.objective().ceiling()),
             limit.backoff().holds(now)
                 ? limit.rate() / ProvenRate.SAME_RATE

@@ -34,8 +34,8 @@ record ProvenRate(
   static final double MARGIN = 0.1;
 
   /**
-   * One window raises the proven rate to at most this multiple of the capacity, unless utilization shows
-   * more room.
+   * One window raises the proven rate to at most this multiple of the capacity, unless utilization
+   * shows more room.
    */
   static final double MAX_RISE = 1.25;
 
@@ -98,10 +98,15 @@ record ProvenRate(
         limit);
   }
 
-    /** Keeps the highest rate at a longer response time. */
+  /** Keeps the highest rate at a longer response time. */
   ProvenRate keptAt(double seconds) {
     return new ProvenRate(
-        highest, Math.max(concurrencyLimit, highest * seconds), planned, stretch, sinceEpochSecond, limit);
+        highest,
+        Math.max(concurrencyLimit, highest * seconds),
+        planned,
+        stretch,
+        sinceEpochSecond,
+        limit);
   }
 
   ProvenRate withStretch(double other) {

@@ -10,7 +10,7 @@ record Reach(LearnedReplica model, Conditions conditions) {
   /** At a stretch this far above 1, the room for an untried rate has halved. */
   private static final double FIRST_WAITING = 0.1;
 
-    /** While no request waits, the rate may grow untried by this share. */
+  /** While no request waits, the rate may grow untried by this share. */
   private static final double MOST_ROOM = 0.5;
 
   /** Returns the share by which the capacity may exceed the proven rate. */
@@ -89,14 +89,15 @@ record Reach(LearnedReplica model, Conditions conditions) {
 
   /**
    * Returns the share by which the rate may grow untried: a half while no request waits, and less
-   * the longer they do. It ends at the knee, unless a latency allows more. On the way to a stated limit,
-   * only a window beyond the knee stops it.
+   * the longer they do. It ends at the knee, unless a latency allows more. On the way to a stated
+   * limit, only a window beyond the knee stops it.
    */
   private double room(double stretch) {
     if (model.statedCapacity(conditions) > model.proven()) {
       return MOST_ROOM;
     }
-    double toEnd = conditions.objective().latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
+    double toEnd =
+        conditions.objective().latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
     return MOST_ROOM * Math.max(0, 1 - toEnd * toEnd) / (1 + (stretch - 1) / FIRST_WAITING);
   }
 }

@@ -73,10 +73,7 @@ record RelievedHarm(
       case HIGHER_RATE -> replica.with(limited(replica.limit().and(found)));
       case LOWER_CAPACITY ->
           replica.capped(
-              found,
-              Math.min(replica.proven(), safe()),
-              wereFull(),
-              harm.beginEpochSecond());
+              found, Math.min(replica.proven(), safe()), wereFull(), harm.beginEpochSecond());
     };
   }
 

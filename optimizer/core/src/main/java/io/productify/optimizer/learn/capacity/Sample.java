@@ -28,7 +28,7 @@ public record Sample(
 
   static final Sample NONE = new Sample(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-    long beginEpochSecond() {
+  long beginEpochSecond() {
     return endEpochSecond - seconds;
   }
 

@@ -1,8 +1,8 @@
 package io.productify.optimizer.learn.cpu;
 
-import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.learn.resource.Resource;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
@@ -102,7 +102,7 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
     return Math.max(ran, Math.min(DEFAULT_SHARE * request, unscaled));
   }
 
-    /**
+  /**
    * Returns the ceiling as a share of what a replica may use. The target of an autoscaler has its
    * headroom included.
    */

@@ -236,7 +236,7 @@ public final class CpuWindow {
     return fewest[point] == most[point] ? warm[point] : Double.NaN;
   }
 
-    /** Returns those cores at each point. */
+  /** Returns those cores at each point. */
   public double[] steadyCores() {
     return IntStream.range(0, warm.length).mapToDouble(this::steadyCores).toArray();
   }
@@ -297,16 +297,6 @@ public final class CpuWindow {
   /** Returns the limit of a replica, cores; infinite without one. */
   public double limit() {
     return newest(column(Series.CPU_LIMIT)).orElse(Double.POSITIVE_INFINITY);
-  }
-
-    /**
-   * Returns the cores that a replica uses when the first of its containers, which may be a sidecar,
-   * is at its limit; infinite without a limit.
-   */
-  public double firstLimit() {
-    double cores =
-        window.level(Series.WARM_CPU).orElse(0.0) / window.level(Series.LIMIT_SHARE).orElse(0.0);
-    return cores > 0 && cores < Resource.FULL * limit() ? cores : limit();
   }
 
   /** Returns the share of its limit that the fullest container has used in the last two samples. */

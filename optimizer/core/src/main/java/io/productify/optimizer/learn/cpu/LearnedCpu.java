@@ -9,7 +9,6 @@ import java.util.Objects;
  * @param idleCores the use of a replica without work, where CPU is the load
  * @param ceilingCores the use that replicas have run at; 0 until a day is known
  * @param firstCount the replicas before the first plan that was followed; 0 until then
- 
  */
 public record LearnedCpu(
     double idleCores, double ceilingCores, int firstCount, Saturation saturation) {

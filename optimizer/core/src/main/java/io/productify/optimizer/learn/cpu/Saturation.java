@@ -1,15 +1,15 @@
 package io.productify.optimizer.learn.cpu;
 
-import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.resource.Resource;
 import java.util.Optional;
 
 /**
- * Answers replicas that are at the limit of their CPU or of another resource. The limit hides how much they lack, so a
- * {@link Trial} doubles the count, round after round. It stops when added replicas add no work, as
- * in a busy loop. Immutable.
+ * Answers replicas that are at the limit of their CPU or of another resource. The limit hides how
+ * much they lack, so a {@link Trial} doubles the count, round after round. It stops when added
+ * replicas add no work, as in a busy loop. Immutable.
  *
  * @param inVain the time for which the limit gets no further trial
  * @param triedCores the cores of a replica when the round began
@@ -109,6 +109,13 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
         use.share < Ceiling.LIMIT_SHARE ? Backoff.NONE : inVain,
         0,
         other ? (Double.isFinite(full) ? full : 0) : fullCores);
+  }
+
+  /** Full replicas that die leave the others fuller, so their round doubles once more at once. */
+  public Saturation afterADeath(int most) {
+    return trial.isOpen()
+        ? with(trial.raisedTo(Math.min(most, GROWTH * GROWTH * trial.from())))
+        : this;
   }
 
   private Saturation with(Trial next) {

@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.headroom;
 
-import java.util.OptionalDouble;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
@@ -8,6 +7,7 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.DoubleUnaryOperator;
 
 /**
@@ -69,7 +69,8 @@ public record HeadroomTask(
         windowDays,
         leastOffered,
         quality,
-        Optional.empty(), OptionalDouble.empty());
+        Optional.empty(),
+        OptionalDouble.empty());
   }
 
   /**
@@ -109,7 +110,8 @@ public record HeadroomTask(
         windowDays,
         0,
         DataQuality.COMPLETE,
-        measured, cpuShare);
+        measured,
+        cpuShare);
   }
 
   /** Stretches the short days of a demo to 24 hours, so that rules know only one kind of day. */
@@ -134,7 +136,8 @@ public record HeadroomTask(
         windowDays,
         leastOffered,
         quality,
-        measured, cpuShare);
+        measured,
+        cpuShare);
   }
 
   /** Tells whether the {@link LossMargin} answers single episodes, in the place of the rules. */

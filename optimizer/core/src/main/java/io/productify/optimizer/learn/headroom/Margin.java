@@ -40,7 +40,8 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
     double factor = Math.max(learning ? 1 : 0, task.usedShare() * (1 + margin));
     String cause = "";
     if (margin == losses) {
-      cause = task.ofCpu() ? ", because work was above the ceiling" : ", because requests were lost";
+      cause =
+          task.ofCpu() ? ", because work was above the ceiling" : ", because requests were lost";
     } else if (margin == rise) {
       cause = ", because it has risen so fast";
     }
@@ -55,7 +56,7 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
 
   /**
    * Returns the largest rise of the last half hour within the time from a change of the load until
-   * new replicas serve. Where the load has fallen since, so has the rise.
+   * new replicas serve. A rise fades over that half hour, and falls with the load.
    */
   private static double rise(HeadroomTask task, LoadWindow minutes) {
     double[] rates = minutes.requestsPerSecond();
@@ -65,7 +66,8 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
     double highest = 0;
     for (int i = Math.max(1, rates.length - RECENT_SECONDS / step); i < rates.length; i++) {
       double risen = rates[i] - rates[Math.max(0, i - lead)];
-      highest = Math.max(highest, risen * (rates[i] > level ? level / rates[i] : 1));
+      double weight = 1 - (rates.length - 1.0 - i) * step / RECENT_SECONDS;
+      highest = Math.max(highest, weight * risen * (rates[i] > level ? level / rates[i] : 1));
     }
     return highest;
   }

@@ -16,6 +16,5 @@ import java.util.function.DoubleUnaryOperator;
 public record Measurement(
     Optional<Booking> booking,
     Optional<DoubleUnaryOperator> badShare,
-    
     double usedShare,
     Optional<LatencyObjective> latency) {}

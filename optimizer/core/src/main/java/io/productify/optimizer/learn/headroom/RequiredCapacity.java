@@ -19,8 +19,6 @@ final class RequiredCapacity {
   private static final double MAX_TOLERANCE = 0.1;
   private static final double MAX_SWING = 0.2;
 
-  
-
   private final HeadroomTask task;
   private final double[] needed;
   private final String[] grounds;
@@ -56,10 +54,10 @@ final class RequiredCapacity {
     for (int step = 0; step < needed.length; step++) {
       double kept =
           Math.min(task.running() * task.perReplica(), (1 + Math.max(noise, swing)) * needed[step]);
-      int least = noise > swing ? task.running() - 1 : 0;
+      
       raise(
           step,
-          task.countFor(kept) > Math.max(least, task.countFor(needed[step])) ? kept : 0,
+          task.countFor(kept) > task.countFor(needed[step]) ? kept : 0,
           noise > swing ? "a steady load and its noise" : "a load that swings");
     }
   }

@@ -67,7 +67,9 @@ final class ServedLoad {
       double rate = Math.max(task.leastOffered(), measured);
       if (Double.isFinite(rate)) {
         double served =
-            isStarting(task) ? rate : count(task, step, (int) passed) * task.perReplica() / task.usedShare();
+            isStarting(task)
+                ? rate
+                : count(task, step, (int) passed) * task.perReplica() / task.usedShare();
         double missed = Math.max(0, rate - served);
         double atFault = Math.max(0, Math.min(measured, task.mostServed()) - served);
         int seconds = grid.stepSeconds();

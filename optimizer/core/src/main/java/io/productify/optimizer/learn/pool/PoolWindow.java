@@ -201,6 +201,7 @@ public final class PoolWindow {
   /** Returns the usual work of the busiest replica, as a multiple of the mean. */
   public static double imbalance(MetricsWindow window) {
     int points = Math.max(1, 2 * 60 * MINUTES / window.grid().stepSeconds());
-    return Math.max(1, Math.min(MAX_IMBALANCE, window.median(Series.IMBALANCE, points).orElse(1.0)));
+    return Math.max(
+        1, Math.min(MAX_IMBALANCE, window.median(Series.IMBALANCE, points).orElse(1.0)));
   }
 }

@@ -252,8 +252,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
    * @param imbalance the work of the busiest replica, as a multiple of the mean
    */
   public double rate(double atSeconds, double imbalance) {
-    double share =
-        Math.min(shareOf(workers()), BUSIEST_SHARE / imbalance);
+    double share = Math.min(shareOf(workers()), BUSIEST_SHARE / imbalance);
     return Math.max(
         Math.max(share * peakRate(atSeconds), usual.rateAt(atSeconds)),
         Slowness.MIN_IN_PROGRESS / atSeconds);

@@ -1,7 +1,7 @@
 package io.productify.optimizer.learn.queue;
 
-import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.headroom.Margin;
 import java.util.Arrays;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntPredicate;

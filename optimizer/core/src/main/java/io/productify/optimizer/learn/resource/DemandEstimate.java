@@ -15,7 +15,13 @@ import java.util.Optional;
  * @param outdated whether that was after the last measurement
  */
 public record DemandEstimate(
-    int key, Usage recent, Usage usual, FixedUse fixed, long seenEpochSecond, long fullEpochSecond, boolean outdated) {
+    int key,
+    Usage recent,
+    Usage usual,
+    FixedUse fixed,
+    long seenEpochSecond,
+    long fullEpochSecond,
+    boolean outdated) {
 
   private static final int RECENT_SECONDS = 300;
   private static final int USUAL_SECONDS = 86_400;
@@ -29,8 +35,11 @@ public record DemandEstimate(
    */
   private static final double MOST_RISE = 2;
 
-  /** Where the fixed use is above this share, the rest is too noisy to lower the demand. */
-  private static final double MOSTLY_FIXED = 0.5;
+  /**
+   * A fixed use of more than this share hides the demand, while the load is below this share of the
+   * usual one.
+   */
+  private static final double HIDING_SHARE = 0.5;
 
   private static final double MOST_FIXED = 0.9;
 
@@ -48,11 +57,14 @@ public record DemandEstimate(
         recent.plus(newest, kept),
         usual.plus(newest.usingAtMost(most), Math.exp(-newest.seconds() / USUAL_SECONDS)),
         fixed.after(newest),
-        seenEpochSecond, fullEpochSecond, false);
+        seenEpochSecond,
+        fullEpochSecond,
+        false);
   }
 
   /** A full resource hides a part of the load, and so of the demand. */
-  public DemandEstimate fullAt(long epochSecond) { return new DemandEstimate(key, recent, usual, fixed, seenEpochSecond, epochSecond, true);
+  public DemandEstimate fullAt(long epochSecond) {
+    return new DemandEstimate(key, recent, usual, fixed, seenEpochSecond, epochSecond, true);
   }
 
   /** Returns to the usual demand, because more replicas have not relieved the resource. */
@@ -71,9 +83,10 @@ public record DemandEstimate(
     if (!(recent.use() > 0 && usual.use() > 0)) {
       return Optional.empty();
     }
-    boolean noisy = fixed.value() * recent.seconds() > MOSTLY_FIXED * recent.use();
-    double measured = Math.max(perRequest(recent), noisy ? usualPerRequest() : 0);
-    double perRequest = Math.min(highest(recent), measured);
+    boolean hidden =
+        fixed.value() * recent.seconds() > HIDING_SHARE * recent.use()
+            && recent.load() < HIDING_SHARE * usual.load();
+    double perRequest = hidden ? usualPerRequest() : Math.min(highest(recent), perRequest(recent));
     double unexplained = (recent.use() - perRequest * recent.requests()) / recent.seconds();
     return Optional.of(
         new Resource.Demand(perRequest, Math.max(0, Math.min(fixed.value(), unexplained))));
@@ -101,6 +114,7 @@ public record DemandEstimate(
         usual.exchange(state, "usual"),
         fixed.exchange(state.part("fixed")),
         state.whole("seen", seenEpochSecond),
-        state.whole("full", fullEpochSecond), state.flag("outdated", outdated));
+        state.whole("full", fullEpochSecond),
+        state.flag("outdated", outdated));
   }
 }

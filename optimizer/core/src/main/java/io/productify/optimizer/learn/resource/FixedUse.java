@@ -36,7 +36,12 @@ record FixedUse(Usage open, Usage last, double count, double xx, double xy, doub
     double x = mean.seconds() / mean.requests() - last.seconds() / last.requests();
     double y = mean.use() / mean.requests() - last.use() / last.requests();
     return new FixedUse(
-        Usage.NONE, mean, KEPT * count + 1, KEPT * xx + x * x, KEPT * xy + x * y, KEPT * yy + y * y);
+        Usage.NONE,
+        mean,
+        KEPT * count + 1,
+        KEPT * xx + x * x,
+        KEPT * xy + x * y,
+        KEPT * yy + y * y);
   }
 
   /** Returns the cores or slots; 0 until the load has varied enough to show them. */

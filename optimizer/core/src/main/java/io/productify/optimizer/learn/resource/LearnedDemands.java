@@ -42,7 +42,7 @@ public record LearnedDemands(List<DemandEstimate> all) {
         .anyMatch(each -> each.outdated() || each.seenEpochSecond() != epochSecond);
   }
 
-    /** Returns when a resource was last full; 0 if none has been. */
+  /** Returns when a resource was last full; 0 if none has been. */
   public long fullEpochSecond() {
     return all.stream().mapToLong(DemandEstimate::fullEpochSecond).max().orElse(0);
   }

@@ -15,7 +15,8 @@ import java.util.function.ToDoubleFunction;
  */
 public record MeasuredCapacity(
     List<Resource> resources, double load, Optional<Resource> earlierTarget, long fullEpochSecond) {
-  public static final MeasuredCapacity NONE = new MeasuredCapacity(List.of(), 0, Optional.empty(), 0);
+  public static final MeasuredCapacity NONE =
+      new MeasuredCapacity(List.of(), 0, Optional.empty(), 0);
 
   /** Returns the resource that reaches its ceiling first. */
   public Optional<Resource> limiting() {

@@ -1,11 +1,11 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ScalingTarget;
@@ -47,13 +47,14 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
         .filter(any -> findsCapacity() && asked.parameters().hasCpuWitness());
   }
 
-    @Override
+  @Override
   public Optional<MetricsSource.ResourceQuery> resources() {
     return Optional.of(
             new MetricsSource.ResourceQuery(
                 asked.target(),
                 Orchestrator.ofSource(asked.request().check().source()),
-                asked.parameters().replicaMatchers(), asked.now()))
+                asked.parameters().replicaMatchers(),
+                asked.now()))
         .filter(any -> findsCapacity());
   }
 
@@ -126,15 +127,18 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
                     percent,
                     earlier,
                     recalls(),
-                    !sources.lossMargin(), seesWaiting,
+                    !sources.lossMargin(),
+                    seesWaiting,
                     reading.blindSpots()))
         .thenCombine(
-            sources.resources(), (read, resources) ->
+            sources.resources(),
+            (read, resources) ->
                 (context, fleet, load) ->
                     new RequestLearning(
                             new ReplicaResources.Asked(context, fleet, load.past()),
                             learned,
-                            read, resources)
+                            read,
+                            resources)
                         .lesson()
                         .holdingAVanishedLoad(context, fleet, load, times.capacity()));
   }

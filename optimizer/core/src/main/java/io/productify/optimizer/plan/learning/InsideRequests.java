@@ -1,8 +1,8 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.learn.objectives.PastPool;
 import io.productify.optimizer.learn.pool.ShownCapacity;
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ScalingTarget;
@@ -29,7 +29,9 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
   }
 
   @Override
-  public Optional<ScalingTarget> cpu() { return counted.cpu(); }
+  public Optional<ScalingTarget> cpu() {
+    return counted.cpu();
+  }
 
   @Override
   public Optional<MetricsSource.ResourceQuery> resources() {
@@ -53,21 +55,23 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
                     : withoutAPool(reading, times, sources, series));
   }
 
-  private boolean hasAPool(MetricsReading reading, ResourceSeries series) {
+  /** A pool whose series are missing for some minutes still counts. */
+  private boolean hasAPool(MetricsReading reading, ResourceReadings series) {
     PlanningContext asked = counted.asked();
     return findsCapacity()
-        && new Pools(
-                reading.window(),
-                series.exported(),
-                asked.parameters().concurrencyPerReplica(),
-                asked.request().counts().current(),
-                false)
-            .workers()
-            .isPresent();
+        && (counted.learned().demands().of(Pools.WORKERS).demand().isPresent()
+            || new Pools(
+                    reading.window(),
+                    series.exported(),
+                    asked.parameters().concurrencyPerReplica(),
+                    asked.request().counts().current(),
+                    false)
+                .workers()
+                .isPresent());
   }
 
   private CompletionStage<Evidence> withoutAPool(
-      MetricsReading reading, ResponseTimes times, Sources sources, ResourceSeries series) {
+      MetricsReading reading, ResponseTimes times, Sources sources, ResourceReadings series) {
     Optional<Outcomes> outcomes = counted.usableOutcomes(reading);
     return history(sources)
         .thenApply(

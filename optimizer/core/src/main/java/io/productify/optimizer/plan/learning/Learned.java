@@ -1,6 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.StartupTime;
@@ -11,6 +10,7 @@ import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
 import io.productify.optimizer.learn.pool.trial.LearnedPool;
 import io.productify.optimizer.learn.queue.LearnedQueue;
+import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.plan.safety.Rollback;
 import io.productify.optimizer.plan.safety.SafetyState;
 import io.productify.optimizer.plan.safety.VanishedLoad;
@@ -53,7 +53,7 @@ public record Learned(
           SlowResponses.Memory.NONE,
           LearnedCpu.NONE,
           LearnedPool.NONE,
-LearnedDemands.NONE);
+          LearnedDemands.NONE);
 
   /** A document without this line has version 1. */
   private static final String VERSION = "replica.version";
@@ -94,7 +94,8 @@ LearnedDemands.NONE);
         next,
         slowResponses,
         cpu,
-        pool, demands);
+        pool,
+        demands);
   }
 
   Learned with(LearnedCpu next) {
@@ -109,17 +110,40 @@ LearnedDemands.NONE);
         safety,
         slowResponses,
         next,
-        pool, demands);
+        pool,
+        demands);
   }
 
-    Learned with(LearnedDemands next) {
+  Learned with(LearnedDemands next) {
     return new Learned(
-        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, slowResponses, cpu, pool, next);
+        intervals,
+        startup,
+        capacity,
+        recalled,
+        queue,
+        abandonment,
+        shed,
+        safety,
+        slowResponses,
+        cpu,
+        pool,
+        next);
   }
 
   Learned with(SlowResponses.Memory next) {
     return new Learned(
-        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, next, cpu, pool, demands);
+        intervals,
+        startup,
+        capacity,
+        recalled,
+        queue,
+        abandonment,
+        shed,
+        safety,
+        next,
+        cpu,
+        pool,
+        demands);
   }
 
   Learned with(Intervals read, StartupTime started, LearnedQueue next) {
@@ -134,7 +158,8 @@ LearnedDemands.NONE);
         safety,
         slowResponses,
         cpu,
-        pool, demands);
+        pool,
+        demands);
   }
 
   Learned with(NewestInterval newest, LearnedPool next) {
@@ -149,7 +174,8 @@ LearnedDemands.NONE);
         safety,
         slowResponses,
         cpu,
-        next, demands);
+        next,
+        demands);
   }
 
   public Learned with(StartupTime started, CapacityLearner next) {
@@ -164,7 +190,8 @@ LearnedDemands.NONE);
         safety,
         slowResponses,
         cpu,
-        pool, demands);
+        pool,
+        demands);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
@@ -179,7 +206,8 @@ LearnedDemands.NONE);
         vanished().vanished(),
         safety.deaths().revision(),
         pool.revision(),
-        cpu.revision(), demands.revision());
+        cpu.revision(),
+        demands.revision());
   }
 
   /** Adds the state to a document. An application without outcomes has next to none. */
@@ -194,10 +222,11 @@ LearnedDemands.NONE);
     if (cpu.revision() != NONE.cpu.revision()) {
       cpu.exchange(document.part("cpu"));
     }
-        if (!demands.all().isEmpty()) {
+    if (!demands.all().isEmpty()) {
       demands.exchange(document.part("resources"));
     }
-    if (intervals.firstEpochSecond() > 0 || !startup.seconds().isEmpty()
+    if (intervals.firstEpochSecond() > 0
+        || !startup.seconds().isEmpty()
         || capacity.revision() != NONE.capacity.revision()) {
       document.whole(VERSION, CURRENT_VERSION);
       intervals.save(document);
@@ -236,6 +265,7 @@ LearnedDemands.NONE);
             safety.memory()),
         slowResponses,
         NONE.cpu.exchange(document.part("cpu")),
-        NONE.pool.exchange(document.part("pool")), NONE.demands.exchange(document.part("resources")));
+        NONE.pool.exchange(document.part("pool")),
+        NONE.demands.exchange(document.part("resources")));
   }
 }

@@ -87,7 +87,7 @@ public sealed interface LoadKind
       MetricsSource metrics,
       Objectives.Source histories,
       Supplier<CompletionStage<OptionalDouble>> cpuPercent,
-      CompletionStage<ResourceSeries> resources,
+      CompletionStage<ResourceReadings> resources,
       boolean budgetLeft,
       boolean lossMargin) {
 

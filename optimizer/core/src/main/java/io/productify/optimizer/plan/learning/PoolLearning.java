@@ -1,6 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Objective;
@@ -12,6 +11,7 @@ import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.learn.pool.trial.BadRequests;
 import io.productify.optimizer.learn.pool.trial.FullPool;
 import io.productify.optimizer.learn.pool.trial.LearnedPool;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsWindow;
@@ -54,7 +54,7 @@ final class PoolLearning {
       Optional<Outcomes> outcomes,
       ResponseTimes times,
       Optional<ShownCapacity> history,
-      ResourceSeries resources) {}
+      ResourceReadings resources) {}
 
   private final PlanningContext context;
   private final PlanningParameters parameters;
@@ -67,9 +67,9 @@ final class PoolLearning {
   private final PoolWindow window;
   private final Objective objective;
   private final ReplicaResources resources;
- private final MeasuredCapacity measured;
+  private final MeasuredCapacity measured;
   private final Survival survival;
-  
+
   private final double started;
   private final long end;
 
@@ -90,7 +90,7 @@ final class PoolLearning {
                 counted, read.outcomes, read.times.baselineSeconds(), COLD_SECONDS));
     this.work = new PoolReading(read, newest, fleet.running(), known.shown().seconds());
     this.window = work.window();
-    
+
     this.started = work.startedShare(COLD_SECONDS);
     this.objective =
         new Objective(
@@ -98,22 +98,30 @@ final class PoolLearning {
             parameters.latency(),
             parameters.serviceLevelWindowDays(),
             read.times.capacity());
-    this.resources = new ReplicaResources(asked, learned, read.resources, new ReplicaResources.Requests(counted, read.times, newest, false, known.bad().last(), false));
-    this.measured = resources.capacity();
     this.survival =
         Survival.of(
-            context,
-            fleet,
-            learned.safety(),
-            new Survival.Read(counted, read.resources.cpu()));
+            context, fleet, learned.safety(), new Survival.Read(counted, read.resources.cpu()));
+    this.resources =
+        new ReplicaResources(
+            asked,
+            learned,
+            read.resources,
+            new ReplicaResources.Requests(
+                counted,
+                read.times,
+                newest,
+                false,
+                known.bad().last(),
+                false,
+                survival.hasADeathSince(learned.safety())));
+    this.measured = resources.capacity();
   }
 
   Lesson lesson() {
-    LearnedPool seen = seen(); FullPool.Look look = look(seen);
-    boolean died =
-        survival.deaths().diedEpochSecond() != learned.safety().deaths().diedEpochSecond();
-    LearnedPool next =
-        (died ? seen.with(seen.full().afterADeath(look.most())) : seen).after(look);
+    LearnedPool seen = seen();
+    FullPool.Look look = look(seen);
+    boolean died = survival.hasADeathSince(learned.safety());
+    LearnedPool next = (died ? seen.with(seen.full().afterADeath(look.most())) : seen).after(look);
     boolean full =
         look.sign().hidesRequests()
             || (next.full().sign().hidesRequests() && next.full().replicas() > fleet.running());
@@ -123,7 +131,8 @@ final class PoolLearning {
             : next.full().replicas() > 0;
     double each = rate(next, next.shown().seconds());
     return new Lesson(
-            resources.addedTo(learned.with(newest, undecided ? next : next.with(next.bad().booked()))),
+            resources.addedTo(
+                learned.with(newest, undecided ? next : next.with(next.bad().booked()))),
             new PoolNeed(
                 Optional.of(capacity(next.shown(), each))
                     .filter(any -> parameters.learnsCapacity()),
@@ -239,7 +248,8 @@ final class PoolLearning {
     boolean excused = !pool.full().inVain().holds(end);
     double busy = work.busy(excused ? whenWarm(work.seconds()) : work.seconds());
     double stated = Slowness.KNEE * stated(pool) * read.times.baselineSeconds();
-    if (pool.begun() && busy >= Math.max(stated, withTyped(pool.shown()).fullWorkers(window.noise()))) {
+    if (pool.begun()
+        && busy >= Math.max(stated, withTyped(pool.shown()).fullWorkers(window.noise()))) {
       return FullPool.Sign.BUSY;
     }
     return pool.bad().last() ? FullPool.Sign.FAILING : FullPool.Sign.NONE;
@@ -250,7 +260,10 @@ final class PoolLearning {
    * the rate that keeps the count.
    */
   private double rate(LearnedPool pool, double seconds) {
-    double shown = Math.max(stated(pool), withTyped(pool.shown()).rate(seconds, PoolWindow.imbalance(read.reading.window())));
+    double shown =
+        Math.max(
+            stated(pool),
+            withTyped(pool.shown()).rate(seconds, PoolWindow.imbalance(read.reading.window())));
     // The assumed response time may spare replicas, and never removes one.
     double guessed =
         pool.shown().isTimed()
@@ -261,7 +274,9 @@ final class PoolLearning {
     double keeping =
         pool.full().inVain().holds(end) ? window.highestLoad() / pool.full().trial().from() : 0;
     return Math.min(
-        Math.min(Math.min(objective.ceiling(), measured.highestCapacity()), Math.max(shown, Math.max(keeping, guessed))),
+        Math.min(
+            Math.min(objective.ceiling(), measured.highestCapacity()),
+            Math.max(shown, Math.max(keeping, guessed))),
         Math.min(pool.cap().at(end), survival.deaths().cap().at(end)));
   }
 
@@ -275,7 +290,11 @@ final class PoolLearning {
         each >= survival.deaths().cap().at(end) ? Capacity.Basis.LIMIT : Capacity.Basis.LOWER_BOUND;
     return new Capacity(
         each,
-        each >= objective.ceiling() ? Capacity.Basis.TYPED : measured.setting(each).isPresent() ? Capacity.Basis.MEASURED : learnedAs, false, measured,
+        each >= objective.ceiling()
+            ? Capacity.Basis.TYPED
+            : measured.setting(each).isPresent() ? Capacity.Basis.MEASURED : learnedAs,
+        false,
+        measured,
         new Capacity.Evidence(
             newest.intervals().firstEpochSecond() > 0 ? newest.intervals().firstEpochSecond() : end,
             shown.peakRate(),
@@ -305,13 +324,20 @@ final class PoolLearning {
     int tried = Math.max(held, context.inOneOrder(pool.full().replicas(), fleet));
     boolean unjudged =
         !pool.begun() && Double.isInfinite(objective.ceiling()) && parameters.learnsCapacity();
-    return Stream.concat(Stream.of(full || pool.full().sign().hidesRequests()
-            ? Floor.ofFullReplicas(tried)
-            : Floor.ofATrial(tried),
-        Floor.ofTheProvenRate(unjudged ? standing : Math.min(standing, stepDown(pool))), Floor.ofRecentWork(Math.min(standing, needed))), resources.floors().stream()).toList();
+    return Stream.concat(
+            Stream.of(
+                full || pool.full().sign().hidesRequests()
+                    ? Floor.ofFullReplicas(tried)
+                    : Floor.ofATrial(tried),
+                Floor.ofTheProvenRate(unjudged ? standing : Math.min(standing, stepDown(pool))),
+                Floor.ofRecentWork(Math.min(standing, needed))),
+            resources.floors().stream())
+        .toList();
   }
 
-    /** A stated limit is approached by a third of the replicas at a time, so that a full pool shows. */
+  /**
+   * A stated limit is approached by a third of the replicas at a time, so that a full pool shows.
+   */
   private int stepDown(LearnedPool pool) {
     int most = newest.intervals().serving().since(end - COLD_SECONDS).most();
     return stated(pool) > 0 ? 2 * most / 3 : 0;
@@ -340,7 +366,8 @@ final class PoolLearning {
                 learned.intervals(),
                 fleet.limits().ceiling())
             .of(judged, causes, learns ? each : objective.ceiling(), !isRateLimited(pool)),
-        Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns), capacity(pool.shown(), each).usedShare(),
+        Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns),
+        capacity(pool.shown(), each).usedShare(),
         parameters.latency());
   }
 

@@ -47,7 +47,9 @@ record PoolNeed(
                   ? Math.min(present, needs[step])
                   : needs[step]);
     }
-    return headroom.with(capacity.map(known -> known.withFixedUse(needs)).orElse(needs), headroom.slo().countedInside(looksFull));
+    return headroom.with(
+        capacity.map(known -> known.withFixedUse(needs)).orElse(needs),
+        headroom.slo().countedInside(looksFull));
   }
 
   @Override
@@ -57,5 +59,5 @@ record PoolNeed(
         + (open
             ? "; this counter sees no waiting, so there are no probes: concurrency_per_replica or the load of a proxy would save more, or sees_overload = true if the server takes every request at once"
             : "");
-}
+  }
 }

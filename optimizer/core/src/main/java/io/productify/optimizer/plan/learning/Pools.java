@@ -26,8 +26,15 @@ record Pools(
     int replicas,
     boolean seesWaiting) {
 
+  /** The pool of workers is learned under this name, whatever its server calls it. */
+  static final String WORKERS = "workers";
+
   /** A limit is judged by the use of so many points. */
   private static final int POINTS = 20;
+
+  static String keyOf(ResourceUse pool) {
+    return pool.holdsRequests() ? WORKERS : pool.name();
+  }
 
   /** Returns the pool of workers first, if its size is known. */
   List<ResourceUse> all() {
@@ -46,7 +53,9 @@ record Pools(
         load.level(Series.POOL_SIZE)
             .flatMap(size -> byResponseTimes("threads", size))
             .filter(Pools::fits)
-            .or(() -> exported.stream().filter(each -> each.holdsRequests() && fits(each)).findAny());
+            .or(
+                () ->
+                    exported.stream().filter(each -> each.holdsRequests() && fits(each)).findAny());
     if (stated.isEmpty()) {
       return own;
     }
@@ -55,15 +64,13 @@ record Pools(
     boolean larger = own.filter(pool -> pool.limit() > size).isPresent();
     return own.or(() -> exported.stream().filter(ResourceUse::holdsRequests).findAny())
         .map(pool -> sized(pool, size, larger))
-        .or(() -> byResponseTimes("workers", size).map(pool -> sized(pool, size, seesWaiting)));
+        .or(() -> byResponseTimes(WORKERS, size).map(pool -> sized(pool, size, seesWaiting)));
   }
 
-  /** A server that works on far more requests than it has workers has some other limit. */
+  /** A server that always works on far more requests than it has workers has some other limit. */
   private static boolean fits(ResourceUse pool) {
-    double[] busy = Arrays.stream(pool.busy()).filter(Double::isFinite).sorted().toArray();
     return pool.limit() >= 1
-        && busy.length > 0
-        && busy[busy.length / 2] < Slowness.KNEE * pool.limit();
+        && Arrays.stream(pool.busy()).anyMatch(busy -> busy < Slowness.KNEE * pool.limit());
   }
 
   private static ResourceUse sized(ResourceUse pool, double size, boolean withWaiting) {

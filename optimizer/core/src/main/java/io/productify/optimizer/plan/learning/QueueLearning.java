@@ -164,7 +164,8 @@ final class QueueLearning {
         Optional.of(
             new Measurement(
                 Optional.of(booking(due, queue, fleet, arrivals)).filter(any -> seconds > 0),
-                Optional.of(queue.lateShare(timing.reactionSeconds())), 1,
+                Optional.of(queue.lateShare(timing.reactionSeconds())),
+                1,
                 Optional.empty())),
         new Lesson.Remarks(
             Optional.empty(), remarks(), items.blindSpots(), 0, Incident.ofQueue(queue)));

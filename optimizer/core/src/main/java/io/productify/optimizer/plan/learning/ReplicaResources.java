@@ -54,6 +54,7 @@ final class ReplicaResources {
    * @param seesWaiting whether their response times include the wait for a worker
    * @param inflated whether many of them may take no work
    * @param unrelieved whether they are slow, and more replicas did not help
+   * @param died whether a replica has just died
    */
   record Requests(
       MetricsWindow window,
@@ -61,11 +62,12 @@ final class ReplicaResources {
       NewestInterval newest,
       boolean seesWaiting,
       boolean inflated,
-      boolean unrelieved) {}
+      boolean unrelieved,
+      boolean died) {}
 
   private final Asked asked;
   private final PlanningParameters parameters;
-  private final ResourceSeries series;
+  private final ResourceReadings series;
   private final Requests requests;
   private final CpuWindow cpu;
   private final Pools pools;
@@ -76,7 +78,7 @@ final class ReplicaResources {
   private final Saturation saturation;
   private final LearnedDemands demands;
 
-  ReplicaResources(Asked asked, Learned learned, ResourceSeries series, Requests requests) {
+  ReplicaResources(Asked asked, Learned learned, ResourceReadings series, Requests requests) {
     PlanningContext context = asked.context;
     this.asked = asked;
     this.parameters = context.parameters();
@@ -101,14 +103,19 @@ final class ReplicaResources {
     this.fullest = fullest();
     double answers =
         interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond());
-    this.saturation = before.saturation().after(fullest, situation(context, asked.fleet, answers));
+    Saturation known =
+        requests.died
+            ? before.saturation().afterADeath(asked.fleet.limits().ceiling())
+            : before.saturation();
+    this.saturation = known.after(fullest, situation(context, asked.fleet, answers));
     this.demands =
         learned
             .demands()
             .after(
                 Stream.concat(
                         cpu.warmCores().stream().mapToObj(any -> ofCpu(learned.demands().of(CPU))),
-                        pooled.stream().map(each -> ofPool(each, learned.demands().of(each.name()))))
+                        pooled.stream()
+                            .map(each -> ofPool(each, learned.demands().of(Pools.keyOf(each)))))
                     .toList(),
                 end);
   }
@@ -133,7 +140,9 @@ final class ReplicaResources {
     return requests.newest.intervals().serving().since(end - seconds);
   }
 
-  /** A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched. */
+  /**
+   * A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched.
+   */
   private Saturation.Look fullest() {
     Saturation.Look ofCpu = Saturation.Look.of(cpu);
     return pooled.stream()
@@ -142,12 +151,20 @@ final class ReplicaResources {
             pool ->
                 new Saturation.Look(
                     pool.name(), end, since(LAG_SECONDS).fewest(), lasting(pool), 0))
-        .reduce(ofCpu, (one, other) -> other.share() > one.share() ? other : one);
+        .reduce(ofCpu, (one, other) -> other.share() >= one.share() ? other : one);
   }
 
-  /** Returns the utilization that all of the newest points have; 0 if one is missing. */
+  /**
+   * Returns the utilization that all of the newest points have; 0 if one is missing. While the
+   * count changes it is the lowest possible one, or the highest if the pool was full before.
+   */
   private double lasting(ResourceUse pool) {
-    int replicas = Math.max(asked.fleet.running(), since(LAG_SECONDS).most());
+    boolean wasFull =
+        before.saturation().trial().isOpen() || before.saturation().inVain().holds(end);
+    int replicas =
+        wasFull
+            ? since(LAG_SECONDS).fewest()
+            : Math.max(asked.fleet.running(), since(LAG_SECONDS).most());
     double share =
         Arrays.stream(newest(pool.busy(), LAG_SECONDS)).min().orElse(0)
             * since(LAG_SECONDS).fewest()
@@ -214,14 +231,15 @@ final class ReplicaResources {
                 cpuResource().stream(), pooled.stream().flatMap(each -> resource(each).stream()))
             .toList(),
         times().requestsPerSecond(),
-        statedCpu(parameters.targetCpuShare(), request()), demands.fullEpochSecond());
+        statedCpu(parameters.targetCpuShare(), request()),
+        demands.fullEpochSecond());
   }
 
   private Optional<Resource> resource(ResourceUse pool) {
     boolean stated = pool.holdsRequests() && parameters.concurrencyPerReplica().isPresent();
     double used = mean(pool.busy(), Conditions.SETTLING_SECONDS);
     return demands
-        .of(pool.name())
+        .of(Pools.keyOf(pool))
         .demand()
         .filter(any -> used >= 0)
         .map(demand -> Resource.of(pool.name(), pool.limit(), used, demand))
@@ -237,13 +255,13 @@ final class ReplicaResources {
 
   /** A request alone is no limit. */
   private Optional<Resource> cpuResource() {
-    double limit = cpu.firstLimit();
+    double limit = saturation.limit(cpu);
     return statedCpu(parameters.maxCpuShare(), cpu.usable(request()))
         .or(() -> cpuOf(limit).filter(any -> Double.isFinite(limit)).map(this::queueing));
   }
 
   private Optional<Resource> statedCpu(OptionalDouble share, double request) {
-    double highest = Resource.HIGHEST_UTILIZATION * cpu.firstLimit() / request;
+    double highest = Resource.HIGHEST_UTILIZATION * saturation.limit(cpu) / request;
     return cpuOf(request)
         .filter(any -> share.isPresent() && request > 0)
         .map(each -> each.statedAt(Math.min(highest, share.orElseThrow())));
@@ -297,13 +315,20 @@ final class ReplicaResources {
     double coresEach =
         Math.min(
             usualRate * estimate.usualPerRequest(),
-            Resource.HIGHEST_UTILIZATION * cpu.firstLimit());
+            Resource.HIGHEST_UTILIZATION * saturation.limit(cpu));
     return estimate
         .demand()
         .filter(any -> coresEach > 0)
         .map(demand -> new ExpensiveHours(asked.past, series.cpuHistory(), demand.fixed()))
         .map(hours -> hours.replicas(context.now().getEpochSecond(), ahead, coresEach))
         .orElse(0);
+  }
+
+  /** Returns the fewest replicas that leave room in each container, also in a sidecar. */
+  int lowestProbe() {
+    return saturation.inVain().holds(end)
+        ? 0
+        : (int) Math.ceil(asked.fleet.running() * cpu.limitShare() / Resource.HIGHEST_UTILIZATION);
   }
 
   /** Tells whether a trial against a full resource has begun in this plan. */
@@ -321,7 +346,7 @@ final class ReplicaResources {
     return learned.with(new LearnedCpu(0, 0, 0, saturation)).with(demands);
   }
 
-    /** Tells whether a resource has been full since it was measured, or its series are missing. */
+  /** Tells whether a resource has been full since it was measured, or its series are missing. */
   boolean areInDoubt() {
     return demands.areInDoubt(end);
   }

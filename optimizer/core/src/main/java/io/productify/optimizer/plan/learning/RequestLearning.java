@@ -1,7 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.load.Slowness;
-import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.Causes;
@@ -16,9 +14,11 @@ import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.PlanRequest;
@@ -53,7 +53,7 @@ final class RequestLearning {
    * @param outcomes empty if they could not be read
    * @param cpuPercent empty if it was not needed, or not read
    * @param earlier the capacity by the history, if it was asked for and has come
-      * @param recalls whether it was asked for
+   * @param recalls whether it was asked for
    * @param seesWaiting false if the replicas count their own requests
    */
   record Read(
@@ -63,7 +63,8 @@ final class RequestLearning {
       OptionalDouble cpuPercent,
       Optional<PastCapacity> earlier,
       boolean recalls,
-      boolean withoutLossMargin, boolean seesWaiting,
+      boolean withoutLossMargin,
+      boolean seesWaiting,
       List<String> blindSpots) {}
 
   private final PlanningContext context;
@@ -81,7 +82,7 @@ final class RequestLearning {
   private final long end;
 
   RequestLearning(
-      ReplicaResources.Asked asked, Learned learned, Read read, ResourceSeries series) {
+      ReplicaResources.Asked asked, Learned learned, Read read, ResourceReadings series) {
     this.context = asked.context();
     this.parameters = context.parameters();
     this.fleet = asked.fleet();
@@ -102,11 +103,7 @@ final class RequestLearning {
                 conditions(false, MeasuredCapacity.NONE).coldSeconds()));
 
     this.survival =
-        Survival.of(
-            context,
-            fleet,
-            learned.safety(),
-            new Survival.Read(read.window, series.cpu()));
+        Survival.of(context, fleet, learned.safety(), new Survival.Read(read.window, series.cpu()));
     Objective objective = conditions(false, MeasuredCapacity.NONE).objective();
     this.resources =
         new ReplicaResources(
@@ -119,8 +116,9 @@ final class RequestLearning {
                 newest,
                 read.seesWaiting,
                 learner.isLoadInflated() || isShared(),
-                read.times.areSlow() && learner.wasTriedInVain(objective, end)));
-this.conditions =
+                read.times.areSlow() && learner.wasTriedInVain(objective, end),
+                survival.hasADeathSince(learned.safety())));
+    this.conditions =
         conditions(
             newest.requests().filter(known -> known.most() > 0).isPresent() && !isShared(),
             resources.capacity());
@@ -193,41 +191,54 @@ this.conditions =
     int tried =
         learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
     return new Lesson(
-            resources.addedTo(new Learned(newest.intervals(),
-                newest.startup(),
-                learner,
-                learned.recalled() || read.earlier.isPresent(),
-                learned.queue(),
-                newest.abandonment(),
-                shed,
-                learned.safety().with(rollback),
-                slow.next(),
-                learned.cpu(), learned.pool(), learned.demands())),
+            resources.addedTo(
+                new Learned(
+                    newest.intervals(),
+                    newest.startup(),
+                    learner,
+                    learned.recalled() || read.earlier.isPresent(),
+                    learned.queue(),
+                    newest.abandonment(),
+                    shed,
+                    learned.safety().with(rollback),
+                    slow.next(),
+                    learned.cpu(),
+                    learned.pool(),
+                    learned.demands())),
             new RequestNeed(
                 parameters,
                 capacity,
                 probe,
                 means.peak(),
                 learner.keepsMargin(),
-                Math.min(learner.provenLoad(running), running * conditions.measured().ceilingRate()),
+                Math.min(
+                    learner.provenLoad(running), running * conditions.measured().ceilingRate()),
                 context.horizon().answerSteps()
                     + context.orderSteps()
                     + 1
                     + (conditions.patienceSeconds() + context.leadSeconds(learned.startup()))
-                        / context.horizon().stepSeconds(), Optional.of(resources.hidesRequests()).filter(any -> !read.seesWaiting)), Stream.concat(Stream.of(
-                Floor.ofATrial(
-                    assists()
-                        ? Math.min(tried, context.standing(fleet))
-                        : context.inOneOrder(tried, fleet)),
-                Floor.ofTheProvenRate(
-                    parameters.learnsCapacity()
-                        ? Math.min(
-                            learner.keptReplicas(load, conditions, end), context.standing(fleet))
-                        : 0),
-                Floor.ofSlowResponses(slow.minReplicas()),
-                Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
-                
-                Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))), resources.floors().stream()).toList(), ((tried > 0 && read.times.areSlow()) || resources.hidesRequests() ? DataQuality.SATURATED : slow.quality())
+                        / context.horizon().stepSeconds(),
+                Optional.of(resources.hidesRequests()).filter(any -> !read.seesWaiting)),
+            Stream.concat(
+                    Stream.of(
+                        Floor.ofATrial(
+                            assists()
+                                ? Math.min(tried, context.standing(fleet))
+                                : context.inOneOrder(tried, fleet)),
+                        Floor.ofTheProvenRate(
+                            parameters.learnsCapacity()
+                                ? Math.min(
+                                    learner.keptReplicas(load, conditions, end),
+                                    context.standing(fleet))
+                                : 0),
+                        Floor.ofSlowResponses(slow.minReplicas()),
+                        Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
+                        Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
+                    resources.floors().stream())
+                .toList(),
+            ((tried > 0 && read.times.areSlow()) || resources.hidesRequests()
+                    ? DataQuality.SATURATED
+                    : slow.quality())
                 .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
                 .and(newest.staleness(read.window)),
             Optional.of(
@@ -245,7 +256,7 @@ this.conditions =
                             parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
                     capacity.map(Capacity::badShare),
                     usedShare(capacity),
-parameters.latency())),
+                    parameters.latency())),
             new Lesson.Remarks(
                 note(tried).or(slow::note),
                 sentences(),
@@ -257,11 +268,12 @@ parameters.latency())),
         .with(survival);
   }
 
-    private double usedShare(Optional<Capacity> capacity) {
+  private double usedShare(Optional<Capacity> capacity) {
     return capacity.map(known -> Math.min(learner.usedShare(), known.usedShare())).orElse(1.0);
   }
 
-  private Causes learn() { learner.advanceTo(end, conditions);
+  private Causes learn() {
+    learner.advanceTo(end, conditions);
     Optional<Sample> sample =
         newest
             .requests()
@@ -278,9 +290,9 @@ parameters.latency())),
     read.earlier.ifPresent(
         read.recalls ? earlier -> learner.recall(earlier, conditions, end) : learner::recallHours);
     if (resources.hasJustFilled()) {
- learner.voidVerdict(end);
-}
-if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
+      learner.voidVerdict(end);
+    }
+    if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
       learner.servesAtMost(survival.deaths().cap().rate());
     }
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
@@ -292,7 +304,7 @@ if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
                         learner.observe(
                             each, turnover(each.seconds(), each.replicas()), conditions))
                 .orElse(Causes.NONE));
-    
+
     if (!newest.isPromised()) {
       learner.forgetLosses();
     }
@@ -315,8 +327,11 @@ if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
     CapacityLearner begun = learner.copy();
     begun.begin(
         load / Math.max(1, running - parameters.spareReplicas().within(running)), conditions, end);
-    double most = Math.min(resources.rateLike(begun.usualRate(conditions.objective())), survival.deaths().cap().at(end));
- return begun.capacity(conditions, most, end).filter(any -> parameters.learnsCapacity());
+    double most =
+        Math.min(
+            resources.rateLike(begun.usualRate(conditions.objective())),
+            survival.deaths().cap().at(end));
+    return begun.capacity(conditions, most, end).filter(any -> parameters.learnsCapacity());
   }
 
   /** The response time decides only where the capacity is not learned. */
@@ -324,7 +339,10 @@ if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
     return parameters.learnsCapacity()
         ? new SlowResponses.Finding(
             Optional.empty(), 0, DataQuality.COMPLETE, learned.slowResponses())
-        : new SlowResponses(context, learner.hasRoom() ? read.times.withoutSpike() : read.times, learned.slowResponses())
+        : new SlowResponses(
+                context,
+                learner.hasRoom() ? read.times.withoutSpike() : read.times,
+                learned.slowResponses())
             .judge(fleet, read.cpuPercent);
   }
 
@@ -343,10 +361,11 @@ if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
             && !reported.observed()
             && !reported.rollingOut()
             && read.window.quality().isComplete()
-            && read.outcomes.isPresent() && !resources.areInDoubt();
+            && read.outcomes.isPresent()
+            && !resources.areInDoubt();
     int lowest =
         steady
-            ? Math.max(fleet.limits().min(), knownGood)
+            ? Math.max(Math.max(fleet.limits().min(), knownGood), resources.lowestProbe())
             : running;
     int replicas =
         learner.probe(
@@ -384,7 +403,8 @@ if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
                         span,
                         expectsWork || turnover(each.seconds(), each.fewest()).mayBeCold()
                             ? 0
-                            : read.times.seconds() / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
+                            : read.times.seconds()
+                                / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
                         each.most() > 0
                                 && learner.trialReplicas(0) == 0
                                 && !learner.isLoadInflated()

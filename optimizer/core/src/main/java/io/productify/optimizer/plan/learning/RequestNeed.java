@@ -30,7 +30,8 @@ public record RequestNeed(
     double peak,
     boolean keepsMargin,
     double provenLoad,
-    int probeSteps, Optional<Boolean> looksFull)
+    int probeSteps,
+    Optional<Boolean> looksFull)
     implements Need {
 
   /** The beginning of the grounds of a headroom that a probe has lowered. */
@@ -57,7 +58,9 @@ public record RequestNeed(
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
     Headroom whole =
         headroom.with(
-            capacity.map(known -> known.withFixedUse(headroom.requestsPerSecond())).orElse(headroom.requestsPerSecond()),
+            capacity
+                .map(known -> known.withFixedUse(headroom.requestsPerSecond()))
+                .orElse(headroom.requestsPerSecond()),
             looksFull.map(headroom.slo()::countedInside).orElse(headroom.slo()));
     return probed(whole, forecast, fleet);
   }
@@ -102,9 +105,7 @@ public record RequestNeed(
    */
   private Headroom withinTheCount(Headroom headroom, Forecast forecast, Fleet fleet) {
     boolean hasRoom =
-        !keepsMargin
-            && headroom.leastRoom() == 0
-            && capacity.filter(Capacity::isOpen).isPresent();
+        !keepsMargin && headroom.leastRoom() == 0 && capacity.filter(Capacity::isOpen).isPresent();
     if (!(hasRoom || provenLoad > 0)) {
       return headroom;
     }

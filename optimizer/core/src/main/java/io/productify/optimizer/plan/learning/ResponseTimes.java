@@ -26,7 +26,7 @@ public record ResponseTimes(
         capacity);
   }
 
-    ResponseTimes withoutSpike() {
+  ResponseTimes withoutSpike() {
     return new ResponseTimes(
         Math.min(seconds, baselineSeconds), baselineSeconds, requestsPerSecond, capacity);
   }

@@ -1,6 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.capacity.Backoff;
+import io.productify.optimizer.learn.capacity.Cap;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.latency.CurrentResponseTime;
 import io.productify.optimizer.load.DataQuality;
@@ -28,9 +28,8 @@ import java.util.function.Supplier;
  *   much slower    busy, or not known         overload            more, and again while that helps
  * </pre>
  *
- * <p>Replicas that helped stay for ten minutes, as far as the load needs them, and longer each time
- * that the overload comes back after that. Where the outcomes of
- * requests are counted, they decide instead, unless the capacity is not learned.
+ * <p>Replicas that helped stay as far as the load needs them under a {@link Cap}. Where the
+ * outcomes of requests are counted, they decide instead, unless the capacity is not learned.
  */
 public final class SlowResponses {
 
@@ -51,18 +50,16 @@ public final class SlowResponses {
    */
   private static final double SAFE_UTILIZATION = 0.8;
 
-    private static final int FIRST_HOLD_SECONDS = 600;
-
   /**
    * The state between two requests.
    *
    * @param trial the last scale-up because answers were slow
    * @param cpu the last mean processor use that was read, percent
-   * @param hold the time for which the replicas that last helped stay
+   * @param cap the rate that the last helpful replicas have shown to be safe
    */
-  public record Memory(Optional<Trial> trial, Optional<SignalReading.Sample> cpu, Backoff hold) {
+  public record Memory(Optional<Trial> trial, Optional<SignalReading.Sample> cpu, Cap cap) {
 
-    static final Memory NONE = new Memory(Optional.empty(), Optional.empty(), Backoff.NONE);
+    static final Memory NONE = new Memory(Optional.empty(), Optional.empty(), Cap.NONE);
   }
 
   /**
@@ -99,7 +96,7 @@ public final class SlowResponses {
             .filter(
                 trial ->
                     trial.hasHelped()
-                        ? state.hold().holds(now)
+                        ? Double.isFinite(state.cap().lifted(now))
                         : !trial.isForgotten(now, patienceSeconds(context.horizon())));
   }
 
@@ -194,12 +191,9 @@ public final class SlowResponses {
     return another ? Optional.empty() : Optional.of(next);
   }
 
-  /**
-   * Replicas that have helped stay as far as the load needs them, by what an overloaded one served.
-   */
+  /** Replicas that have helped stay as far as the load needs them. */
   private int wanted(Trial trial) {
-    double each = SAFE_UTILIZATION * trial.before().throughput() / trial.from();
-    double needed = times.requestsPerSecond() / each;
+    double needed = times.requestsPerSecond() / capAfter(trial).lifted(now);
     // The noise of the load starts no replica.
     double kept = Math.min(needed, Math.max(replicas, BUSY_SHARE * needed));
     return trial.hasHelped() ? (int) Math.min(trial.to(), Math.ceil(kept)) : trial.to();
@@ -219,15 +213,20 @@ public final class SlowResponses {
         plannedWithBaseline(", but replicas use little of their processor: planned with "),
         Math.min(needed, fleet.withPending()),
         DataQuality.COMPLETE,
-        remembering(last.map(trial -> trial.ended(trial.result(), trial.to(), now)), Optional.of(cpu)));
+        remembering(
+            last.map(trial -> trial.ended(trial.result(), trial.to(), now)), Optional.of(cpu)));
   }
 
-    private Memory remembering(Optional<Trial> next, Optional<SignalReading.Sample> cpu) {
-    boolean helped = last.filter(Trial::isOpen).isPresent() && next.filter(Trial::hasHelped).isPresent();
-    Backoff hold = state.hold();
-    boolean soon = now - hold.sinceEpochSecond() - hold.seconds() < hold.seconds();
-    return new Memory(
-        next, cpu, helped ? (soon ? hold : Backoff.NONE).repeated(now, FIRST_HOLD_SECONDS) : hold);
+  private Memory remembering(Optional<Trial> next, Optional<SignalReading.Sample> cpu) {
+    return new Memory(next, cpu, next.map(this::capAfter).orElse(state.cap()));
+  }
+
+  /** A trial that has just helped sets the cap, by what an overloaded replica served. */
+  private Cap capAfter(Trial trial) {
+    double safe = SAFE_UTILIZATION * trial.before().throughput() / trial.from();
+    return trial.hasHelped() && last.filter(Trial::isOpen).isPresent()
+        ? state.cap().after(safe, false, trial.before().epochSecond(), now)
+        : state.cap();
   }
 
   private static int patienceSeconds(Horizon horizon) {

@@ -28,6 +28,10 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
    */
   record Read(MetricsWindow load, Optional<MetricsWindow> replicas) {}
 
+  boolean hasADeathSince(SafetyState earlier) {
+    return deaths.diedEpochSecond() != earlier.deaths().diedEpochSecond();
+  }
+
   static Survival of(PlanningContext context, Fleet fleet, SafetyState known, Read read) {
     long now = context.now().getEpochSecond();
     PlanRequest.Reported reported = context.request().reported();

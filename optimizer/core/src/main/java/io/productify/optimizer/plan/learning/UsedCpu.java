@@ -108,7 +108,12 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
     PlanningParameters parameters = read.context.parameters();
     LearnedCpu known = learned.cpu();
     Saturation.Look use = Saturation.Look.of(read.cpu);
-Saturation saturation = known.saturation().after(use, ReplicaResources.situation(read.context, read.fleet, read.load.latest()));
+    Saturation saturation =
+        known
+            .saturation()
+            .after(
+                use,
+                ReplicaResources.situation(read.context, read.fleet, use.cores() * use.replicas()));
     boolean observed = read.context.request().reported().observed();
     double request = read.cpu.usable(read.request);
     // Plans keep replicas below the ceiling, so their history would lower it day by day.
@@ -130,10 +135,7 @@ Saturation saturation = known.saturation().after(use, ReplicaResources.situation
     boolean first = known.firstCount() == 0 && ceilingCores == 0 && !observed;
     LearnedCpu next =
         new LearnedCpu(
-            idle,
-            ceilingCores,
-            first ? read.fleet.running() : known.firstCount(),
-            saturation);
+            idle, ceilingCores, first ? read.fleet.running() : known.firstCount(), saturation);
     String unit = asked.target().identity().loadOrDefault().orchestrator().cpuUnit();
     CpuNeed need =
         new CpuNeed(
@@ -165,7 +167,7 @@ Saturation saturation = known.saturation().after(use, ReplicaResources.situation
   private static List<Floor> floors(Read read, LearnedCpu next, Ceiling ceiling) {
     Fleet fleet = read.fleet;
     Saturation.Look use = Saturation.Look.of(read.cpu);
-int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
+    int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
     PlanningParameters parameters = read.context.parameters();
     boolean guessed =
         parameters.maxCpuShare().isEmpty()
@@ -174,7 +176,9 @@ int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
     return Stream.concat(
             Stream.of(Floor.ofTheFirstDay(fleet)).filter(any -> guessed),
             Stream.of(
-                Floor.ofAFullResource(Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet)), use.limit()),
+                Floor.ofAFullResource(
+                    Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet)),
+                    use.limit()),
                 Floor.ofTheCeiling(
                     next.idleCores() < ceiling.cores()
                         ? Math.min(

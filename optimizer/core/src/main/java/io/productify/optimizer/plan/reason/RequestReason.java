@@ -52,8 +52,9 @@ public final class RequestReason {
             .orElse("")
         + replicas(plan.count(), capacity(problem))
         + capacity
-            .map(learned -> learned.probed() ? learned(learned, load, plan.timed()) : shown(learned))
-.orElse("")
+            .map(
+                learned -> learned.probed() ? learned(learned, load, plan.timed()) : shown(learned))
+            .orElse("")
         + (problem.replica().guessed() ? GUESS : "")
         + (plan.withinLatency() ? " within latency_ms" : "")
         + problem
@@ -156,7 +157,9 @@ public final class RequestReason {
         : ": %d replicas, %s each".formatted(count, capacity);
   }
 
-    /** Says how full the resource is that limits a replica: {@code threads 74 % busy, target 85 %}. */
+  /**
+   * Says how full the resource is that limits a replica: {@code threads 74 % busy, target 85 %}.
+   */
   public static Optional<String> utilization(Capacity capacity) {
     return capacity
         .resource()
@@ -213,7 +216,8 @@ public final class RequestReason {
                     : "%s served".formatted(plain(evidence.provenRate())),
                 DAY_AND_CLOCK.format(
                     Instant.ofEpochSecond(evidence.sinceEpochSecond())
-                        .atZone(load.past().calendar().zone())), drop + utilization(capacity).map(use -> "; " + use).orElse(""));
+                        .atZone(load.past().calendar().zone())),
+                drop + utilization(capacity).map(use -> "; " + use).orElse(""));
     return switch (capacity.basis()) {
       case TYPED -> "";
       case MEASURED -> measured(capacity);

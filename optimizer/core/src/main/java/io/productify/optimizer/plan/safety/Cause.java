@@ -25,13 +25,14 @@ public enum Cause {
       "Nothing has been measured yet, or only the size of a replica is known. If this stays, [set the capacity](../how-to/set-the-capacity.md).",
       "117 requests/s",
       "40"),
-    MEASURED(
+  MEASURED(
       "%s, and %s",
       "",
       "The capacity follows from the [utilization](capacity.md#measured-utilization) of the resource that fills first.",
       "117 requests/s",
       "threads 74 % busy, target 85 %"),
-  TYPED("%s, and a replica serves %s",
+  TYPED(
+      "%s, and a replica serves %s",
       "", "The capacity is typed, or a backlog has shown it.", "117 requests/s", "40"),
   CEILING(
       "%s, and a replica may use %s",
@@ -70,7 +71,7 @@ public enum Cause {
       "the work of the last minutes needed them",
       "",
       "The counter [sees no overload](inside-counters.md), so the count follows a fall late."),
-    UNMEASURED(
+  UNMEASURED(
       "their utilization has to be measured again first",
       "",
       "A resource was full, or its series are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, or has been missing for 15 minutes."),

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /**
  * A count that came back after a failure. It stays until there is evidence for less: it falls with
- * the load, and by a tenth after each five minutes at whose end it serves well. Without such a step it
- * ends after a day.
+ * the load, and by a tenth after each five minutes at whose end it serves well. Without such a step
+ * it ends after a day.
  *
  * @param again whether requests failed while an earlier one held the count up. A capacity that is
  *     not learned is then still wrong, so its first step down waits for twelve hours
@@ -44,9 +44,7 @@ record RestoredCount(Count count, boolean again) {
     if (hasEnded(epochSecond)) {
       return NONE;
     }
-    boolean due =
-        epochSecond - count.epochSecond()
-            >= (again ? DAY_SECONDS / 2 : STEP_SECONDS);
+    boolean due = epochSecond - count.epochSecond() >= (again ? DAY_SECONDS / 2 : STEP_SECONDS);
     return due
         ? new RestoredCount(
             new Count(

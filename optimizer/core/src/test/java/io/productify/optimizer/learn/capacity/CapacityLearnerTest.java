@@ -1,8 +1,5 @@
 package io.productify.optimizer.learn.capacity;
 
-import java.util.List;
-import io.productify.optimizer.learn.resource.Resource;
-import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -12,6 +9,9 @@ import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.resource.Resource;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,10 @@ class CapacityLearnerTest {
         true,
         measuresRate,
         true,
-        true, false, measured); }
+        true,
+        false,
+        measured);
+  }
 
   /** Returns the refusals that become known as bad in some steps of 15 s. */
   private double play(int steps, int replicas, double offered, double limited) {
@@ -129,10 +132,13 @@ class CapacityLearnerTest {
   }
 
   private double capacity() {
-    return learner.capacity(conditions(), Double.POSITIVE_INFINITY, now).orElseThrow().requestsPerSecond();
+    return learner
+        .capacity(conditions(), Double.POSITIVE_INFINITY, now)
+        .orElseThrow()
+        .requestsPerSecond();
   }
 
-    /** Serves 62.5 requests/s on each of eight replicas, whose CPU would be full at 200. */
+  /** Serves 62.5 requests/s on each of eight replicas, whose CPU would be full at 200. */
   private double capacityAtAThirdOfTheCpu() {
     Resource cpu = Resource.of("CPU", 1, 0.31, new Resource.Demand(0.005, 0));
     measured = new MeasuredCapacity(List.of(cpu), 500, Optional.empty(), 0);

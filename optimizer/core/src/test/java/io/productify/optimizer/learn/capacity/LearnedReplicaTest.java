@@ -1,12 +1,12 @@
 package io.productify.optimizer.learn.capacity;
 
-import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.learn.latency.UsualHours;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import java.util.Arrays;
 import java.util.Optional;
@@ -37,7 +37,9 @@ class LearnedReplicaTest {
         true,
         true,
         true,
-        withoutLossMargin, false, MeasuredCapacity.NONE);
+        withoutLossMargin,
+        false,
+        MeasuredCapacity.NONE);
   }
 
   @BeforeEach

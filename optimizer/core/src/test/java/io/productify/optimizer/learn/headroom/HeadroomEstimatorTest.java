@@ -88,10 +88,22 @@ class HeadroomEstimatorTest {
   }
 
   @Test
-  void withoutHistoryTheHeadroomIsAtLeastTwoThirdsOfTheLoad() {
+  void withoutHistoryASteadyLoadUsesNineTenthsOfTheCapacity() {
     Headroom headroom = book.estimate(task(NOW, 0, second -> 300, 30), NO_SLOTH);
     assertThat(headroom.slo().learning()).isTrue();
-    assertThat(headroom.requestsPerSecond()[1]).isCloseTo(500, within(1e-6));
+    assertThat(headroom.requestsPerSecond()[1]).isCloseTo(300 / 0.9, within(1e-6));
+  }
+
+  @Test
+  void withoutHistoryALoadThatHasJustRisenGetsRoomForTheSameRiseAgain() {
+    LongToDoubleFunction risen = second -> second > NOW - 360 ? 300 : 200;
+    Headroom headroom = book.estimate(task(NOW, 0, risen, 30), NO_SLOTH);
+    LongToDoubleFunction earlier = second -> second > NOW - 2400 ? 300 : 200;
+    Headroom later = new HeadroomEstimator().estimate(task(NOW, 0, earlier, 30), NO_SLOTH);
+
+    assertThat(headroom.requestsPerSecond()[1]).isBetween(380.0, 400.0);
+    assertThat(headroom.grounds().get(1)).contains("% more, because it has risen so fast");
+    assertThat(later.requestsPerSecond()[1]).isLessThan(400);
   }
 
   @Test

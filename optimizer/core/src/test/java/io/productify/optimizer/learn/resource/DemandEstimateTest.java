@@ -53,11 +53,12 @@ class DemandEstimateTest {
     assertThat(released.perRequest()).isCloseTo(0.08, withinPercentage(5));
   }
 
+  /** Without the fixed use that is still expected, next to nothing would be left. */
   @Test
-  void aCrawlerThatHasLeftMakesNoRequestCheap() {
+  void aCrawlerThatHasLeftLeavesAboutTheUsualDemand() {
     play(240, EVENING, 0.05, 1);
 
-    assertThat(play(30, minute -> 10, 0.05, 0).perRequest()).isGreaterThan(0.045);
+    assertThat(play(30, minute -> 10, 0.05, 0).perRequest()).isBetween(0.04, 0.05);
   }
 
   @Test
@@ -95,7 +96,11 @@ class DemandEstimateTest {
     LearnedDemands.NONE.after(List.of(estimate), 1000).exchange(saved);
 
     Resource.Demand after =
-        LearnedDemands.NONE.exchange(Checkpoint.read(saved.text())).of("CPU").demand().orElseThrow();
+        LearnedDemands.NONE
+            .exchange(Checkpoint.read(saved.text()))
+            .of("CPU")
+            .demand()
+            .orElseThrow();
 
     assertThat(after.perRequest()).isCloseTo(before.perRequest(), withinPercentage(0.1));
     assertThat(after.fixed()).isCloseTo(before.fixed(), withinPercentage(0.1));

@@ -83,7 +83,9 @@ final class Replica {
     inProgress.add(
         new InProgress(
             request,
-            profile.hidesWaiting || (profile.countsInside && profile.threads == 0) ? now : request.sentAt(),
+            profile.hidesWaiting || (profile.countsInside && profile.threads == 0)
+                ? now
+                : request.sentAt(),
             work.doneAt(now, now - start.readyAt(), start.speed())));
     uncounted += work.spentSeconds() - spent;
   }

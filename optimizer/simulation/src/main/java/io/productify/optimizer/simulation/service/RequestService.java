@@ -107,7 +107,9 @@ public final class RequestService implements SimulatedService {
     vitals =
         new Vitals(
             worked.getMax() / worked.getAverage(),
-            profile.exportsPoolSize ? work.workers() : profile.threads > 0 ? profile.threads : Double.NaN,
+            profile.exportsPoolSize
+                ? work.workers()
+                : profile.threads > 0 ? profile.threads : Double.NaN,
             serving.stream()
                 .mapToDouble(Replica::memoryShare)
                 .filter(share -> share > 0)

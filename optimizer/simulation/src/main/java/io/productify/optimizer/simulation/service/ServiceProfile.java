@@ -90,7 +90,7 @@ public final class ServiceProfile {
     return this;
   }
 
-    /**
+  /**
    * Lets such a replica export more threads than it has workers, as Tomcat does in front of a few
    * cores or connections. Requests then wait in a thread, so their time includes that.
    */
@@ -228,7 +228,8 @@ public final class ServiceProfile {
         + noise
         + (countsInside ? ", counted inside" : "")
         + (exportsPoolSize ? ", exports its pool" : "")
-        + (threads > 0 ? ", exports " + threads + " threads" : "") + memory.map(own -> ", " + own).orElse("")
+        + (threads > 0 ? ", exports " + threads + " threads" : "")
+        + memory.map(own -> ", " + own).orElse("")
         + cpu.map(own -> ", " + own).orElse("");
   }
 }

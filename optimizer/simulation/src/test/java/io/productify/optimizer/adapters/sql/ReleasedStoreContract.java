@@ -202,7 +202,7 @@ abstract class ReleasedStoreContract {
         .filter(
             line ->
                 !line.matches(
-                    "(replica\\.(outage|doubt|former_rate|former_stretch|suspect)|outcomes\\.refused)[ .].*"))
+                    "(replica\\.(outage|doubt|former_rate|former_stretch|suspect|cost)|outcomes\\.refused)[ .].*"))
         .toList();
   }
 

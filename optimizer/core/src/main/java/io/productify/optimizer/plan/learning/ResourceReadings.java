@@ -12,5 +12,5 @@ import java.util.Optional;
  * @param cpu the last minutes; empty without such series
  * @param cpuHistory the last weeks
  */
-public record ResourceSeries(
+public record ResourceReadings(
     Optional<MetricsWindow> cpu, LoadHistory cpuHistory, List<ResourceUse> exported) {}
