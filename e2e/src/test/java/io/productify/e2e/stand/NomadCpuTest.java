@@ -74,7 +74,7 @@ class NomadCpuTest {
       System.out.printf(
           "%d of %d lost; orders %s; %s%n",
           lost, answers.size(), job.orders().stream().map(Job.Order::to).toList(), cpu(stand));
-      // 32 requests per second need 4.6 replicas at the ceiling, and 7.6 with the first headroom.
+      // 32 requests per second need 4.6 replicas at the ceiling, and 5.1 with the first headroom.
       assertThat(atPeak).isBetween(6, 16);
       assertThat((double) lost).isLessThanOrEqualTo(0.001 * answers.size());
       assertThat(cpu(stand).path("unit").asText()).isEqualTo("GHz");

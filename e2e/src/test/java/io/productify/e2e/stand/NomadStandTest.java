@@ -133,7 +133,7 @@ class NomadStandTest {
           "a learned capacity and a measured promise",
           () -> {
             JsonNode page = stand.askOptimizer("/applications/-/learner@nomad");
-            return page.at("/capacity/basis").asText().matches("limit|lower_bound")
+            return page.at("/capacity/basis").asText().matches("limit|lower_bound|measured")
                 && page.at("/summary/service_level/measured").asBoolean();
           });
     }

@@ -1,10 +1,10 @@
 package io.productify.optimizer.api;
 
-import io.productify.optimizer.learn.resource.Resource;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.resource.Resource;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +24,14 @@ import org.jspecify.annotations.Nullable;
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record CapacityBody(
     double requestsPerSecond,
-    @Schema(enumeration = {"typed", "measured", "guess", "lower_bound", "limit"}) String basis, boolean probed,
-@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ResourceBody resource,
+    @Schema(enumeration = {"typed", "measured", "guess", "lower_bound", "limit"}) String basis,
+    boolean probed,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ResourceBody resource,
     EvidenceBody evidence,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DropBody drop,
     List<PointBody> points) {
 
-    /**
+  /**
    * A resource of a replica.
    *
    * @param name such as CPU or threads
@@ -101,7 +102,9 @@ public record CapacityBody(
   static CapacityBody of(Capacity capacity) {
     return new CapacityBody(
         capacity.requestsPerSecond(),
-        capacity.basis().label(), capacity.probed(), capacity.resource().map(resource -> ResourceBody.of(resource, capacity)).orElse(null),
+        capacity.basis().label(),
+        capacity.probed(),
+        capacity.resource().map(resource -> ResourceBody.of(resource, capacity)).orElse(null),
         EvidenceBody.of(capacity.evidence()),
         capacity
             .drop()

@@ -200,7 +200,9 @@ class CpuLoadTest {
 
     Timeline later = run.play("2h");
 
-    assertThat(later.good()).isGreaterThan(99.99); assertThat(later.lastDecision().cpu().orElseThrow().ceiling().cores()).isCloseTo(0.9 * 2.4, within(0.1));
+    assertThat(later.good()).isGreaterThan(99.99);
+    assertThat(later.lastDecision().cpu().orElseThrow().ceiling().cores())
+        .isCloseTo(0.9 * 2.4, within(0.1));
   }
 
   @Test

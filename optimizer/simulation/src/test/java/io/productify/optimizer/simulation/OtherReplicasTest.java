@@ -25,7 +25,9 @@ class OtherReplicasTest {
             .service(new ServiceProfile().cpu(readiness ? cpu : cpu.withoutReadiness()))
             .byCpu()
             .onKubernetes()
-            .policy(Parameter.MAX_CPU_UTILIZATION, 55).start(); run.play("20m");
+            .policy(Parameter.MAX_CPU_UTILIZATION, 55)
+            .start();
+    run.play("20m");
     return run.play("25m", events);
   }
 

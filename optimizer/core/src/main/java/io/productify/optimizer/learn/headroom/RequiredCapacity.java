@@ -54,7 +54,7 @@ final class RequiredCapacity {
     for (int step = 0; step < needed.length; step++) {
       double kept =
           Math.min(task.running() * task.perReplica(), (1 + Math.max(noise, swing)) * needed[step]);
-      
+
       raise(
           step,
           task.countFor(kept) > task.countFor(needed[step]) ? kept : 0,

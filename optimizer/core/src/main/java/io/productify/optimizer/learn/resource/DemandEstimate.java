@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param key the hash of the resource's name
  * @param recent an exponentially weighted sum of the last minutes
  * @param usual that of the last day
+ * @param held the demand of a request that is planned with. It rises at once and falls slowly, so
+ *     that its noise removes no replica and a noisy resource gets more room
  * @param seenEpochSecond when the resource last had series
  * @param fullEpochSecond when it was last full; 0 if never
  * @param outdated whether that was after the last measurement
@@ -19,11 +21,13 @@ public record DemandEstimate(
     Usage recent,
     Usage usual,
     FixedUse fixed,
+    double held,
     long seenEpochSecond,
     long fullEpochSecond,
     boolean outdated) {
 
   private static final int RECENT_SECONDS = 300;
+  private static final int HELD_SECONDS = 1200;
   private static final int USUAL_SECONDS = 86_400;
 
   /** Fewer requests than these tell no demand, so a quiet service is averaged for longer. */
@@ -41,10 +45,13 @@ public record DemandEstimate(
    */
   private static final double HIDING_SHARE = 0.5;
 
+  /** A fall beyond this factor is no noise, and is followed at once. */
+  private static final double MOST_HELD = 1.25;
+
   private static final double MOST_FIXED = 0.9;
 
   static DemandEstimate unknown(int key) {
-    return new DemandEstimate(key, Usage.NONE, Usage.NONE, FixedUse.NONE, 0, 0, false);
+    return new DemandEstimate(key, Usage.NONE, Usage.NONE, FixedUse.NONE, 0, 0, 0, false);
   }
 
   /** Adds a measurement. The first one after the resource was full replaces the recent ones. */
@@ -53,43 +60,67 @@ public record DemandEstimate(
     double kept = outdated ? 0 : Math.exp(-Math.min(age, newest.requests() / TELLING_REQUESTS));
     double most = fixed.value() * newest.seconds() + highest(newest) * newest.requests();
     return new DemandEstimate(
-        key,
-        recent.plus(newest, kept),
-        usual.plus(newest.usingAtMost(most), Math.exp(-newest.seconds() / USUAL_SECONDS)),
-        fixed.after(newest),
-        seenEpochSecond,
-        fullEpochSecond,
-        false);
+            key,
+            recent.plus(newest, kept),
+            usual.plus(newest.usingAtMost(most), Math.exp(-newest.seconds() / USUAL_SECONDS)),
+            fixed.after(newest),
+            held,
+            seenEpochSecond,
+            fullEpochSecond,
+            false)
+        .holding(Math.exp(-newest.seconds() / HELD_SECONDS));
+  }
+
+  /** Keeps a share of the distance by which the held demand is above the measured one. */
+  private DemandEstimate holding(double kept) {
+    double now = recent.use() > 0 && usual.use() > 0 ? measured() : 0;
+    double next = Math.min(MOST_HELD * now, now + kept * Math.max(0, held - now));
+    return new DemandEstimate(
+        key, recent, usual, fixed, next, seenEpochSecond, fullEpochSecond, outdated);
   }
 
   /** A full resource hides a part of the load, and so of the demand. */
   public DemandEstimate fullAt(long epochSecond) {
-    return new DemandEstimate(key, recent, usual, fixed, seenEpochSecond, epochSecond, true);
+    return new DemandEstimate(key, recent, usual, fixed, held, seenEpochSecond, epochSecond, true);
   }
 
   /** Returns to the usual demand, because more replicas have not relieved the resource. */
   public DemandEstimate asUsual() {
     double kept = Math.min(1, RECENT_SECONDS / Math.max(1, usual.seconds()));
     return new DemandEstimate(
-        key, usual.plus(Usage.NONE, kept), usual, fixed, seenEpochSecond, fullEpochSecond, false);
+            key,
+            usual.plus(Usage.NONE, kept),
+            usual,
+            fixed,
+            held,
+            seenEpochSecond,
+            fullEpochSecond,
+            false)
+        .holding(0);
   }
 
   public DemandEstimate seenAt(long epochSecond) {
-    return new DemandEstimate(key, recent, usual, fixed, epochSecond, fullEpochSecond, outdated);
+    return new DemandEstimate(
+        key, recent, usual, fixed, held, epochSecond, fullEpochSecond, outdated);
   }
 
   /** Returns the present demand; empty until requests have used the resource. */
   public Optional<Resource.Demand> demand() {
-    if (!(recent.use() > 0 && usual.use() > 0)) {
-      return Optional.empty();
-    }
+    double unexplained = (recent.use() - held * recent.requests()) / recent.seconds();
+    return Optional.of(new Resource.Demand(held, Math.max(0, Math.min(fixed.value(), unexplained))))
+        .filter(any -> held > 0);
+  }
+
+  /** Returns the demand of the last minutes, as a multiple of that of the last day. */
+  public double rise() {
+    return held > 0 ? measured() / usualPerRequest() : 1;
+  }
+
+  private double measured() {
     boolean hidden =
         fixed.value() * recent.seconds() > HIDING_SHARE * recent.use()
             && recent.load() < HIDING_SHARE * usual.load();
-    double perRequest = hidden ? usualPerRequest() : Math.min(highest(recent), perRequest(recent));
-    double unexplained = (recent.use() - perRequest * recent.requests()) / recent.seconds();
-    return Optional.of(
-        new Resource.Demand(perRequest, Math.max(0, Math.min(fixed.value(), unexplained))));
+    return hidden ? usualPerRequest() : Math.min(highest(recent), perRequest(recent));
   }
 
   /** Returns the demand of a request in the last day; 0 if it is not known. */
@@ -113,6 +144,7 @@ public record DemandEstimate(
         recent.exchange(state, "recent"),
         usual.exchange(state, "usual"),
         fixed.exchange(state.part("fixed")),
+        state.number("held", held),
         state.whole("seen", seenEpochSecond),
         state.whole("full", fullEpochSecond),
         state.flag("outdated", outdated));

@@ -281,12 +281,8 @@ final class ReplicaResources {
 
   /** Returns the CPU of a request, as a multiple of the usual one; 1 unless it is clearly more. */
   double cpuFactor() {
-    DemandEstimate estimate = demands.of(CPU);
-    return estimate
-        .demand()
-        .map(demand -> demand.perRequest() / estimate.usualPerRequest())
-        .filter(factor -> factor > SAME_DEMAND)
-        .orElse(1.0);
+    double rise = demands.of(CPU).rise();
+    return rise > SAME_DEMAND ? rise : 1;
   }
 
   /**

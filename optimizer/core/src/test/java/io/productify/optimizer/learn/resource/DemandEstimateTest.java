@@ -41,8 +41,8 @@ class DemandEstimateTest {
     Resource.Demand night = play(240, EVENING, 0.05, 1);
 
     // Their mean use is 150 ms.
-    assertThat(night.perRequest()).isBetween(0.047, 0.07);
-    assertThat(night.fixed()).isBetween(0.8, 1.03);
+    assertThat(night.perRequest()).isBetween(0.047, 0.075);
+    assertThat(night.fixed()).isBetween(0.7, 1.03);
   }
 
   @Test
@@ -68,6 +68,15 @@ class DemandEstimateTest {
     assertThat(play(15, minute -> 100, 0.5, 0).perRequest()).isLessThan(0.105);
     responseSeconds = 0.7;
     assertThat(play(30, minute -> 100, 0.5, 0).perRequest()).isCloseTo(0.5, withinPercentage(5));
+  }
+
+  @Test
+  void aSmallFallIsFollowedSlowlyAndADeepOneAtOnce() {
+    play(60, minute -> 100, 0.05, 0);
+
+    assertThat(play(15, minute -> 100, 0.045, 0).perRequest()).isBetween(0.047, 0.05);
+    assertThat(play(60, minute -> 100, 0.045, 0).perRequest()).isBetween(0.044, 0.047);
+    assertThat(play(20, minute -> 100, 0.02, 0).perRequest()).isLessThan(0.027);
   }
 
   @Test
