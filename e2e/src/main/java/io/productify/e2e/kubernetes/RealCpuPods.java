@@ -24,7 +24,7 @@ public final class RealCpuPods {
       """;
 
   /** At the ceiling of 70 %, with the headroom of the first two days. */
-  private static final double RATE_OF_A_POD = 10 * 0.7 * 0.6;
+  private static final double RATE_OF_A_POD = 10 * 0.7 * 0.9;
 
   private static final double LOW = 10;
   private static final double HIGH = 40;

@@ -40,7 +40,7 @@ public final class RealReplicas {
   private static final double RATE = 16;
 
   /** At the ceiling of 70 %, with the headroom of the first two days. */
-  private static final double RATE_OF_A_POD = 10 * 0.7 * 0.6;
+  private static final double RATE_OF_A_POD = 10 * 0.7 * 0.9;
 
   private static final double TOLERANCE = 1.3;
 

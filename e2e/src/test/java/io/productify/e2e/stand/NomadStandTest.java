@@ -298,10 +298,11 @@ class NomadStandTest {
                 .formatted(
                     opening.atOffset(ZoneOffset.UTC),
                     opening.atOffset(ZoneOffset.UTC).plusMinutes(10)),
+            "spare_replicas = 1",
             "order_interval = \"%ds\"".formatted(deployment.toSeconds()));
     Replica slow = new Replica(REPLICA.queue(), STEP, deployment, 100);
     Job job = stand.run(JobFile.of("tickets", 1, slow, POLICIES.of(check)));
-    // With its headroom, this load asks for a second replica.
+    // With the spare one, this load asks for a second replica.
     try (Visitors visitors = new Visitors(stand, job, 8)) {
       job.endDeployment();
       Await.until("the opening", () -> !visitors.since(opening).isEmpty());

@@ -132,9 +132,9 @@ class NoiseTest {
             .limits(8, 100)
             .with(Fault.SURGE.of(6).at("5m").lasting("2m"))
             .start();
-    run.play("30m");
+    run.play("1h");
 
-    Timeline later = run.play("3h");
+    Timeline later = run.play("150m");
 
     assertThat(later.reasons())
         .as("%s", later)

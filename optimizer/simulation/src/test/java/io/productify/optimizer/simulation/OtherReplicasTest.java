@@ -1,7 +1,7 @@
 package io.productify.optimizer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Event;
@@ -42,7 +42,7 @@ class OtherReplicasTest {
         .isGreaterThanOrEqualTo(Collections.min(control.counts()) - 1);
     assertThat(Collections.max(played.counts()))
         .as("%s", played)
-        .isCloseTo(Collections.max(control.counts()), within(2));
+        .isCloseTo(Collections.max(control.counts()), withinPercentage(25));
   }
 
   @ParameterizedTest

@@ -25,7 +25,7 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
   public static final double LEAST_WHILE_LEARNING = 1 / 9.0;
 
   private static final int MINUTE_SECONDS = 60;
-  private static final int RECENT_SECONDS = 1800;
+  private static final int RECENT_SECONDS = 600;
   private static final double ROUNDING = 1e-9;
 
   /**
@@ -35,7 +35,8 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
   static Margin of(HeadroomTask task, boolean learning, double losses) {
     LoadWindow minutes = byMinutes(task.window());
     double level = StabilizationWindow.ofLoad(minutes);
-    double rise = learning && level > 0 ? rise(task, minutes) / level : 0;
+    boolean queued = task.measured().filter(Measurement::queued).isPresent();
+    double rise = learning && level > 0 && !queued ? rise(task, minutes) / level : 0;
     double margin = Math.max(losses, learning ? Math.max(LEAST_WHILE_LEARNING, rise) : 0);
     double factor = Math.max(learning ? 1 : 0, task.usedShare() * (1 + margin));
     String cause = "";
@@ -55,8 +56,8 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
   }
 
   /**
-   * Returns the largest rise of the last half hour within the time from a change of the load until
-   * new replicas serve. A rise fades over that half hour, and falls with the load.
+   * Returns the largest rise of the last ten minutes within the time from a change of the load
+   * until new replicas serve. A rise fades over those minutes, and falls with the load.
    */
   private static double rise(HeadroomTask task, LoadWindow minutes) {
     double[] rates = minutes.requestsPerSecond();

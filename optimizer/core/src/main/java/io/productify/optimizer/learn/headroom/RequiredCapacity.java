@@ -55,9 +55,11 @@ final class RequiredCapacity {
       double kept =
           Math.min(task.running() * task.perReplica(), (1 + Math.max(noise, swing)) * needed[step]);
 
+      // Noise alone keeps only the last replica, so that a larger fall ends at the need.
+      int least = Math.max(task.countFor(needed[step]), noise > swing ? task.running() - 1 : 0);
       raise(
           step,
-          task.countFor(kept) > task.countFor(needed[step]) ? kept : 0,
+          task.countFor(kept) > least ? kept : 0,
           noise > swing ? "a steady load and its noise" : "a load that swings");
     }
   }

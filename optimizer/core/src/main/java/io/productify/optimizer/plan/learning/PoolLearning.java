@@ -367,6 +367,7 @@ final class PoolLearning {
                 fleet.limits().ceiling())
             .of(judged, causes, learns ? each : objective.ceiling(), !isRateLimited(pool)),
         Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns),
+        false,
         capacity(pool.shown(), each).usedShare(),
         parameters.latency());
   }

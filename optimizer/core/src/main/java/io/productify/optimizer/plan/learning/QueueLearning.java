@@ -165,6 +165,7 @@ final class QueueLearning {
             new Measurement(
                 Optional.of(booking(due, queue, fleet, arrivals)).filter(any -> seconds > 0),
                 Optional.of(queue.lateShare(timing.reactionSeconds())),
+                true,
                 1,
                 Optional.empty())),
         new Lesson.Remarks(

@@ -255,6 +255,7 @@ final class RequestLearning {
                             capacity.map(Capacity::requestsPerSecond).orElse(read.times.capacity()),
                             parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
                     capacity.map(Capacity::badShare),
+                    false,
                     usedShare(capacity),
                     parameters.latency())),
             new Lesson.Remarks(

@@ -94,16 +94,26 @@ class HeadroomEstimatorTest {
     assertThat(headroom.requestsPerSecond()[1]).isCloseTo(300 / 0.9, within(1e-6));
   }
 
-  @Test
-  void withoutHistoryALoadThatHasJustRisenGetsRoomForTheSameRiseAgain() {
-    LongToDoubleFunction risen = second -> second > NOW - 360 ? 300 : 200;
-    Headroom headroom = book.estimate(task(NOW, 0, risen, 30), NO_SLOTH);
-    LongToDoubleFunction earlier = second -> second > NOW - 2400 ? 300 : 200;
-    Headroom later = new HeadroomEstimator().estimate(task(NOW, 0, earlier, 30), NO_SLOTH);
+  private static Margin marginAfterARise(int secondsAgo, boolean learning, double losses) {
+    return Margin.of(
+        task(NOW, 0, second -> second > NOW - secondsAgo ? 300 : 200, 30), learning, losses);
+  }
 
-    assertThat(headroom.requestsPerSecond()[1]).isBetween(380.0, 400.0);
-    assertThat(headroom.grounds().get(1)).contains("% more, because it has risen so fast");
-    assertThat(later.requestsPerSecond()[1]).isLessThan(400);
+  @Test
+  void aNewApplicationHasRoomForItsLastRiseAgainUntilThatFades() {
+    assertThat(marginAfterARise(120, true, 0).requestsPerSecond()).isBetween(390.0, 400.0);
+    assertThat(marginAfterARise(120, true, 0).grounds()).contains("because it has risen so fast");
+    assertThat(marginAfterARise(390, true, 0).requestsPerSecond()).isBetween(340.0, 365.0);
+    assertThat(marginAfterARise(900, true, 0).requestsPerSecond())
+        .isCloseTo(300 / 0.9, within(1e-6));
+    assertThat(marginAfterARise(120, false, 0).requestsPerSecond()).isZero();
+  }
+
+  @Test
+  void onlyTheLargerOfTheMarginsForARiseAndForLossesApplies() {
+    assertThat(marginAfterARise(120, true, 0.25).requestsPerSecond())
+        .isEqualTo(marginAfterARise(120, true, 0).requestsPerSecond());
+    assertThat(marginAfterARise(120, true, 0.5).requestsPerSecond()).isCloseTo(450, within(1e-6));
   }
 
   @Test

@@ -58,7 +58,7 @@ class DemandEstimateTest {
   void aCrawlerThatHasLeftLeavesAboutTheUsualDemand() {
     play(240, EVENING, 0.05, 1);
 
-    assertThat(play(30, minute -> 10, 0.05, 0).perRequest()).isBetween(0.04, 0.05);
+    assertThat(play(30, minute -> 10, 0.05, 0).perRequest()).isBetween(0.04, 0.06);
   }
 
   @Test

@@ -28,12 +28,12 @@ class CpuBacktestTest {
     return Outcome.of(List.of(("backtest --trace " + trace + " " + options).split(" ", -1)));
   }
 
-  /** With the first two thirds of headroom, an hour of 9.5 cores takes 10 replicas of 1.6. */
+  /** With the first ninth of headroom, an hour of 9.5 cores takes 7 replicas of 1.6. */
   @Test
   void aReplicaServesItsRequestUpToTheCeiling() throws IOException {
     assertThat(backtest("--cpu-request 2 --set max_cpu_utilization=80").out().replaceAll(" +", " "))
         .contains("one replica serves 1.6000 cores at its ceiling")
-        .containsPattern("exact:service_level=99.9 (10\\.0|9\\.9) 0.000 %")
+        .containsPattern("exact:service_level=99.9 (7\\.0|6\\.9) 0.000 %")
         .doesNotContain("requests/s");
   }
 
