@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas of each application count 20 requests/s themselves, and have ten threads. */
+/** Two replicas of each application count 20 requests/s themselves. */
 class InsideConsoleTest {
 
   private static final String INSIDE = "counted inside the replicas";
@@ -32,18 +32,23 @@ class InsideConsoleTest {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "console-inside")) {
       PrometheusServer prometheus =
           PrometheusServer.start(scene, "prometheus", FreePorts.next(), Duration.ofSeconds(15));
-      write(prometheus, "roomy", 0.02);
-      write(prometheus, "crowded", 0.5);
+      write(prometheus, "roomy", 0.02, false);
+      write(prometheus, "pooled", 0.2, true);
+      write(prometheus, "crowded", 0.5, true);
       OptimizerService optimizer =
           OptimizerService.start(
               scene, ConsoleStage.TOKEN, Map.of("OPTIMIZER_PROMETHEUS_URL", prometheus.address()));
       Browser browser = scene.own(Browser.start(scene.path("pictures")));
 
-      show("roomy", optimizer, browser);
+      show("roomy", INSIDE, optimizer, browser);
       assertThat(browser.text("main"))
           .contains("good, " + INSIDE, "sees_overload = true")
           .doesNotContain("look full");
-      show("crowded", optimizer, browser);
+      show("pooled", "threads 40 % busy", optimizer, browser);
+      assertThat(browser.text("main"))
+          .contains("of 10 in each replica")
+          .doesNotContain("look full");
+      show("crowded", "threads 100 % busy", optimizer, browser);
       assertThat(browser.text("main"))
           .contains("Not known", "The replicas look full")
           .doesNotContain("good, " + INSIDE);
@@ -51,7 +56,7 @@ class InsideConsoleTest {
     }
   }
 
-  private static void show(String app, OptimizerService optimizer, Browser browser)
+  private static void show(String app, String card, OptimizerService optimizer, Browser browser)
       throws Exception {
     String link = "a[href*='%s']".formatted(app);
     assertThat(
@@ -63,11 +68,12 @@ class InsideConsoleTest {
     browser.awaitText("#list", app);
     browser.awaitText("#list", INSIDE);
     browser.value("document.querySelector(\"%s\").click()".formatted(link));
-    browser.awaitText("#capacity", INSIDE);
+    browser.awaitText("#capacity", card);
     browser.picture(app);
   }
 
-  private static void write(PrometheusServer prometheus, String app, double responseSeconds)
+  private static void write(
+      PrometheusServer prometheus, String app, double responseSeconds, boolean pool)
       throws Exception {
     SampleWriter writer = new SampleWriter(prometheus.address());
     long first = Instant.now().getEpochSecond() - 1200;
@@ -77,11 +83,17 @@ class InsideConsoleTest {
           writer.series("http_server_requests_seconds_count", labels + ",status=200");
       SampleWriter.Series sum =
           writer.series("http_server_requests_seconds_sum", labels + ",status=200");
-      SampleWriter.Series threads = writer.series("tomcat_threads_config_max_threads", labels);
       for (int second = 0; second < 2400; second += 15) {
         count.add(first + second, 20 * second);
         sum.add(first + second, 20 * second * responseSeconds);
-        threads.add(first + second, 10);
+      }
+      if (pool) {
+        SampleWriter.Series threads = writer.series("tomcat_threads_config_max_threads", labels);
+        SampleWriter.Series busy = writer.series("tomcat_threads_busy_threads", labels);
+        for (int second = 0; second < 2400; second += 15) {
+          threads.add(first + second, 10);
+          busy.add(first + second, 20 * responseSeconds);
+        }
       }
     }
     writer.write();

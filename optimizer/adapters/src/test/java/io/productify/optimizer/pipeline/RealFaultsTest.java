@@ -148,7 +148,10 @@ class RealFaultsTest {
     List<Integer> whole = ofSmallReplicas(load, 20).playUntil(300);
     List<Integer> counts = flaky.playUntil(300);
     assertThat(whole).last().isEqualTo(5);
-    assertThat(counts.indexOf(5)).isBetween(whole.indexOf(5) - 1, whole.indexOf(5) + 1);
+    // The gaps add to the errors of the forecast, and so to the headroom.
+    assertThat(counts).last().isIn(5, 6);
+    assertThat(counts.indexOf(counts.get(counts.size() - 1)))
+        .isLessThanOrEqualTo(whole.indexOf(5) + 1);
     assertThat(flaky.decisions).allMatch(decision -> decision.served().doubt().isEmpty());
   }
 
@@ -181,9 +184,12 @@ class RealFaultsTest {
     shop.scrapeSeconds = seconds;
     shop.damage = lost(replica -> true, 60, 60 + seconds);
     List<Integer> counts = shop.playUntil(540);
-    assertThat(counts.subList(0, 17)).allMatch(count -> count == 10 || count == 11);
+    int first = counts.get(0);
+    assertThat(first).as("at most the count for 70 % of the capacity").isBetween(10, 13);
+    assertThat(counts.subList(0, 17))
+        .allMatch(count -> count >= 10 && Math.abs(count - first) <= 1);
     assertThat(shop.decisions.subList(0, 17)).allMatch(each -> each.served().doubt().isEmpty());
-    assertThat(counts).last().matches(count -> count >= 15 && count <= 18);
+    assertThat(counts.get(counts.size() - 1)).isBetween(15, 19);
   }
 
   @ParameterizedTest(name = "a counter is {0} times its value once, at {1} s")

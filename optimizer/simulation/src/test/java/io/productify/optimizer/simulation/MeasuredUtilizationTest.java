@@ -44,6 +44,7 @@ class MeasuredUtilizationTest {
     STATED_CPU_INSIDE("CPU"),
     STATED_WORKERS("workers"),
     STATED_WORKERS_INSIDE("workers"),
+    EXPORTED_THREADS("threads"),
     EXPORTED_THREADS_INSIDE("threads");
 
     private final String resource;
@@ -61,6 +62,7 @@ class MeasuredUtilizationTest {
             on(inside().cpu(unlimited)).policy(Parameter.MAX_CPU_UTILIZATION, 85);
         case STATED_WORKERS -> on(proxied()).policy(Parameter.CONCURRENCY_PER_REPLICA, 4);
         case STATED_WORKERS_INSIDE -> on(inside()).policy(Parameter.CONCURRENCY_PER_REPLICA, 4);
+        case EXPORTED_THREADS -> on(proxied().exportsPoolSize(true));
         case EXPORTED_THREADS_INSIDE -> on(inside().exportsPoolSize(true));
       };
     }
@@ -107,6 +109,16 @@ class MeasuredUtilizationTest {
 
     assertThat(played.counts()).allMatch(count -> count >= 24);
     assertThat(played.lastDecision().reason()).contains("concurrency_per_replica");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCpuCeilingWithoutSeriesOfCpuSaysThatItIsNotUsed(boolean countsInside) {
+    Scenario scenario =
+        on(countsInside ? inside() : proxied()).policy(Parameter.MAX_CPU_UTILIZATION, 80);
+
+    assertThat(scenario.start().play("1m").lastDecision().reason())
+        .contains("max_cpu_utilization is not used, because no CPU use");
   }
 
   @Test

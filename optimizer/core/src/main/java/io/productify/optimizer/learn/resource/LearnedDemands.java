@@ -8,7 +8,9 @@ import java.util.stream.Stream;
 public record LearnedDemands(List<DemandEstimate> all) {
   public static final LearnedDemands NONE = new LearnedDemands(List.of());
 
-  /** A resource whose series have been missing for this time is forgotten. */
+  /**
+   * A resource that cannot be measured is waited for so long. Without series it is then forgotten.
+   */
   private static final int MISSING_SECONDS = 900;
 
   /** Demands within this factor are not worth saving again. */
@@ -35,11 +37,15 @@ public record LearnedDemands(List<DemandEstimate> all) {
         Stream.concat(seen.stream().map(each -> each.seenAt(epochSecond)), missing).toList());
   }
 
-  /** Tells whether a resource that was measured is missing now, or has been full since. */
+  /** Tells whether a resource that was measured is missing now, or has lately been full since. */
   public boolean areInDoubt(long epochSecond) {
     return all.stream()
         .filter(each -> each.demand().isPresent())
-        .anyMatch(each -> each.outdated() || each.seenEpochSecond() != epochSecond);
+        .anyMatch(
+            each ->
+                each.seenEpochSecond() != epochSecond
+                    || (each.outdated()
+                        && Math.abs(epochSecond - each.fullEpochSecond()) < MISSING_SECONDS));
   }
 
   /** Returns when a resource was last full; 0 if none has been. */

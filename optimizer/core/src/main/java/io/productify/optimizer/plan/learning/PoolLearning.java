@@ -381,7 +381,8 @@ final class PoolLearning {
     return new Lesson.Remarks(
         note(pool, full),
         Stream.concat(
-                bound.stream(), Stream.of(limited).filter(rate -> rate > 0).map(Symptoms::limiter))
+                Stream.concat(bound.stream(), resources.unusedSettings()),
+                Stream.of(limited).filter(rate -> rate > 0).map(Symptoms::limiter))
             .toList(),
         read.reading.blindSpots(),
         limited,

@@ -26,7 +26,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -98,7 +97,10 @@ final class ReplicaResources {
             parameters.concurrencyPerReplica(),
             since(LAG_SECONDS).fewest(),
             requests.seesWaiting);
-    this.pooled = parameters.learnsCapacity() ? pools.all() : List.of();
+    this.pooled =
+        parameters.learnsCapacity()
+            ? pools.all().stream().filter(pool -> used(pool) >= 0).toList()
+            : List.of();
     this.before = learned.cpu();
     this.fullest = fullest();
     double answers =
@@ -225,54 +227,30 @@ final class ReplicaResources {
     return serving.fewest() == asked.fleet.running() && serving.most() == asked.fleet.running();
   }
 
+  private double used(ResourceUse pool) {
+    return mean(pool.busy(), Conditions.SETTLING_SECONDS);
+  }
+
+  private ResourceLimits limits() {
+    return new ResourceLimits(
+        parameters,
+        demands,
+        new ResourceLimits.Cpu(cpu, request(), saturation.limit(cpu)),
+        times().baselineSeconds(),
+        requests.seesWaiting);
+  }
+
   MeasuredCapacity capacity() {
+    ResourceLimits limits = limits();
     return new MeasuredCapacity(
         Stream.concat(
-                cpuResource().stream(), pooled.stream().flatMap(each -> resource(each).stream()))
+                limits.ofCpu().stream(),
+                pooled.stream()
+                    .flatMap(pool -> limits.of(pool, used(pool), pools.imbalance()).stream()))
             .toList(),
         times().requestsPerSecond(),
-        statedCpu(parameters.targetCpuShare(), request()),
+        limits.earlierTarget(),
         demands.fullEpochSecond());
-  }
-
-  private Optional<Resource> resource(ResourceUse pool) {
-    boolean stated = pool.holdsRequests() && parameters.concurrencyPerReplica().isPresent();
-    double used = mean(pool.busy(), Conditions.SETTLING_SECONDS);
-    return demands
-        .of(Pools.keyOf(pool))
-        .demand()
-        .filter(any -> used >= 0)
-        .map(demand -> Resource.of(pool.name(), pool.limit(), used, demand))
-        .map(each -> queueing(each.atMost(Resource.FULL / pools.imbalance())))
-        .map(each -> stated ? each.asStated() : each);
-  }
-
-  /** Where no waiting is seen, nothing can correct the formula. */
-  private Resource queueing(Resource resource) {
-    Resource planned = resource.queueing(times().baselineSeconds(), parameters.latency());
-    return requests.seesWaiting ? planned : planned.atMost(planned.target());
-  }
-
-  /** A request alone is no limit. */
-  private Optional<Resource> cpuResource() {
-    double limit = saturation.limit(cpu);
-    return statedCpu(parameters.maxCpuShare(), cpu.usable(request()))
-        .or(() -> cpuOf(limit).filter(any -> Double.isFinite(limit)).map(this::queueing));
-  }
-
-  private Optional<Resource> statedCpu(OptionalDouble share, double request) {
-    double highest = Resource.HIGHEST_UTILIZATION * saturation.limit(cpu) / request;
-    return cpuOf(request)
-        .filter(any -> share.isPresent() && request > 0)
-        .map(each -> each.statedAt(Math.min(highest, share.orElseThrow())));
-  }
-
-  private Optional<Resource> cpuOf(double cores) {
-    return demands
-        .of(CPU)
-        .demand()
-        .filter(any -> cpu.warmCores().isPresent())
-        .map(demand -> Resource.of(CPU, cores, cpu.warmCores().orElseThrow(), demand));
   }
 
   private double request() {
@@ -290,7 +268,7 @@ final class ReplicaResources {
    * more, and no limit tells whether there is room for that.
    */
   double rateLike(double usualRate) {
-    return cpuFactor() > 1 && cpuResource().isEmpty()
+    return cpuFactor() > 1 && limits().ofCpu().isEmpty()
         ? usualRate / cpuFactor()
         : Double.POSITIVE_INFINITY;
   }
@@ -356,6 +334,21 @@ final class ReplicaResources {
                 asked.context.inOneOrder(saturation.replicas(), asked.fleet)),
             fullest.limit()),
         Floor.ofUnmeasuredUse(areInDoubt() ? standing : 0));
+  }
+
+  /** Names the stated limits that lack the series to measure them. */
+  Stream<String> unusedSettings() {
+    return Stream.of(
+            Optional.of(
+                    "max_cpu_utilization is not used, because no CPU use and request of a warm replica are known")
+                .filter(any -> parameters.maxCpuShare().isPresent())
+                .filter(any -> cpu.warmCores().isEmpty() || request() == 0),
+            Optional.of(
+                    "concurrency_per_replica is not used, because no response times or busy workers are measured")
+                .filter(any -> parameters.concurrencyPerReplica().isPresent())
+                .filter(any -> pools.workers().isEmpty()))
+        .flatMap(Optional::stream)
+        .filter(any -> parameters.learnsCapacity() && times().requestsPerSecond() > 0);
   }
 
   /** Returns its remarks for an operator. */

@@ -477,6 +477,8 @@ final class RequestLearning {
                         "the history has not told a capacity: it needs an hour of load with the counts of replicas")
                     .filter(any -> read.recalls && read.earlier.isEmpty()))
             .flatMap(Optional::stream);
-    return Stream.concat(ofRequests, resources.sentences()).toList();
+    return Stream.of(ofRequests, resources.sentences(), resources.unusedSettings())
+        .flatMap(each -> each)
+        .toList();
   }
 }

@@ -74,7 +74,7 @@ public enum Cause {
   UNMEASURED(
       "their utilization has to be measured again first",
       "",
-      "A resource was full, or its series are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, or has been missing for 15 minutes."),
+      "A resource was full, or its series are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, for at most 15 minutes."),
   ABOVE_THE_CEILING(
       "fewer would exceed the ceiling now", "", "The CPU is forecast to fall, and has not yet."),
   EXPENSIVE_HOUR(

@@ -55,6 +55,8 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
   }
 
   /**
+   * Returns the floor of replicas whose resource is full.
+   *
    * @param limit such as {@code CPU limit}
    */
   public static Floor ofAFullResource(int replicas, String limit) {

@@ -13,11 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A request takes 50 ms of CPU, and each measurement has 3 % of noise. */
 class DemandEstimateTest {
-  private static final IntToDoubleFunction EVENING = minute -> Math.max(10, 100 - minute * 0.75);
-
   private SplittableRandom random = new SplittableRandom(1);
   private DemandEstimate estimate = LearnedDemands.NONE.of("CPU");
   private double responseSeconds = 0.25;
+
+  private static double evening(int minute) {
+    return Math.max(10, 100 - minute * 0.75);
+  }
 
   private Resource.Demand play(int minutes, IntToDoubleFunction load, double each, double fixed) {
     for (int minute = 0; minute < minutes; minute++) {
@@ -38,7 +40,7 @@ class DemandEstimateTest {
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void aCrawlerDoesNotMakeTheRequestsOfTheNightExpensive(int seed) {
     random = new SplittableRandom(seed);
-    Resource.Demand night = play(240, EVENING, 0.05, 1);
+    Resource.Demand night = play(240, DemandEstimateTest::evening, 0.05, 1);
 
     // Their mean use is 150 ms.
     assertThat(night.perRequest()).isBetween(0.047, 0.075);
@@ -47,7 +49,7 @@ class DemandEstimateTest {
 
   @Test
   void aReleaseAtNightIsNoFixedUse() {
-    play(240, EVENING, 0.05, 0);
+    play(240, DemandEstimateTest::evening, 0.05, 0);
     Resource.Demand released = play(30, minute -> 10, 0.08, 0);
 
     assertThat(released.perRequest()).isCloseTo(0.08, withinPercentage(5));
@@ -56,7 +58,7 @@ class DemandEstimateTest {
   /** Without the fixed use that is still expected, next to nothing would be left. */
   @Test
   void aCrawlerThatHasLeftLeavesAboutTheUsualDemand() {
-    play(240, EVENING, 0.05, 1);
+    play(240, DemandEstimateTest::evening, 0.05, 1);
 
     assertThat(play(30, minute -> 10, 0.05, 0).perRequest()).isBetween(0.04, 0.06);
   }
@@ -85,6 +87,7 @@ class DemandEstimateTest {
     estimate = estimate.fullAt(1000);
 
     assertThat(LearnedDemands.NONE.after(List.of(estimate), 1000).areInDoubt(1000)).isTrue();
+    assertThat(LearnedDemands.NONE.after(List.of(estimate), 1900).areInDoubt(1900)).isFalse();
     assertThat(play(1, minute -> 100, 0.08, 0).perRequest()).isCloseTo(0.08, withinPercentage(10));
     assertThat(LearnedDemands.NONE.after(List.of(estimate), 1060).areInDoubt(1060)).isFalse();
   }
@@ -100,7 +103,7 @@ class DemandEstimateTest {
 
   @Test
   void itSurvivesARestart() {
-    Resource.Demand before = play(240, EVENING, 0.05, 1);
+    Resource.Demand before = play(240, DemandEstimateTest::evening, 0.05, 1);
     Checkpoint saved = new Checkpoint();
     LearnedDemands.NONE.after(List.of(estimate), 1000).exchange(saved);
 

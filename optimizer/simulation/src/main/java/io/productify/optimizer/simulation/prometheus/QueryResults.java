@@ -103,6 +103,13 @@ record QueryResults(Scrapes scrapes) {
                       : STATUSES_OF_LOAD));
       case "pool imbalance" -> one(at -> gauge(Gauge.IMBALANCE, at));
       case "pool size" -> one(at -> gauge(Gauge.POOL_SIZE, at));
+      case "resource found tomcat", "resource limit tomcat" -> one(this::poolBehindAProxy);
+      case "resource busy tomcat" ->
+          one(
+              at ->
+                  poolBehindAProxy(at)
+                      * gauge(Gauge.CPU_PERCENT, at)
+                      / scrapes.setup().cpuPercentAtCapacity());
       case "reporters" -> one(at -> reporters(at, span));
       case "scrape_interval" -> one(at -> scrapes.setup().coarse() ? 1 : scrapeInterval(at));
       case "outcome_mean", "backfill_mean" ->
@@ -140,6 +147,12 @@ record QueryResults(Scrapes scrapes) {
 
   private double gauge(Gauge gauge, long at) {
     return scrapes.gauge(gauge).at(at);
+  }
+
+  private double poolBehindAProxy(long at) {
+    return scrapes.setup().inside() || !scrapes.has(Gauge.POOL_SIZE)
+        ? Double.NaN
+        : gauge(Gauge.POOL_SIZE, at);
   }
 
   private double perRequest(int counter, long at, int span) {

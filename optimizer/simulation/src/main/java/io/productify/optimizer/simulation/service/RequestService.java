@@ -97,7 +97,7 @@ public final class RequestService implements SimulatedService {
 
   /** Kills the replicas whose memory is at its limit. */
   private void endStep(double end, int seconds) {
-    if (!profile.countsInside && profile.memory.isEmpty()) {
+    if (!profile.countsInside && !profile.exportsPoolSize && profile.memory.isEmpty()) {
       return;
     }
     serving.forEach(replica -> replica.endStep(seconds));

@@ -84,7 +84,7 @@ public final class ServiceProfile {
     return this;
   }
 
-  /** Lets such a replica export the number of its workers. */
+  /** Lets a replica export the number of its workers, and behind a proxy the busy ones too. */
   public ServiceProfile exportsPoolSize(boolean exports) {
     exportsPoolSize = exports;
     return this;
