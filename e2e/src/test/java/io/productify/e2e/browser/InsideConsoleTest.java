@@ -8,7 +8,10 @@ import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.Await;
 import io.productify.e2e.process.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class InsideConsoleTest {
 
   private static final String INSIDE = "counted inside the replicas";
+  private static final String BUSY = "threads 40 % busy";
 
   private static final String REQUEST =
       """
@@ -44,11 +48,12 @@ class InsideConsoleTest {
       assertThat(browser.text("main"))
           .contains("good, " + INSIDE, "sees_overload = true")
           .doesNotContain("look full");
-      show("pooled", "threads 40 % busy", optimizer, browser);
+      Await.until("a measured utilization", () -> plan("pooled", optimizer).contains(BUSY));
+      show("pooled", BUSY, optimizer, browser);
       assertThat(browser.text("main"))
           .contains("of 10 in each replica")
           .doesNotContain("look full");
-      show("crowded", "threads 100 % busy", optimizer, browser);
+      show("crowded", "What one replica serves", optimizer, browser);
       assertThat(browser.text("main"))
           .contains("Not known", "The replicas look full")
           .doesNotContain("good, " + INSIDE);
@@ -56,14 +61,20 @@ class InsideConsoleTest {
     }
   }
 
+  private static String plan(String app, OptimizerService optimizer) {
+    try {
+      return Http.postJson(
+              optimizer.address() + "/optimize", ConsoleStage.TOKEN, REQUEST.formatted(app))
+          .body();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private static void show(String app, String card, OptimizerService optimizer, Browser browser)
       throws Exception {
     String link = "a[href*='%s']".formatted(app);
-    assertThat(
-            Http.postJson(
-                    optimizer.address() + "/optimize", ConsoleStage.TOKEN, REQUEST.formatted(app))
-                .body())
-        .contains("\"counted_inside\":true");
+    assertThat(plan(app, optimizer)).contains("\"counted_inside\":true");
     browser.open(optimizer.address() + "/#/?token=" + ConsoleStage.TOKEN, 1280, 1700);
     browser.awaitText("#list", app);
     browser.awaitText("#list", INSIDE);
