@@ -177,17 +177,16 @@ class RealFaultsTest {
     assertThat(counts).allMatch(count -> count >= 5).last().isEqualTo(5);
   }
 
+  /** At a scrape a minute, the headroom rule aims at 70 % of the capacity. */
   @ParameterizedTest
-  @ValueSource(ints = {5, 20, 60})
-  void anyScrapeIntervalWorksWithoutASettingAndSurvivesALostScrape(int seconds) throws Exception {
-    SimulatedService shop = ofSmallReplicas(second -> second < 240 ? 570 : 870, 10);
+  @CsvSource({"5, 10", "20, 10", "60, 13"})
+  void anyScrapeIntervalWorksWithoutASettingAndSurvivesALostScrape(int seconds, int needed)
+      throws Exception {
+    SimulatedService shop = ofSmallReplicas(second -> second < 240 ? 570 : 870, needed);
     shop.scrapeSeconds = seconds;
     shop.damage = lost(replica -> true, 60, 60 + seconds);
     List<Integer> counts = shop.playUntil(540);
-    int first = counts.get(0);
-    assertThat(first).as("at most the count for 70 % of the capacity").isBetween(10, 13);
-    assertThat(counts.subList(0, 17))
-        .allMatch(count -> count >= 10 && Math.abs(count - first) <= 1);
+    assertThat(counts.subList(0, 17)).allMatch(n -> n >= 10 && Math.abs(n - needed) <= 1);
     assertThat(shop.decisions.subList(0, 17)).allMatch(each -> each.served().doubt().isEmpty());
     assertThat(counts.get(counts.size() - 1)).isBetween(15, 19);
   }

@@ -23,7 +23,7 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
   private static final int GROWTH = 2;
   private static final int FIRST_HOLD_SECONDS = 3600;
 
-  /** Replicas that would be full at this multiple of the known cores have another limit. */
+  /** Replicas that would be full this factor above or below the known cores have another limit. */
   private static final double OTHER_LIMIT = 1.1;
 
   /**
@@ -103,7 +103,10 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
   /** A verdict ends with the state in which it was found, and so does a known limit. */
   private Saturation unlearned(Look use) {
     double full = use.share > 0 ? use.cores / use.share : Double.POSITIVE_INFINITY;
-    boolean other = fullCores > 0 && 2 * use.cores > fullCores && full > OTHER_LIMIT * fullCores;
+    boolean other =
+        fullCores > 0
+            && 2 * use.cores > fullCores
+            && Math.max(full / fullCores, fullCores / full) > OTHER_LIMIT;
     return new Saturation(
         Trial.NONE,
         use.share < Ceiling.LIMIT_SHARE ? Backoff.NONE : inVain,
