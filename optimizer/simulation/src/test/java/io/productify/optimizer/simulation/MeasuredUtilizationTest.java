@@ -62,7 +62,8 @@ class MeasuredUtilizationTest {
             on(inside().cpu(unlimited)).policy(Parameter.MAX_CPU_UTILIZATION, 85);
         case STATED_WORKERS -> on(proxied()).policy(Parameter.CONCURRENCY_PER_REPLICA, 4);
         case STATED_WORKERS_INSIDE -> on(inside()).policy(Parameter.CONCURRENCY_PER_REPLICA, 4);
-        case EXPORTED_THREADS -> on(proxied().exportsPoolSize(true));
+        case EXPORTED_THREADS ->
+            on(proxied().exportsPoolSize(true)).policy(Parameter.REPLICA_MATCHERS, "job=\"shop\"");
         case EXPORTED_THREADS_INSIDE -> on(inside().exportsPoolSize(true));
       };
     }
