@@ -1,7 +1,7 @@
 package io.productify.optimizer.load;
 
 /**
- * What replicas export of one of their resources, such as a pool of threads.
+ * The use and the limit of one resource of a replica, such as a pool of threads.
  *
  * @param name for people, such as {@code threads}
  * @param limit the slots of one replica; {@code NaN} if the server does not export them

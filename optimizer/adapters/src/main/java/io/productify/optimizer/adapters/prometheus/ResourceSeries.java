@@ -23,7 +23,7 @@ public record ResourceSeries(
     List<String> poolLabels,
     boolean holdsRequests) {
 
-  /** What the series of the use tell. */
+  /** The quantity that the series of the use measure. */
   public enum Measure {
     /** A gauge of the busy slots. */
     BUSY,

@@ -180,7 +180,7 @@ public record ServiceReport(
       Chart chart) {}
 
   /**
-   * What a likely saving supposes.
+   * The assumptions behind a likely saving.
    *
    * @param rate the load of one replica
    * @param limit the resource that allows no more, and its target
