@@ -13,10 +13,9 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -179,20 +178,7 @@ class AdviceTest {
     String name = "by" + provider;
     serve(name, "--endpoint-mode dnsrr");
     SCENE.own(new Load(() -> List.of(url(port, name)), "", () -> 2));
-    Await.until("a rate in Prometheus", () -> hasRate(name + "@" + provider));
-    ChildProcess doctor =
-        SCENE.start(
-            "doctor",
-            List.of(
-                SCENE.parts().optimizer().toString(),
-                "doctor",
-                "--platform=swarm",
-                "--prometheus=" + prometheus,
-                "traefik:" + name + "@" + provider),
-            Map.of("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "2"));
-    doctor.awaitExit();
-    String advice = doctor.log().tail(100);
-    assertThat(advice).contains("deploy:");
+    String advice = awaitAdvice("traefik:" + name + "@" + provider);
 
     update(
         name,
@@ -254,18 +240,26 @@ class AdviceTest {
     swarm.docker("service rm reserved unreserved");
   }
 
-  private static boolean hasRate(String service) {
-    String query =
-        "rate(traefik_service_requests_total{service='%s'}[1m] offset 3s)".formatted(service);
-    try {
-      return Http.get(
-              prometheus
-                  + "/api/v1/query?query="
-                  + URLEncoder.encode(query, StandardCharsets.UTF_8),
-              "none")
-          .contains(service);
-    } catch (IOException starting) {
-      return false;
-    }
+  /** After a late scrape there is no rate for a moment, and then no advice. */
+  private static String awaitAdvice(String load) {
+    AtomicReference<String> printed = new AtomicReference<>("");
+    Await.until(
+        "the advice for " + load,
+        () -> {
+          ChildProcess doctor =
+              SCENE.start(
+                  "doctor",
+                  List.of(
+                      SCENE.parts().optimizer().toString(),
+                      "doctor",
+                      "--platform=swarm",
+                      "--prometheus=" + prometheus,
+                      load),
+                  Map.of("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "2"));
+          doctor.awaitExit();
+          printed.set(doctor.log().tail(100));
+          return printed.get().contains("deploy:");
+        });
+    return printed.get();
   }
 }
