@@ -19,6 +19,7 @@ import java.util.Optional;
  *   lost, and the sum did not fall their sum, since the others have taken over
  *   lost, and the sum fell         their sum, and as much for each lost one; at most twice the sum
  *   new replicas without a rate    as before they came, if they can carry the difference
+ *   removed replicas with a rate   as before they went, if they can explain the difference
  * </pre>
  *
  * <p>The load of a loss is never below the one before it.
@@ -124,7 +125,8 @@ final class ReporterScan {
       if (rates[i] >= 0) {
         newest = i;
         newestSum = rates[i];
-        rates[i] = load(i, Math.max(1, reporters.counts()[i]));
+        double sum = withoutRemoved(i, counts.get(Math.max(0, next - 1)), counts.get(next));
+        rates[i] = load(i, sum, Math.max(1, reporters.counts()[i]));
       }
       first = i == 0 ? Optional.of(now.copy()) : first;
     }
@@ -183,9 +185,22 @@ final class ReporterScan {
     now.measured = Math.min(now.measured, now.expected);
   }
 
-  private double load(int point, int measured) {
-    long at = grid.epochSecondAt(point);
+  /**
+   * A removed replica keeps its last rate for a while, although the others already count its
+   * requests. That rise would bring it back.
+   */
+  private double withoutRemoved(int point, Count earlier, Count count) {
+    int counted = Math.min(earlier.replicas(), reporters.counts()[point]);
+    boolean twice =
+        now.oneEach
+            && counted > count.replicas()
+            && grid.epochSecondAt(point) < count.toldEpochSecond() + memorySeconds();
     double sum = rates[point];
+    return twice ? Math.max(Math.min(sum, now.level), sum * count.replicas() / counted) : sum;
+  }
+
+  private double load(int point, double sum, int measured) {
+    long at = grid.epochSecondAt(point);
     boolean starting = isStarting(at, measured);
     if (!starting && now.oneEach && measured >= now.expected && measured != now.running) {
       // New replicas that have taken their share, and still have no rate, are lost.
