@@ -179,7 +179,7 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
                 context.orderSteps()),
             perReplica,
             perReplica * (double) most(context, fleet, replica),
-            context.request().counts().current(),
+            new HeadroomTask.Replicas(context.request().counts().current(), fleet.withPending()),
             parameters.serviceLevel(),
             parameters.serviceLevelWindowDays(),
             offered(load, context.request().counts().current()),

@@ -3,7 +3,6 @@ package io.productify.optimizer.learn.capacity;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Slowness;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,11 +44,9 @@ public record Capacity(
         .orElse(1.0);
   }
 
-  /** Returns loads with the room that the fixed use of the resources takes. */
-  public double[] withFixedUse(double[] loads) {
-    return Arrays.stream(loads)
-        .map(load -> measured.withFixedUse(load, requestsPerSecond))
-        .toArray();
+  /** Returns a load with the room that the fixed use of the resources takes. */
+  public double withFixedUse(double load) {
+    return measured.withFixedUse(load, requestsPerSecond);
   }
 
   /** Returns the resource that sets this capacity, or else the one that would fill first. */

@@ -320,8 +320,9 @@ final class HeadroomLearner {
                 .at(task.serviceLevel(), ReferenceLoads.usual(task.window()) * DAY_SECONDS / speed)
             : 0;
     needs.withMargin(Margin.of(task, slo.learning(), afterLosses));
-    needs.withHysteresis();
     needs.forEvents();
+    needs.withFixedUse();
+    needs.withHysteresis();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(
         slo.withBudgetAtMost(teamLeft),

@@ -19,7 +19,6 @@ import java.util.function.DoubleUnaryOperator;
  * @param pace how soon the count can follow the load
  * @param perReplica requests per second that one replica serves, above 0
  * @param mostServed requests per second that the highest allowed count serves
- * @param running running replicas
  * @param serviceLevel promised share of the load, percent
  * @param windowDays days over which the share is measured
  * @param leastOffered requests per second that seem to be asked for, if more wait than are
@@ -36,7 +35,7 @@ public record HeadroomTask(
     Pace pace,
     double perReplica,
     double mostServed,
-    int running,
+    Replicas replicas,
     double serviceLevel,
     int windowDays,
     double leastOffered,
@@ -64,7 +63,7 @@ public record HeadroomTask(
         pace,
         perReplica,
         mostServed,
-        running,
+        new Replicas(running, running),
         serviceLevel,
         windowDays,
         leastOffered,
@@ -88,6 +87,17 @@ public record HeadroomTask(
     }
   }
 
+  /**
+   * The present count.
+   *
+   * @param desired with the replicas that are starting
+   */
+  public record Replicas(int running, int desired) {}
+
+  int running() {
+    return replicas.running();
+  }
+
   int startupSteps() {
     return pace.startupSteps();
   }
@@ -105,7 +115,7 @@ public record HeadroomTask(
         new Pace(otherStartupSteps, 1, 0),
         perReplica,
         mostServed,
-        running,
+        replicas,
         serviceLevel,
         windowDays,
         0,
@@ -131,7 +141,7 @@ public record HeadroomTask(
         pace,
         perReplica,
         mostServed,
-        running,
+        replicas,
         serviceLevel,
         windowDays,
         leastOffered,

@@ -28,6 +28,9 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
   private static final int RECENT_SECONDS = 600;
   private static final double ROUNDING = 1e-9;
 
+  /** A step beyond so many usual changes is no noise. */
+  private static final double SIGNIFICANT_CHANGES = 2;
+
   /**
    * @param learning whether too little load is known to trust a rule
    * @param losses the margin that lost requests ask for, as a share of the load
@@ -74,15 +77,21 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
   }
 
   /**
-   * Returns the moving mean of a minute. A margin on the highest step would come on top of its
-   * noise.
+   * Returns the moving mean of a minute, because a margin on the highest step would come on top of
+   * its noise. A mean lags a steep rise, so a step counts by itself as far as it exceeds the noise.
    */
   private static LoadWindow byMinutes(LoadWindow window) {
     double[] rates = MetricsWindow.filled(window.requestsPerSecond());
     int points = Math.max(1, MINUTE_SECONDS / window.grid().stepSeconds());
+    double noise = SIGNIFICANT_CHANGES * window.meanChange();
     double[] means = new double[rates.length];
     Arrays.setAll(
-        means, i -> i < points ? rates[i] : StatUtils.sum(rates, i + 1 - points, points) / points);
+        means,
+        i ->
+            i < points
+                ? rates[i]
+                : Math.max(
+                    rates[i] - noise, StatUtils.sum(rates, i + 1 - points, points) / points));
     return new LoadWindow(window.grid(), means);
   }
 }

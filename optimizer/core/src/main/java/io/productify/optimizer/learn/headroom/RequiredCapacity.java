@@ -44,19 +44,28 @@ final class RequiredCapacity {
     }
   }
 
+  /** Adds the use that does not follow the load. */
+  void withFixedUse() {
+    task.measured()
+        .ifPresent(
+            known ->
+                Arrays.setAll(needed, step -> known.withFixedUse().applyAsDouble(needed[step])));
+  }
+
   /**
-   * Keeps running replicas that are spare only by noise, or by a swing of the load. The larger of
-   * the two tolerances counts.
+   * Keeps running and starting replicas that are spare only by noise, or by a swing of the load.
+   * The larger of the two tolerances counts.
    */
   void withHysteresis() {
+    int desired = task.replicas().desired();
     double noise = steadyTolerance();
     double swing = task.hasLossMargin() ? Math.min(MAX_SWING, Swing.of(task.window())) : 0;
     for (int step = 0; step < needed.length; step++) {
       double kept =
-          Math.min(task.running() * task.perReplica(), (1 + Math.max(noise, swing)) * needed[step]);
+          Math.min(desired * task.perReplica(), (1 + Math.max(noise, swing)) * needed[step]);
 
       // Noise alone keeps only the last replica, so that a larger fall ends at the need.
-      int least = Math.max(task.countFor(needed[step]), noise > swing ? task.running() - 1 : 0);
+      int least = Math.max(task.countFor(needed[step]), noise > swing ? desired - 1 : 0);
       raise(
           step,
           task.countFor(kept) > least ? kept : 0,

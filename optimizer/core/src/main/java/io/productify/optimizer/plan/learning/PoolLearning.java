@@ -369,6 +369,7 @@ final class PoolLearning {
         Optional.<DoubleUnaryOperator>of(PoolLearning::beyondCapacity).filter(any -> learns),
         false,
         capacity(pool.shown(), each).usedShare(),
+        rate -> measured.withFixedUse(rate, each),
         parameters.latency());
   }
 

@@ -47,9 +47,7 @@ record PoolNeed(
                   ? Math.min(present, needs[step])
                   : needs[step]);
     }
-    return headroom.with(
-        capacity.map(known -> known.withFixedUse(needs)).orElse(needs),
-        headroom.slo().countedInside(looksFull));
+    return headroom.with(needs, headroom.slo().countedInside(looksFull));
   }
 
   @Override

@@ -28,6 +28,7 @@ import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.safety.Floor;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -167,6 +168,7 @@ final class QueueLearning {
                 Optional.of(queue.lateShare(timing.reactionSeconds())),
                 true,
                 1,
+                DoubleUnaryOperator.identity(),
                 Optional.empty())),
         new Lesson.Remarks(
             Optional.empty(), remarks(), items.blindSpots(), 0, Incident.ofQueue(queue)));

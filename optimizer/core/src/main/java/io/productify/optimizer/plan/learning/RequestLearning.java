@@ -257,6 +257,7 @@ final class RequestLearning {
                     capacity.map(Capacity::badShare),
                     false,
                     usedShare(capacity),
+                    rate -> capacity.map(known -> known.withFixedUse(rate)).orElse(rate),
                     parameters.latency())),
             new Lesson.Remarks(
                 note(tried).or(slow::note),

@@ -58,9 +58,7 @@ public record RequestNeed(
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
     Headroom whole =
         headroom.with(
-            capacity
-                .map(known -> known.withFixedUse(headroom.requestsPerSecond()))
-                .orElse(headroom.requestsPerSecond()),
+            headroom.requestsPerSecond(),
             looksFull.map(headroom.slo()::countedInside).orElse(headroom.slo()));
     return probed(whole, forecast, fleet);
   }

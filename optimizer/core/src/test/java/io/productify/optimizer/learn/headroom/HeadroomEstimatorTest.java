@@ -13,9 +13,12 @@ import io.productify.optimizer.load.TimeGrid;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One replica serves 10 requests a second, steps are a minute long, a start takes one step. */
 class HeadroomEstimatorTest {
@@ -107,6 +110,46 @@ class HeadroomEstimatorTest {
     assertThat(marginAfterARise(900, true, 0).requestsPerSecond())
         .isCloseTo(300 / 0.9, within(1e-6));
     assertThat(marginAfterARise(120, false, 0).requestsPerSecond()).isZero();
+  }
+
+  /** The mean of the last minute would be 125 requests/s. */
+  @Test
+  void aSteepRiseGetsItsMarginFromItsFirstStep() {
+    TimeGrid grid = new TimeGrid(NOW - 239 * 15, 15, 240);
+    LoadWindow window = new LoadWindow(grid, rates(grid, second -> second == NOW ? 200 : 100));
+    HeadroomTask task = task(NOW, 0, second -> 100, 12).at(window, new double[10], 4);
+
+    assertThat(Margin.of(task, true, 0).requestsPerSecond()).isCloseTo(300, within(2.0));
+  }
+
+  /**
+   * A load of 58 to 60 requests/s and a fixed use of 12 need just under eight replicas with their
+   * margin.
+   */
+  @ParameterizedTest
+  @CsvSource({"8, 8, 8", "9, 9, 9", "8, 9, 9"})
+  void aBarelySpareReplicaStaysBesideAFixedUseAndWhileItStarts(int running, int desired, int kept) {
+    HeadroomTask plain = task(NOW, 0, second -> second % 120 == 0 ? 58 : 60, running);
+    Measurement measured =
+        new Measurement(
+            Optional.empty(), Optional.empty(), false, 1, load -> load + 12, Optional.empty());
+    HeadroomTask task =
+        new HeadroomTask(
+            plain.window(),
+            plain.past(),
+            plain.medians(),
+            plain.pace(),
+            PER_REPLICA,
+            plain.mostServed(),
+            new HeadroomTask.Replicas(running, desired),
+            99.9,
+            7,
+            0,
+            DataQuality.COMPLETE,
+            Optional.of(measured),
+            OptionalDouble.empty());
+
+    assertThat(task.countFor(book.estimate(task, NO_SLOTH).requestsPerSecond()[1])).isEqualTo(kept);
   }
 
   @Test
