@@ -13,10 +13,11 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.NoiseProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
-import java.util.function.Supplier;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -122,6 +123,33 @@ class MeasuredUtilizationTest {
         .contains("max_cpu_utilization is not used, because no CPU use");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "STATED_CPU, CPU_WITNESS, max_cpu_utilization",
+    "STATED_CPU_INSIDE, LEARN_CAPACITY, max_cpu_utilization",
+    "STATED_WORKERS, LEARN_CAPACITY, concurrency_per_replica",
+    "EXPORTED_THREADS, LEARN_CAPACITY, replica_matchers"
+  })
+  void aSettingThatAnotherTurnsOffSaysSo(Limit limit, Parameter off, String setting) {
+    Scenario scenario =
+        limit.scenario().policy(off, false).policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14);
+
+    assertThat(scenario.start().play("1m").lastDecision().reason())
+        .contains("%s is not used, because %s is false".formatted(setting, off.key()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"EXPORTED_THREADS", "EXPORTED_THREADS_INSIDE"})
+  @Tag("slow")
+  void aPoolThatNeedsThreeTimesTheReplicasHasThemWithinEightMinutes(Limit limit) {
+    Run run = limit.scenario().start();
+    run.play("20m");
+    run.play("8m", RELEASE.of(0.3).lasting("30m"));
+    Timeline later = run.play("15m");
+
+    assertThat(later.good()).as("%s", later).isGreaterThan(99.9);
+  }
+
   @Test
   void aConfiguredCapacityStaysACeiling() {
     Timeline played =
@@ -212,15 +240,23 @@ class MeasuredUtilizationTest {
   @ValueSource(ints = {1, 2, 3})
   @Tag("slow")
   void onItsFirstMorningAShopLosesNoMoreThanUnderAnHpa(int seed) {
-    Supplier<Scenario> fromSeven =
-        () ->
-            new Scenario()
-                .service(new ServiceProfile().noise(NoiseProfile.ordinary()).cpu(new CpuProfile()))
-                .onKubernetes()
-                .load(second -> Scenario.shop(120).applyAsDouble(second + 7 * 3600))
-                .seed(seed);
+    double underAnHpa = fromSeven(seed).underAnHpa(0.7, "90m").lost();
+    Scenario stated = fromSeven(seed).policy(Parameter.CONCURRENCY_PER_REPLICA, 4);
+    Scenario configured =
+        fromSeven(seed)
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14)
+            .policy(Parameter.LEARN_CAPACITY, false);
 
-    assertThat(fromSeven.get().start().play("90m").lost())
-        .isLessThanOrEqualTo(fromSeven.get().underAnHpa(0.7, "90m").lost());
+    assertThat(List.of(fromSeven(seed), stated, configured))
+        .allSatisfy(
+            shop -> assertThat(shop.start().play("90m").lost()).isLessThanOrEqualTo(underAnHpa));
+  }
+
+  private static Scenario fromSeven(int seed) {
+    return new Scenario()
+        .service(new ServiceProfile().noise(NoiseProfile.ordinary()).cpu(new CpuProfile()))
+        .onKubernetes()
+        .load(second -> Scenario.shop(120).applyAsDouble(second + 7 * 3600))
+        .seed(seed);
   }
 }

@@ -248,7 +248,7 @@ record Baseline(
     double next =
         farFaster
             ? Math.max(seen, faster > FASTER_SECONDS ? 0 : Math.min(seconds(), usualSeconds()))
-            : seconds() + Unloaded.WEIGHT * change(window, light);
+            : seconds() + share(window, light) * change(window, light);
     double deviation =
         Math.min(
             Math.abs(Math.log(seen / next)),
@@ -268,6 +268,17 @@ record Baseline(
         .with(measured.withSeconds(next, epochSecond))
         .withSeconds(next)
         .withHarmSeconds(harmSeconds - NOISY_SHARE * window.seconds());
+  }
+
+  /**
+   * Returns the share of a window in the unloaded time. In the first two hours that time is the
+   * mean of the light windows so far, so that its first guess does not last.
+   */
+  private double share(Sample window, boolean light) {
+    boolean young = hours.hours().size() <= 2;
+    return Math.max(
+        Unloaded.WEIGHT,
+        light && young ? window.requests() / (window.requests() + unloaded.usual().requests()) : 0);
   }
 
   /**

@@ -204,6 +204,10 @@ public final class CapacityLearner {
         model.knee(conditions.objective()).excess(sample) > Unloaded.OUTAGE
             && (1 - sample.failedShare()) * sample.load() < ProvenRate.SAME_RATE * model.lastLoad();
     double shedShare = counted.refused() > 0 ? sample.refused() / counted.refused() : 0;
+    if (!shortage.isOpen() && verdict.showsASharedLimit(sample, conditions.measured())) {
+      window = Sample.NONE;
+      return Causes.ofNewest(shedShare, 0);
+    }
     boolean ends =
         forgetEndedErrors(sample, conditions.objective())
             || limitedBefore > Math.max(sample.refused(), 2 * limited);
@@ -379,7 +383,7 @@ public final class CapacityLearner {
       return lost;
     }
     model =
-        probed && !mild && !model.trustsUtilization(conditions)
+        probed && !mild && !conditions.measured().wasFullSince(harm.beginEpochSecond())
             ? model.afterAFailedProbe(harm)
             : model;
     shortage = Shortage.of(harm, knee, conditions);
@@ -399,7 +403,12 @@ public final class CapacityLearner {
     Losses newestLosses = Losses.of(sample, knee.lost(turnover.excusingSlowness(sample)), waits);
     shortage = shortage.with(shortage.losses().plus(newestLosses));
     if (sample.endEpochSecond() != shortage.harm().endEpochSecond()) {
-      shortage = shortage.after(sample, turnover, knee, conditions);
+      // The timeouts of a full pool come in waves, so all samples of one count are judged together.
+      boolean pooled =
+          conditions.measured().fillsAPool(sample.inProgress())
+              && window.replicas() == sample.replicas();
+      window = pooled ? window.plus(sample) : sample;
+      shortage = shortage.after(window, turnover, knee, conditions);
     }
     Causes newest = Causes.ofNewest(shed ? shedShare : 0, 0);
     return shortage.isOpen() ? newest : newest.plus(conclude(conditions));
@@ -415,6 +424,7 @@ public final class CapacityLearner {
 
     model = conclusion.learned().following(conditions);
     shortage = Shortage.NONE;
+    window = Sample.NONE;
     verdict = drawn.verdict();
     limited = drawn.limited();
     if (model.capacity() < LARGE_FALL * before) {
@@ -449,13 +459,17 @@ public final class CapacityLearner {
     shortage = shortage.with(Losses.NONE);
   }
 
-  /** Returns the count that a probe wants now; 0 without one. */
+  /**
+   * Returns the count that a probe wants now; 0 without one, as when no proof could raise the
+   * capacity.
+   */
   public int probe(Probe.Situation now, Conditions conditions) {
     boolean allowed =
         seeing(conditions).seesOverload()
             && model.hasBegun()
             && !shortage.isOpen()
-            && !model.isCapped();
+            && !model.isCapped()
+            && model.measuredCapacity(conditions) < conditions.measured().highestCapacity();
     probe = allowed ? probe.next(now, served, model, conditions) : probe.ended(now.epochSecond());
     return probe.replicas();
   }
@@ -485,7 +499,7 @@ public final class CapacityLearner {
     double planned =
         Math.min(
             Math.min(objective.ceiling(), Math.min(most, measured.highestCapacity())),
-            Math.max(model.capacity(), model.statedCapacity(conditions)));
+            Math.max(model.capacity(), model.measuredCapacity(conditions)));
     return Optional.of(
             new Capacity(
                 planned,

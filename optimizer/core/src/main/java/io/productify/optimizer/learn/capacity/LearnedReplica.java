@@ -148,6 +148,19 @@ record LearnedReplica(
     return bottleneck.confirmed() ? 0 : conditions.measured().statedCapacity();
   }
 
+  /**
+   * Returns the capacity that the resources give without a proof; 0 if they give none. That of an
+   * exported limit stays within one step of the proven rate, because a faster release may uncover
+   * another limit.
+   */
+  double measuredCapacity(Conditions conditions) {
+    double exported =
+        bottleneck.ruledOut() && isNearAResource(conditions)
+            ? Math.min(conditions.measured().targetCapacity(), trusted() / Slowness.LIGHT_LOAD)
+            : 0;
+    return Math.max(statedCapacity(conditions), exported);
+  }
+
   private boolean isNearAResource(Conditions conditions) {
     return conditions.measured().limiting().isPresent()
         && conditions.measured().targetRate() < FARTHEST_TARGET * provenRate.highest();
@@ -168,11 +181,15 @@ record LearnedReplica(
         : this;
   }
 
-  /** Tells whether a window is too light for a queue, so that it shows the unloaded time. */
+  /**
+   * Tells whether a window is too light for a queue, so that it shows the unloaded time. While
+   * another limit may come first, utilization tells that only near the rates of the baseline.
+   */
   boolean isLight(Sample window, Conditions conditions) {
     boolean byUtilization =
         conditions.setsCapacity()
             ? isBoundByAResource(conditions)
+                && (measuredCapacity(conditions) > 0 || baseline.unloaded().covers(window))
                 && window.rate() <= Slowness.LIGHT_LOAD * conditions.measured().targetRate()
             : hadRoomFor(window, conditions);
     return byUtilization || isLight(window);

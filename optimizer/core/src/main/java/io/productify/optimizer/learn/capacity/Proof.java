@@ -64,7 +64,7 @@ record Proof(Sample window, Conditions conditions) {
             replica.provenRate().with(replica.limit().served(surely, replica.now())),
             outgrown ? Cap.NONE : replica.cap(),
             window,
-            replica.bottleneck().afterServing(window));
+            replica.bottleneck().afterServing(window, conditions.measured().targetRate()));
     return conditions.seesOverload() ? next.with(proven(next)) : next;
   }
 

@@ -131,7 +131,9 @@ record Shortage(
             && harm.slowShare() == 0
             && knee.excess(harm) < Unloaded.FEW_ERRORS;
     double share = mild ? ProvenRate.SAFE_UTILIZATION : TRIAL_LOAD_SHARE;
-    double growth = Math.min(helped ? MAX_LATER_GROWTH : MAX_GROWTH, 1 / (share * answered));
+    // Each worker of a full pool may hold a connection to the dependency that it waits for.
+    boolean gradual = helped || conditions.measured().fillsAPool(harm.inProgress());
+    double growth = Math.min(gradual ? MAX_LATER_GROWTH : MAX_GROWTH, 1 / (share * answered));
     return Math.min(conditions.maxReplicas(), (int) Math.ceil(harm.replicas() * growth));
   }
 
@@ -214,8 +216,11 @@ record Shortage(
     boolean better =
         new Knee(sample, knee.objective()).isClearlyPassed(harm)
             || (turnover.started() > 0 && sample.failedShare() < harm.failedShare());
+    // The sample of a full pool is the mean of the round, and the harm may have been its worst
+    // wave.
+    boolean mean = turnover.started() == 0 && conditions.measured().fillsAPool(sample.inProgress());
     Sample whole =
-        worse || answerMore
+        worse || answerMore || mean
             ? sample
             : better ? harm : harm.atMost(POOLED_SAMPLES * sample.requests()).plus(sample);
     int to = replicasFor(whole, relieved.requests() > 0, knee, conditions);

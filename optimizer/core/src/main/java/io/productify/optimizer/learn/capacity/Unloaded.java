@@ -29,6 +29,11 @@ record Unloaded(Sample usual) {
     return usual.requests() >= objective.proofRequests();
   }
 
+  /** Tells whether a window has little more than the rate at which they were measured, if any. */
+  boolean covers(Sample window) {
+    return usual.requests() == 0 || window.rate() < ProvenRate.MAX_RISE * usual.rate();
+  }
+
   Knee knee(Objective objective) {
     return new Knee(usual, objective);
   }
@@ -44,7 +49,7 @@ record Unloaded(Sample usual) {
     boolean unknown =
         WEIGHT * usual.requests() < objective.proofRequests()
             && window.failedShare() < FEW_ERRORS
-            && (!knowsErrors(objective) || window.rate() < ProvenRate.MAX_RISE * usual.rate());
+            && (!knowsErrors(objective) || covers(window));
 
     Sample errors =
         light || unknown ? usual.atMost(window.requests() / WEIGHT).plus(window) : usual;

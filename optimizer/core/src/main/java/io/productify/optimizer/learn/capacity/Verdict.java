@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
 
 /**
  * The harm that the replicas of a trial have not ended: errors, slow responses, or the refusals of
@@ -89,6 +90,23 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
             relief.withResponseSeconds(Math.max(harm.responseSeconds(), relief.responseSeconds())),
             sample,
             knee);
+  }
+
+  /**
+   * Tells whether a pool is still full, and all replicas answer about as many requests as in a
+   * trial that did not relieve it. They then wait for something shared, such as a database. Its
+   * timeouts come in waves, so the errors of one sample tell nothing.
+   */
+  boolean showsASharedLimit(Sample sample, MeasuredCapacity measured) {
+    return holds(sample.endEpochSecond())
+        && relief.replicas() > harm.replicas()
+        && relief.failedShare() > Unloaded.OUTAGE
+        && measured.fillsAPool(Math.min(relief.inProgress(), sample.inProgress()))
+        && throughput(sample) < OTHER_HARM * Math.max(throughput(harm), throughput(relief));
+  }
+
+  private static double throughput(Sample sample) {
+    return (1 - sample.failedShare()) * sample.load();
   }
 
   private static boolean isLike(Sample tried, Sample sample, Knee knee) {

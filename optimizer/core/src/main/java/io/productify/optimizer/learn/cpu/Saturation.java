@@ -43,11 +43,10 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
    * @param cores those of a warm replica; 0 for another resource than CPU
    */
   public record Look(String resource, long epochSecond, int replicas, double share, double cores) {
-    public static final String CPU = "CPU";
 
     public static Look of(CpuWindow cpu) {
       return new Look(
-          CPU,
+          Resource.CPU,
           cpu.grid().endEpochSecond(),
           cpu.warmCores().isEmpty() ? 0 : cpu.serving(),
           cpu.limitShare(),
@@ -60,7 +59,7 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
 
     /** Names its limit in a sentence. */
     public String limit() {
-      return resource.equals(CPU) ? "CPU limit" : "limit of " + resource;
+      return resource.equals(Resource.CPU) ? "CPU limit" : "limit of " + resource;
     }
   }
 

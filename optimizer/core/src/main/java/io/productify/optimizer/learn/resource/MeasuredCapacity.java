@@ -38,17 +38,26 @@ public record MeasuredCapacity(
     return fullEpochSecond > 0 && fullEpochSecond >= epochSecond;
   }
 
+  /** Tells whether so many requests in progress at one replica fill one of its pools. */
+  public boolean fillsAPool(double inProgress) {
+    return resources.stream()
+        .filter(each -> !each.name().equals(Resource.CPU))
+        .anyMatch(each -> inProgress >= Resource.FULL * each.limit());
+  }
+
   /** Returns the highest capacity, apart from the fixed use; infinite without a resource. */
   public double highestCapacity() {
     return lowest(each -> each.rateAt(each.ceiling()));
   }
 
+  /** Returns the capacity at which one is at its target; 0 if nothing is measured. */
+  public double targetCapacity() {
+    return resources.isEmpty() ? 0 : lowest(each -> each.rateAt(each.target()));
+  }
+
   /** Returns the capacity that the user's settings vouch for; 0 without such a setting. */
   public double statedCapacity() {
-    double stated =
-        resources.stream().anyMatch(Resource::stated)
-            ? lowest(each -> each.rateAt(each.target()))
-            : 0;
+    double stated = resources.stream().anyMatch(Resource::stated) ? targetCapacity() : 0;
     return Math.max(stated, Math.min(highestCapacity(), earlierCapacity()));
   }
 

@@ -28,6 +28,8 @@ public record Resource(
     double ceiling,
     boolean stated) {
 
+  public static final String CPU = "CPU";
+
   /** No plan takes a resource beyond this utilization, however little its requests wait. */
   public static final double HIGHEST_UTILIZATION = 0.9;
 

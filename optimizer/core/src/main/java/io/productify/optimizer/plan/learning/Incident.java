@@ -2,6 +2,7 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.plan.engine.Plan;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ public record Incident(String symptom, boolean inVain) {
                 new Incident(
                     "replicas have reached their "
                         + use.limit()
-                        + (use.resource().equals(Saturation.Look.CPU) ? " of " + cpuLimit : ""),
+                        + (use.resource().equals(Resource.CPU) ? " of " + cpuLimit : ""),
                     !saturation.trial().isOpen() && !saturation.hidesLoad(use)));
   }
 

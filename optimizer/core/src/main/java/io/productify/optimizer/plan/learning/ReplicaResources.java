@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  * requests.
  */
 final class ReplicaResources {
-  private static final String CPU = Saturation.Look.CPU;
+  private static final String CPU = Resource.CPU;
 
   /** Rates show a new count within this time. */
   private static final int LAG_SECONDS = 45;
@@ -157,8 +158,9 @@ final class ReplicaResources {
   }
 
   /**
-   * Returns the utilization that all of the newest points have; 0 if one is missing. While the
-   * count changes it is the lowest possible one, or the highest if the pool was full before.
+   * Returns the lowest utilization that the newest points and counts allow; 0 if a point is
+   * missing. If the pool was full before, it is the highest: a request counts when it ends, and
+   * those that wait for a database end in waves.
    */
   private double lasting(ResourceUse pool) {
     boolean wasFull =
@@ -167,8 +169,10 @@ final class ReplicaResources {
         wasFull
             ? since(LAG_SECONDS).fewest()
             : Math.max(asked.fleet.running(), since(LAG_SECONDS).most());
+    DoubleStream points =
+        Arrays.stream(newest(pool.busy(), wasFull ? 2 * LAG_SECONDS : LAG_SECONDS));
     double share =
-        Arrays.stream(newest(pool.busy(), LAG_SECONDS)).min().orElse(0)
+        (wasFull ? points.max() : points.min()).orElse(0)
             * since(LAG_SECONDS).fewest()
             / Math.max(1, replicas)
             / pool.limit();
@@ -336,19 +340,10 @@ final class ReplicaResources {
         Floor.ofUnmeasuredUse(areInDoubt() ? standing : 0));
   }
 
-  /** Names the stated limits that lack the series to measure them. */
   Stream<String> unusedSettings() {
-    return Stream.of(
-            Optional.of(
-                    "max_cpu_utilization is not used, because no CPU use and request of a warm replica are known")
-                .filter(any -> parameters.maxCpuShare().isPresent())
-                .filter(any -> cpu.warmCores().isEmpty() || request() == 0),
-            Optional.of(
-                    "concurrency_per_replica is not used, because no response times or busy workers are measured")
-                .filter(any -> parameters.concurrencyPerReplica().isPresent())
-                .filter(any -> pools.workers().isEmpty()))
-        .flatMap(Optional::stream)
-        .filter(any -> parameters.learnsCapacity() && times().requestsPerSecond() > 0);
+    return limits()
+        .unusedSettings(pools.workers().isPresent())
+        .filter(any -> times().requestsPerSecond() > 0);
   }
 
   /** Returns its remarks for an operator. */

@@ -1,13 +1,13 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.cpu.CpuWindow;
-import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * Gives each measured resource its limit and its target. A resource is empty until its demand is
@@ -55,6 +55,39 @@ record ResourceLimits(
     return statedCpu(parameters.targetCpuShare(), cpu.request);
   }
 
+  /**
+   * Names the settings that have no effect, and why. The optimizer's own configuration may turn the
+   * measuring off, for which no policy is refused.
+   */
+  Stream<String> unusedSettings(boolean measuresWorkers) {
+    Optional<String> off = when(!parameters.learnsCapacity(), "learn_capacity is false");
+    Optional<String> withoutCpu =
+        off.or(() -> when(!parameters.hasCpuWitness(), "cpu_witness is false"))
+            .or(
+                () ->
+                    when(
+                        cpu.window.warmCores().isEmpty() || cpu.request == 0,
+                        "no CPU use and request of a warm replica are known"));
+    Optional<String> withoutWorkers =
+        off.or(() -> when(!measuresWorkers, "no response times or busy workers are measured"));
+    return Stream.of(
+            unused("max_cpu_utilization", parameters.maxCpuShare().isPresent(), withoutCpu),
+            unused(
+                "concurrency_per_replica",
+                parameters.concurrencyPerReplica().isPresent(),
+                withoutWorkers),
+            unused("replica_matchers", parameters.replicaMatchers().isPresent(), off))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<String> unused(String key, boolean set, Optional<String> cause) {
+    return cause.filter(any -> set).map(why -> key + " is not used, because " + why);
+  }
+
+  private static Optional<String> when(boolean condition, String text) {
+    return condition ? Optional.of(text) : Optional.empty();
+  }
+
   /** Where no waiting is seen, nothing can correct the formula. */
   private Resource queueing(Resource resource) {
     Resource planned = resource.queueing(usualSeconds, parameters.latency());
@@ -71,9 +104,9 @@ record ResourceLimits(
   private Optional<Resource> cpuOf(double cores) {
     OptionalDouble used = cpu.window.warmCores();
     return demands
-        .of(Saturation.Look.CPU)
+        .of(Resource.CPU)
         .demand()
         .filter(any -> used.isPresent())
-        .map(demand -> Resource.of(Saturation.Look.CPU, cores, used.orElseThrow(), demand));
+        .map(demand -> Resource.of(Resource.CPU, cores, used.orElseThrow(), demand));
   }
 }

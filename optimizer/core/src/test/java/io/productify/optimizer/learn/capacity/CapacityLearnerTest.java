@@ -146,6 +146,91 @@ class CapacityLearnerTest {
     return capacity();
   }
 
+  private void measure(String resource, double limit, double perRequest) {
+    measured =
+        new MeasuredCapacity(
+            List.of(Resource.of(resource, limit, 0, new Resource.Demand(perRequest, 0))),
+            500,
+            Optional.empty(),
+            0);
+  }
+
+  @Test
+  void anExportedLimitThatWasNearlyReachedSetsTheCapacityUntilAnotherIsConfirmed() {
+    measure("CPU", 1, 0.01);
+    tried(40, 8, 0, 0.1);
+    assertThat(capacity()).isEqualTo(90);
+
+    failUntilMoreReplicasCome();
+    assertThat(capacity()).isEqualTo(90);
+
+    failUntilMoreReplicasCome();
+    assertThat(capacity()).isLessThan(62.5);
+  }
+
+  @Test
+  void afterAFasterReleaseTheCapacityStaysWithinAStepOfTheProvenRate() {
+    measure("CPU", 1, 0.01);
+    tried(40, 8, 0, 0.1);
+    measure("CPU", 1, 0.004);
+
+    assertThat(capacity()).isCloseTo(62.5 / 0.65, withinPercentage(1));
+  }
+
+  private double unloadedSeconds() {
+    return learner
+        .capacity(conditions(), Double.POSITIVE_INFINITY, now)
+        .orElseThrow()
+        .evidence()
+        .unloadedSeconds();
+  }
+
+  @Test
+  void theFirstLightMinutesReplaceTheGuessOfTheUnloadedTime() {
+    measure("CPU", 1, 0.005);
+    tried(8, 8, 0, 0.14);
+
+    assertThat(unloadedSeconds()).isCloseTo(0.14, withinPercentage(1));
+  }
+
+  @Test
+  void waitingThatComesWithTheRateIsNotTheUnloadedTimeAlthoughCpuHasRoom() {
+    capacityAtAThirdOfTheCpu();
+    tried(80, 5, 0, 0.14);
+
+    assertThat(unloadedSeconds()).isCloseTo(0.1, withinPercentage(1));
+  }
+
+  /** Returns the highest count of a trial while a tenth and seven tenths time out in turn. */
+  private int triedInWaves(int waves, int replicas) {
+    int most = 0;
+    for (int wave = 0; wave < waves; wave++) {
+      most = Math.max(most, Math.max(tried(2, replicas, 0.7, 4), tried(2, replicas, 0.1, 4)));
+    }
+    return most;
+  }
+
+  @Test
+  void aPoolThatWaitsForAFullDatabaseIsDoubledOnce() {
+    measure("threads", 16, 0.1);
+    tried(40, 4, 0, 0.1);
+
+    assertThat(triedInWaves(1, 4)).isEqualTo(8);
+    assertThat(triedInWaves(4, 8)).isEqualTo(8);
+    assertThat(triedInWaves(20, 4)).isZero();
+  }
+
+  @Test
+  void aFullPoolGetsAnotherTrialOnceItsDependencyAnswersAgain() {
+    measure("threads", 16, 0.1);
+    tried(40, 4, 0, 0.1);
+    tried(4, 4, 0.95, 4);
+    tried(16, 8, 0.95, 4);
+
+    assertThat(tried(8, 4, 0.95, 4)).isZero();
+    assertThat(tried(4, 4, 0.4, 4)).isEqualTo(8);
+  }
+
   private void failUntilMoreReplicasCome() {
     int replicas = tried(6, 8, 0.1, 0.1);
     assertThat(replicas).isGreaterThan(8);
