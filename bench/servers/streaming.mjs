@@ -1,18 +1,23 @@
 // @ts-check
 // ?millis=N holds one of four connections to a dependency. ?events=N streams an event each second, and holds none.
+// A second port, if one is given, exports the use of the connections.
 import { createServer } from 'node:http';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { URL } from 'node:url';
 
-let free = 4;
+const connections = 4;
+let free = connections;
+let busySeconds = 0;
 /** @type {Array<(connection: unknown) => void>} */
 const waiting = [];
 
 /** @param {number} millis */
 async function callDependency(millis) {
   if (--free < 0) await new Promise((resolve) => waiting.push(resolve));
+  const begin = process.uptime();
   await sleep(millis);
+  busySeconds += process.uptime() - begin;
   free++;
   waiting.shift()?.(true);
 }
@@ -31,3 +36,12 @@ const server = createServer(async (request, response) => {
 server.keepAliveTimeout = 120_000;
 server.listen(Number(process.argv[2]), '127.0.0.1');
 process.on('SIGTERM', () => server.close());
+
+if (process.argv[3]) {
+  const metrics = createServer((_, response) => {
+    response.setHeader('Content-Type', 'text/plain; version=0.0.4');
+    response.end(`dependency_connections_max ${connections}\ndependency_connections_busy_seconds_total ${busySeconds}\n`);
+  });
+  metrics.listen(Number(process.argv[3]), '127.0.0.1');
+  server.on('close', () => metrics.close());
+}

@@ -4,6 +4,7 @@ import io.productify.e2e.parts.Parts;
 import io.productify.e2e.stand.JobFile;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -39,7 +40,9 @@ enum Server {
 
           network {
             port "http" {}
+            port "metrics" {}
           }
+      %11$s
 
           service {
             name     = "%1$s"
@@ -54,6 +57,7 @@ enum Server {
 
             check {
               type     = "http"
+              port     = "%10$s"
               path     = "/actuator/health"
               interval = "10s"
               timeout  = "5s"
@@ -89,6 +93,15 @@ enum Server {
       }
       """;
 
+  private static final String METRICS =
+      """
+      service {
+        name     = "%s-metrics"
+        provider = "nomad"
+        port     = "metrics"
+      }
+      """;
+
   private final int workers;
 
   Server(int workers) {
@@ -105,7 +118,18 @@ enum Server {
 
   /** Returns the text of a job. Another release replaces its replicas. */
   String job(Parts parts, JobFile file, int release) {
-    List<String> command = command(parts, file.name());
+    return job(parts, file, release, false);
+  }
+
+  /**
+   * @param exports whether the server exports its pool on a second port, where a scrape takes no
+   *     worker
+   */
+  String job(Parts parts, JobFile file, int release, boolean exports) {
+    List<String> command = new ArrayList<>(command(parts, file.name()));
+    if (exports) {
+      command.addAll(exportArguments());
+    }
     return JOB.formatted(
         file.name(),
         file.count(),
@@ -115,7 +139,21 @@ enum Server {
         command.stream().skip(1).collect(Collectors.joining("\", \"", "\"", "\"")),
         file.scaling().indent(4),
         file.namespace(),
-        release);
+        release,
+        exports ? "metrics" : "http",
+        exports ? METRICS.formatted(file.name()).indent(4) : "");
+  }
+
+  private List<String> exportArguments() {
+    return switch (this) {
+      case GUNICORN -> throw new IllegalStateException("gunicorn needs a statsd exporter");
+      case NODE -> List.of("${NOMAD_PORT_metrics}");
+      case SPRING ->
+          List.of(
+              "--server.tomcat.mbeanregistry.enabled=true",
+              "--management.server.address=127.0.0.1",
+              "--management.server.port=${NOMAD_PORT_metrics}");
+    };
   }
 
   private List<String> command(Parts parts, String name) {

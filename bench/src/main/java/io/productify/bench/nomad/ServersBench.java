@@ -12,7 +12,6 @@ import io.productify.e2e.stand.Policies;
 import io.productify.e2e.stand.SecuredNomad;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,8 +19,8 @@ import java.util.stream.IntStream;
 
 /**
  * {@code make bench NAME=servers}: each {@link Server} behind Traefik on a secured Nomad, with a
- * policy of two lines and three times its need. A second gunicorn gets the same requests under
- * {@code target-value}.
+ * stated or an exported limit and three times its need. Further jobs get the same requests under
+ * {@code target-value}; Spring Boot has the requests and the capacity of gunicorn.
  */
 public final class ServersBench {
 
@@ -41,8 +40,40 @@ public final class ServersBench {
   private final Scene scene;
   private final NomadStand stand;
   private final int minutes;
+  private final Map<Server, Integer> needs;
 
-  private record Arm(Server server, String name, int need, String scaling) {}
+  private record Arm(Server server, String name, boolean exports, String check) {
+
+    static Arm stated(Server server) {
+      String name = server.label() + "-stated";
+      return new Arm(
+          server, name, false, check(name, "concurrency_per_replica = " + server.workers()));
+    }
+
+    static Arm exported(Server server) {
+      String name = server.label() + "-exported";
+      return new Arm(
+          server, name, true, check(name, "replica_matchers = \"job=%s-metrics\"".formatted(name)));
+    }
+
+    /**
+     * The query divides by the capacity of three workers, so the target is scaled to those of the
+     * server.
+     */
+    static Arm targetValue(Server server) {
+      String name = server.label() + "-target-value";
+      double target = TARGET * server.workers() / Server.GUNICORN.workers();
+      return new Arm(
+          server,
+          name,
+          false,
+          POLICIES.targetValue(name, target, SCRAPE).replace("@nomad", "@nomad-prod"));
+    }
+
+    private static String check(String name, String limit) {
+      return POLICIES.twoLines("traefik:" + name + "@nomad-prod", limit);
+    }
+  }
 
   private ServersBench(Scene scene, int minutes) {
     this.scene = scene;
@@ -50,7 +81,19 @@ public final class ServersBench {
     // The empty value gives the key its default again.
     this.stand =
         NomadStand.on(
-            new SecuredNomad(scene), SCRAPE, Map.of("OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", ""));
+            new SecuredNomad(scene),
+            SCRAPE,
+            Map.of(
+                "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
+                "",
+                "OPTIMIZER_RESOURCES_FILE",
+                scene.parts().home().resolve("bench/servers/resources.yml").toString()));
+    this.needs =
+        new LoadTests(
+                stand,
+                scene.parts(),
+                Duration.ofSeconds((long) LOAD_TEST_SECONDS * minutes / MINUTES))
+            .needs();
   }
 
   /**
@@ -62,42 +105,22 @@ public final class ServersBench {
     try (Scene scene = Scene.asShipped(Parts.fromSystemProperties(), "bench-servers")) {
       ServersBench bench = new ServersBench(scene, Integer.parseInt(arguments[0]));
       System.out.printf("%s%nreasons: %s%n", RealParts.line(), scene.path("changes-JOB.txt"));
-      bench.play(bench.arms());
+      bench.play(
+          List.of(
+              Arm.stated(Server.GUNICORN),
+              Arm.exported(Server.SPRING),
+              Arm.targetValue(Server.GUNICORN),
+              Arm.stated(Server.NODE),
+              Arm.exported(Server.NODE),
+              Arm.targetValue(Server.NODE)));
     }
-  }
-
-  private List<Arm> arms() {
-    Map<Server, Integer> needs =
-        new LoadTests(
-                stand,
-                scene.parts(),
-                Duration.ofSeconds((long) LOAD_TEST_SECONDS * minutes / MINUTES))
-            .needs();
-    List<Arm> arms = new ArrayList<>();
-    for (Server server : Server.values()) {
-      int need = Objects.requireNonNull(needs.get(server), "no count has passed the load test");
-      arms.add(
-          new Arm(
-              server,
-              server.label(),
-              need,
-              POLICIES.of(POLICIES.twoLines("traefik:" + server.label() + "@nomad-prod"))));
-    }
-    arms.add(
-        new Arm(
-            Server.GUNICORN,
-            "target-value",
-            arms.get(0).need,
-            POLICIES.of(
-                POLICIES
-                    .targetValue("target-value", TARGET, SCRAPE)
-                    .replace("@nomad", "@nomad-prod"))));
-    return arms;
   }
 
   private Job deploy(Arm arm, String scaling, int release) {
-    JobFile file = new JobFile("prod", arm.name, 3 * arm.need, Server.REPLICA, scaling);
-    return stand.run(file, arm.server.job(scene.parts(), file, release), "-preserve-counts");
+    int need = Objects.requireNonNull(needs.get(arm.server), "no count has passed the load test");
+    JobFile file = new JobFile("prod", arm.name, 3 * need, Server.REPLICA, scaling);
+    return stand.run(
+        file, arm.server.job(scene.parts(), file, release, arm.exports), "-preserve-counts");
   }
 
   private Hour hour(Instant begin, Server server) {
@@ -122,13 +145,13 @@ public final class ServersBench {
             .mapToObj(i -> startClient(arms.get(i).server, jobs.get(i), clock.begin()))
             .toList();
     Await.until("the beginning", () -> Instant.now().isAfter(clock.begin()));
-    arms.forEach(arm -> deploy(arm, arm.scaling, 1));
+    arms.forEach(arm -> deploy(arm, POLICIES.of(arm.check), 1));
     for (int minute = 1; minute <= minutes; minute++) {
       Instant end = clock.after(minute);
       Await.until(
           "the streams of a minute", () -> Instant.now().isAfter(end.plus(MixedRequests.STREAM)));
       if (minute == DEPLOY_MINUTE * minutes / MINUTES) {
-        arms.forEach(arm -> deploy(arm, arm.scaling, 2));
+        arms.forEach(arm -> deploy(arm, POLICIES.of(arm.check), 2));
       }
       for (JobRun run : runs) {
         Await.until("the answers of a minute", () -> run.isAnsweredUntil(end));

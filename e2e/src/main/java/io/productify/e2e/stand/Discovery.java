@@ -23,12 +23,22 @@ final class Discovery implements AutoCloseable {
   private final NomadAgent nomad;
   private final PrometheusServer prometheus;
   private final List<Map<String, String>> fixed;
+  private final String suffix;
   private final Future<?> repeated;
   private final Set<String> lost = ConcurrentHashMap.newKeySet();
   private List<Map<String, String>> told = List.of();
 
-  /** Starts it; the fixed targets are scraped too. */
-  Discovery(NomadAgent nomad, PrometheusServer prometheus, List<Map<String, String>> fixed) {
+  /**
+   * Starts it; the fixed targets are scraped too.
+   *
+   * @param suffix the end of the names of the services that are scraped
+   */
+  Discovery(
+      NomadAgent nomad,
+      PrometheusServer prometheus,
+      List<Map<String, String>> fixed,
+      String suffix) {
+    this.suffix = suffix;
     this.nomad = nomad;
     this.prometheus = prometheus;
     this.fixed = List.copyOf(fixed);
@@ -53,7 +63,9 @@ final class Discovery implements AutoCloseable {
       for (JsonNode namespace : nomad.get("/v1/services?namespace=*")) {
         for (JsonNode service : namespace.path("Services")) {
           String name = service.path("ServiceName").asText();
-          found.addAll(replicas(namespace.path("Namespace").asText(), name));
+          if (name.endsWith(suffix)) {
+            found.addAll(replicas(namespace.path("Namespace").asText(), name));
+          }
         }
       }
     } catch (UncheckedIOException e) {

@@ -39,7 +39,7 @@ public final class NomadStand {
   private final PrometheusServer prometheus;
   private final Map<String, String> optimizerSettings;
   private final OptimizerService optimizer;
-  private final Optional<Discovery> discovery;
+  private final Discovery discovery;
   private final AutoscalerAgent agent;
 
   /**
@@ -70,7 +70,10 @@ public final class NomadStand {
     return new NomadStand(scene, step, settings, new Setup(traefik -> Map.of(), Optional.empty()));
   }
 
-  /** Starts a stand around a secured cluster. Prometheus scrapes no replica of it. */
+  /**
+   * Starts a stand around a secured cluster. Prometheus scrapes only its services whose names end
+   * in {@code -metrics}.
+   */
   public static NomadStand on(SecuredNomad cluster, Duration step, Map<String, String> settings) {
     return new NomadStand(
         cluster.api().scene(),
@@ -95,13 +98,12 @@ public final class NomadStand {
     optimizerSettings.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
     this.optimizer = OptimizerService.start(scene, TOKEN, optimizerSettings);
     List<Map<String, String>> targets = fixedTargets(setup.ports.apply(traefik));
-    if (setup.secured.isPresent()) {
-      prometheus.discover(targets);
-      this.discovery = Optional.empty();
-    } else {
+    if (setup.secured.isEmpty()) {
       targets.add(ofNomad());
-      this.discovery = Optional.of(scene.own(new Discovery(nomad, prometheus, targets)));
     }
+    this.discovery =
+        scene.own(
+            new Discovery(nomad, prometheus, targets, setup.secured.isPresent() ? "-metrics" : ""));
     Addresses to = new Addresses(nomad.address(), prometheus.address(), optimizer.address(), TOKEN);
     scene.emptyDirectory("agent/policies");
     // By default the agent reads only the policies of the default namespace.
@@ -193,7 +195,7 @@ public final class NomadStand {
 
   /** Stops the scrapes of some replicas of a job, which go on serving. */
   public void loseScrapes(Job job, int replicas) {
-    discovery.orElseThrow().lose(job.file(), replicas);
+    discovery.lose(job.file(), replicas);
   }
 
   /** Waits until a request through Traefik is served. */
