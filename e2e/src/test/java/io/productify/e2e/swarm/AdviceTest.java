@@ -15,7 +15,6 @@ import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -242,7 +241,7 @@ class AdviceTest {
 
   /** After a late scrape there is no rate for a moment, and then no advice. */
   private static String awaitAdvice(String load) {
-    AtomicReference<String> printed = new AtomicReference<>("");
+    StringBuilder printed = new StringBuilder();
     Await.until(
         "the advice for " + load,
         () -> {
@@ -257,9 +256,9 @@ class AdviceTest {
                       load),
                   Map.of("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "2"));
           doctor.awaitExit();
-          printed.set(doctor.log().tail(100));
-          return printed.get().contains("deploy:");
+          printed.replace(0, printed.length(), doctor.log().tail(100));
+          return printed.toString().contains("deploy:");
         });
-    return printed.get();
+    return printed.toString();
   }
 }
