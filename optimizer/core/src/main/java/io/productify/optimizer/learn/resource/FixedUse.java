@@ -44,14 +44,20 @@ record FixedUse(Usage open, Usage last, double count, double xx, double xy, doub
         KEPT * yy + y * y);
   }
 
-  /** Returns the cores or slots; 0 until the load has varied enough to show them. */
+  /**
+   * Returns the cores or slots; 0 until the load has varied enough to show them. At a constant load
+   * the slope is mere noise, and often far above the whole use, which no fixed use can exceed.
+   */
   double value() {
-    if (count <= ERRORS || xx == 0) {
+    double freedom = count - 2;
+    if (freedom <= 1 || xx == 0) {
       return 0;
     }
     double slope = xy / xx;
-    double error = Math.sqrt(Math.max(0, yy - slope * xy) / (count - ERRORS) / xx);
-    return Math.max(0, slope - ERRORS * error);
+    double error = Math.sqrt(Math.max(0, yy - slope * xy) / freedom / xx);
+    // This approximates the quantile of Student's t, because few differences tell the error badly.
+    double errors = ERRORS * count / freedom;
+    return Math.max(0, Math.min(slope, last.use() / last.seconds()) - errors * error);
   }
 
   FixedUse exchange(Checkpoint state) {

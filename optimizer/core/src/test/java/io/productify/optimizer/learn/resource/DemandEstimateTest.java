@@ -47,6 +47,20 @@ class DemandEstimateTest {
     assertThat(night.fixed()).isBetween(0.7, 1.03);
   }
 
+  /** A false fixed use would leave a rise of the load without replicas. */
+  @Test
+  void noiseAtAConstantLoadIsNoFixedUse() {
+    for (int seed = 0; seed < 200; seed++) {
+      random = new SplittableRandom(seed);
+      estimate = LearnedDemands.NONE.of("CPU");
+      for (int minute = 0; minute < 60; minute++) {
+        Resource.Demand demand = play(1, any -> 100 + random.nextGaussian() / 2, 0.05, 0);
+
+        assertThat(demand.perRequest()).as("seed %d", seed).isGreaterThan(0.043);
+      }
+    }
+  }
+
   @Test
   void aReleaseAtNightIsNoFixedUse() {
     play(240, DemandEstimateTest::evening, 0.05, 0);
