@@ -13,7 +13,9 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.NoiseProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import io.productify.optimizer.simulation.service.Variation;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +81,30 @@ class MeasuredUtilizationTest {
     assertThat(played.lost()).isZero();
     assertThat(played.lastDecision().reason())
         .containsPattern(limit.resource + " \\d\\d % busy, target \\d\\d %");
+  }
+
+  /**
+   * Three replicas are needed. Long requests, streams and a drifting dependency make the mean
+   * response time of two minutes vary by a tenth, as if requests began to wait.
+   */
+  @Test
+  @Tag("slow")
+  void noisyResponseTimesSeldomDelayTheWayToAnExportedLimit() {
+    NoiseProfile noise =
+        new NoiseProfile()
+            .with(NoiseProfile.Of.WORK, Variation.drifting(0.08, 240))
+            .with(new NoiseProfile.Route(0, 0.005, 0.01, 30));
+    Scenario scenario =
+        on(proxied().workers(4, 0.29).workVaries(1.1).noise(noise).exportsPoolSize(true))
+            .policy(Parameter.REPLICA_MATCHERS, "job=\"shop\"")
+            .load(second -> 29)
+            .earlierCount(9);
+
+    List<Timeline> seeds =
+        IntStream.range(0, 20).mapToObj(seed -> scenario.seed(seed).start().play("15m")).toList();
+
+    assertThat(seeds).allSatisfy(played -> assertThat(played.good()).isGreaterThan(99.9));
+    assertThat(seeds).filteredOn(played -> played.lastCount() > 4).hasSizeLessThanOrEqualTo(3);
   }
 
   @ParameterizedTest

@@ -79,7 +79,11 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
         : this;
   }
 
-  /** Ends the probe unless the fewest replicas that are safe would prove more than is known. */
+  /**
+   * Ends the probe unless the fewest replicas that are safe would prove more than is known. While
+   * utilization shows room for fewer, it waits for the next window, since this one may be slow by
+   * chance.
+   */
   private Probe step(Situation now, Sample served, LearnedReplica model, Conditions conditions) {
     double load = Math.min(now.peak, served.rate() * served.replicas());
     Reach reach = new Reach(model, conditions);
@@ -91,7 +95,14 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
     double known =
         Math.min(model.capacity(), (replicas > 0 ? 1 : 1 + ProvenRate.MARGIN) * model.proven());
     if (fewest >= now.running || load / fewest <= ProvenRate.SAME_RATE * known) {
-      return replicas > 0 ? new Probe(0, now.epochSecond, peak, repeats, now.running) : this;
+      double target = Math.min(conditions.objective().ceiling(), reach.likelyTarget());
+      boolean hasRoom = target > 0 && Math.max(now.lowest, replicasFor(now, target)) < now.running;
+      if (replicas == 0) {
+        return this;
+      }
+      return hasRoom
+          ? new Probe(replicas, sinceEpochSecond, peak, repeats, now.running)
+          : new Probe(0, now.epochSecond, peak, repeats, now.running);
     }
     int step = reach.probeStep(now.running, served);
     int next =

@@ -57,12 +57,14 @@ record Reach(LearnedReplica model, Conditions conditions) {
   double byUtilization(Sample window) {
     double stretch = Math.max(model.stretch(), model.knee(conditions.objective()).stretch(window));
     long now = window.endEpochSecond();
-    double target = conditions.measured().targetRate();
-    return !model.isBoundByAResource(conditions)
-        ? 0
-        : Math.min(
-            Math.min(target, window.rate() * (1 + room(stretch))),
-            Math.min(model.cap().lifted(now), model.limit().reach(model.proven(), now)));
+    return Math.min(
+        Math.min(likelyTarget(), window.rate() * (1 + room(stretch))),
+        Math.min(model.cap().lifted(now), model.limit().reach(model.proven(), now)));
+  }
+
+  /** Returns the rate at the target of the resource that is likely the limit; 0 without one. */
+  double likelyTarget() {
+    return model.isBoundByAResource(conditions) ? conditions.measured().targetRate() : 0;
   }
 
   /** Returns the highest rate that the plan may scale down to. */
@@ -90,14 +92,16 @@ record Reach(LearnedReplica model, Conditions conditions) {
   /**
    * Returns the share by which the rate may grow untried: a half while no request waits, and less
    * the longer they do. It ends at the knee, unless a latency allows more. On the way to a stated
-   * limit, only a window beyond the knee stops it.
+   * limit, only a window beyond the knee stops it. On the way to an exported one it falls in a
+   * straight line, because a little waiting is then likelier noise than the sign of another limit.
    */
   private double room(double stretch) {
     if (model.statedCapacity(conditions) > model.proven()) {
       return MOST_ROOM;
     }
-    double toEnd =
-        conditions.objective().latency().isPresent() ? 0 : (stretch - 1) / (Slowness.KNEE - 1);
-    return MOST_ROOM * Math.max(0, 1 - toEnd * toEnd) / (1 + (stretch - 1) / FIRST_WAITING);
+    double toKnee = (stretch - 1) / (Slowness.KNEE - 1);
+    double toEnd = conditions.objective().latency().isPresent() ? 0 : toKnee;
+    double byWaiting = Math.max(0, 1 - toEnd * toEnd) / (1 + (stretch - 1) / FIRST_WAITING);
+    return MOST_ROOM * Math.max(byWaiting, likelyTarget() > model.proven() ? 1 - toKnee : 0);
   }
 }
