@@ -26,9 +26,17 @@ public final class ServersBench {
 
   private static final Duration SCRAPE = Duration.ofSeconds(15);
   private static final int MINUTES = 65;
-  private static final int DEPLOY_MINUTE = 52;
   private static final int LOAD_TEST_SECONDS = 180;
   private static final double TARGET = 0.7;
+
+  /**
+   * The servers are deployed in turn. All at once they take both cores, and the client then loses
+   * requests that the servers have answered.
+   */
+  private static final List<Server> DEPLOYS = List.of(Server.SPRING, Server.NODE, Server.GUNICORN);
+
+  private static final int FIRST_DEPLOY_MINUTE = 51;
+  private static final int MINUTES_PER_DEPLOY = 2;
 
   /** Pace and cooldown are the defaults of the shipped agent. */
   private static final Policies POLICIES =
@@ -150,8 +158,10 @@ public final class ServersBench {
       Instant end = clock.after(minute);
       Await.until(
           "the streams of a minute", () -> Instant.now().isAfter(end.plus(MixedRequests.STREAM)));
-      if (minute == DEPLOY_MINUTE * minutes / MINUTES) {
-        arms.forEach(arm -> deploy(arm, POLICIES.of(arm.check), 2));
+      for (Arm arm : arms) {
+        if (minute == deployMinute(arm.server)) {
+          deploy(arm, POLICIES.of(arm.check), 2);
+        }
       }
       for (JobRun run : runs) {
         Await.until("the answers of a minute", () -> run.isAnsweredUntil(end));
@@ -161,6 +171,10 @@ public final class ServersBench {
       SpringBench.printMinute(clock, minute, runs);
     }
     runs.forEach(JobRun::printResult);
+  }
+
+  private int deployMinute(Server server) {
+    return (FIRST_DEPLOY_MINUTE + MINUTES_PER_DEPLOY * DEPLOYS.indexOf(server)) * minutes / MINUTES;
   }
 
   private JobRun startClient(Server server, Job job, Instant begin) {

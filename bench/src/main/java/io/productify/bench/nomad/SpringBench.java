@@ -1,11 +1,13 @@
 package io.productify.bench.nomad;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.stand.Job;
 import io.productify.e2e.stand.NomadStand;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,10 +92,11 @@ public final class SpringBench {
     Instant end = hour.after(minute);
     System.out.printf(
         Locale.ROOT,
-        "minute %2d  %-7s %4.1f requests/s",
+        "minute %2d  %-7s %4.1f requests/s  machine %3.0f %% busy",
         minute,
         hour.phaseAt(end).name(),
-        runs.get(0).minute(minute).sent() / 60.0);
+        runs.get(0).minute(minute).sent() / 60.0,
+        100 * ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad());
     for (JobRun run : runs) {
       System.out.printf(
           "  | %s: %4d lost, count %2d", run.name(), run.minute(minute).bad(), run.countAt(end));
