@@ -84,9 +84,12 @@ public record DemandEstimate(
     return new DemandEstimate(key, recent, usual, fixed, held, seenEpochSecond, epochSecond, true);
   }
 
-  /** Returns to the usual demand, because more replicas have not relieved the resource. */
+  /**
+   * Returns to the usual demand, because more replicas have not relieved the resource. That is no
+   * measurement, so it has the weight of one second, and the next measurement replaces it.
+   */
   public DemandEstimate asUsual() {
-    double kept = Math.min(1, RECENT_SECONDS / Math.max(1, usual.seconds()));
+    double kept = 1 / Math.max(1, usual.seconds());
     return new DemandEstimate(
             key,
             usual.plus(Usage.NONE, kept),

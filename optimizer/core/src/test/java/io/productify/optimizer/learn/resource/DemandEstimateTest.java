@@ -107,6 +107,16 @@ class DemandEstimateTest {
   }
 
   @Test
+  void theUsualDemandStandsInOnlyUntilTheNextMeasurement() {
+    play(600, minute -> 100, 0.05, 0);
+    play(10, minute -> 100, 0.09, 0);
+    estimate = estimate.asUsual();
+
+    assertThat(estimate.demand().orElseThrow().perRequest()).isCloseTo(0.05, withinPercentage(5));
+    assertThat(play(1, minute -> 100, 0.09, 0).perRequest()).isCloseTo(0.09, withinPercentage(10));
+  }
+
+  @Test
   void aResourceWhoseSeriesAreMissingIsInDoubtForAQuarterOfAnHour() {
     play(10, minute -> 100, 0.05, 0);
     LearnedDemands seen = LearnedDemands.NONE.after(List.of(estimate), 1000);
