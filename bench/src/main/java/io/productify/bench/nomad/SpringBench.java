@@ -92,11 +92,13 @@ public final class SpringBench {
     Instant end = hour.after(minute);
     System.out.printf(
         Locale.ROOT,
-        "minute %2d  %-7s %4.1f requests/s  machine %3.0f %% busy",
+        "minute %2d  %-7s %4.1f requests/s",
         minute,
         hour.phaseAt(end).name(),
-        runs.get(0).minute(minute).sent() / 60.0,
-        100 * ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad());
+        runs.get(0).minute(minute).sent() / 60.0);
+    // This is the mean since the last call, so the first minute has none.
+    double busy = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
+    System.out.printf("  machine %3s %% busy", minute > 1 ? Math.round(100 * busy) : "?");
     for (JobRun run : runs) {
       System.out.printf(
           "  | %s: %4d lost, count %2d", run.name(), run.minute(minute).bad(), run.countAt(end));
