@@ -62,7 +62,8 @@ public final class AssistedHpa implements Autoscaler {
     this.minimum = limits.min();
   }
 
-  static Autoscaler alone(double target) {
+  /** Returns an HPA that nothing assists. */
+  public static Autoscaler alone(double target) {
     return new PodAutoscaler(NamedSettings.parse("hpa:target=" + target));
   }
 

@@ -245,6 +245,10 @@ public final class Scenario {
         .map(millis -> millis.doubleValue() / 1000);
   }
 
+  public Limits limits() {
+    return limits;
+  }
+
   public ServiceProfile profile() {
     return profile;
   }
@@ -315,14 +319,20 @@ public final class Scenario {
     return under(agent(rule));
   }
 
-  /** Plays the history, and then for a time an HPA with a target that nothing assists. */
-  public Timeline underAnHpa(double target, String length) {
+  /** Plays the history for an autoscaler other than the optimizer. */
+  public Simulation afterTheHistory() {
     Events all = new Events(origin(), events);
     Simulation simulation = simulation(simulated(all), all, Optional.empty());
     Agent earlier = earlierAgent();
     while (simulation.epochSecond() < origin()) {
       simulation.step(earlier);
     }
+    return simulation;
+  }
+
+  /** Plays the history, and then for a time an HPA with a target that nothing assists. */
+  public Timeline underAnHpa(double target, String length) {
+    Simulation simulation = afterTheHistory();
     Agent hpa = agent(AssistedHpa.alone(target));
     Timeline timeline = new Timeline();
     while (simulation.epochSecond() < origin() + Event.seconds(length)) {
@@ -403,7 +413,8 @@ public final class Scenario {
         all);
   }
 
-  private Agent agent(Autoscaler autoscaler) {
+  /** Returns the agent that orders the counts of an autoscaler, within the limits. */
+  public Agent agent(Autoscaler autoscaler) {
     return new Agent(autoscaler, new Agent.Policy(limits, STEP_SECONDS, 0, 0, true));
   }
 

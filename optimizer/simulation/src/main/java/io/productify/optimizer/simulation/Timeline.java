@@ -77,13 +77,13 @@ public final class Timeline {
     return reasons.stream().filter(reason -> !reason.isEmpty()).toList();
   }
 
-  /** Returns a line for each step with a change or a loss, and for the last one. */
+  /** Returns a line for each step with a change or a lost attempt, and for the last one. */
   public List<String> lines() {
     return IntStream.range(0, steps.size())
         .filter(
             i ->
                 steps.get(i).change() != 0
-                    || steps.get(i).traffic().lost() > 0
+                    || steps.get(i).traffic().lostAttempts() > 0
                     || i == steps.size() - 1)
         .mapToObj(this::line)
         .toList();
@@ -96,7 +96,7 @@ public final class Timeline {
         "%s %6.1f requests/s, %5.1f lost, %3d of %3d ready  %s",
         Scenario.clock(step.epochSecond() - Scenario.ORIGIN),
         step.traffic().sent(),
-        step.traffic().lost(),
+        step.traffic().lostAttempts(),
         step.ready(),
         step.desired(),
         reasons.get(index));

@@ -35,6 +35,10 @@ public record Event(Fault fault, double amount, long second, long lengthSeconds)
     return new Event(fault, amount, second, seconds(length));
   }
 
+  public boolean lasts() {
+    return lengthSeconds == LASTING;
+  }
+
   public long endSecond() {
     return second + lengthSeconds;
   }

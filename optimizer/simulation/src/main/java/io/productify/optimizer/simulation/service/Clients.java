@@ -42,6 +42,8 @@ final class Clients {
   private double seconds;
   private double sent;
   private double lost;
+  private double attempts;
+  private double lostAttempts;
 
   /**
    * @param inside whether only the replicas count, so that no request without a worker shows
@@ -69,11 +71,14 @@ final class Clients {
       abandoned += end == End.LEFT || end == End.TIMED_OUT ? 1 : 0;
       failed += end == End.FAILED || end == End.REFUSED ? 1 : 0;
     }
+    boolean isLost = end == End.REFUSED || end == End.SHED || end == End.TIMED_OUT;
+    attempts++;
+    lostAttempts += isLost ? 1 : 0;
     if (end != End.ANSWERED && end != End.LEFT && request.retriesLeft() > 0) {
       retries.add(new Request(at + BACKOFF_SECONDS, request.retriesLeft() - 1));
     } else {
       sent++;
-      lost += end == End.REFUSED || end == End.SHED || end == End.TIMED_OUT ? 1 : 0;
+      lost += isLost ? 1 : 0;
     }
   }
 
@@ -113,6 +118,8 @@ final class Clients {
                 new Traffic.ClientErrors(abandoned / length, refused / length, notFound / length)),
             sent / length,
             lost / length,
+            attempts / length,
+            lostAttempts / length,
             waiting);
     Arrays.fill(within, 0);
     requests = 0;
@@ -123,6 +130,8 @@ final class Clients {
     seconds = 0;
     sent = 0;
     lost = 0;
+    attempts = 0;
+    lostAttempts = 0;
     return traffic;
   }
 }

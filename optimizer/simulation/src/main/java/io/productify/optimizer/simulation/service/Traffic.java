@@ -8,13 +8,22 @@ package io.productify.optimizer.simulation.service;
  * @param sent as the clients count them
  * @param lost those of the clients that were refused, dropped or too slow, after their retries. The
  *     errors of a dependency are left out, because no count prevents them
+ * @param attempts those that were sent, and each retry
+ * @param lostAttempts the attempts that were refused, dropped or too slow, whether a retry then
+ *     succeeded or not
  * @param waiting the time that requests have waited for a worker, as a multiple of their work
  */
-public record Traffic(Counted counted, double sent, double lost, double waiting) {
+public record Traffic(
+    Counted counted,
+    double sent,
+    double lost,
+    double attempts,
+    double lostAttempts,
+    double waiting) {
 
   /** Creates the traffic of a service that plays no single requests. */
   public Traffic(Counted counted, double sent, double lost) {
-    this(counted, sent, lost, 0);
+    this(counted, sent, lost, sent, lost, 0);
   }
 
   /**

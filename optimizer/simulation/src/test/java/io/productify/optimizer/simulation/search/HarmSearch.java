@@ -7,10 +7,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -20,55 +21,48 @@ final class HarmSearch {
   /** No harm may last this long, in any seed. */
   static final int LONGEST_HARM_SECONDS = 900;
 
-  /** A world without events is played for two days. */
-  private static final int HEALTHY_SECONDS = 2 * 86_400;
-
   private HarmSearch() {}
 
-  /** The figures of a run, without any exemption. */
-  record Totals(long longestHarmSeconds, double lost, double replicaHours, int trials) {}
+  /** The result of one seed: the optimizer's score, beside those that do not depend on it. */
+  record Finding(World world, Score score, Baselines baselines) {
 
-  /** The result of one seed. */
-  record Finding(
-      World world, Map<Property, String> violations, long longestHarmSeconds, Totals totals) {
-
-    static Finding of(World world, Judge judge) {
-      Map<Property, String> violations = new EnumMap<>(Property.class);
-      for (Property property : Property.values()) {
-        judge.violation(property).ifPresent(how -> violations.put(property, how));
-      }
-      return new Finding(
-          world,
-          violations,
-          judge.longestHarmSeconds(),
-          new Totals(
-              judge.longestClientSeconds(),
-              judge.timeline().lost(),
-              judge.timeline().replicaHours(),
-              judge.timeline().trials()));
-    }
-
-    boolean holds() {
-      return violations.isEmpty();
+    boolean fails() {
+      return !score.holds() && !baselines.hopeless();
     }
   }
 
   /** Also writes the changes and losses of each seed that fails into a folder. */
-  static List<Finding> of(Stream<World> worlds, Path timelines) {
-    return worlds.parallel().map(world -> judged(world, timelines)).toList();
+  static List<Finding> of(Stream<World> worlds, Path folder) {
+    BaselineCache cache = BaselineCache.in(folder.resolve("baselines"));
+    // Worlds differ much in their cost, so each core takes the next one when it is free.
+    ExecutorService cores =
+        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+    try {
+      List<CompletableFuture<Finding>> findings =
+          worlds
+              .map(
+                  world -> CompletableFuture.supplyAsync(() -> judged(world, cache, folder), cores))
+              .toList();
+      return findings.stream().map(CompletableFuture::join).toList();
+    } finally {
+      cores.shutdownNow();
+    }
   }
 
-  private static Finding judged(World world, Path timelines) {
+  private static Finding judged(World world, BaselineCache cache, Path timelines) {
+    Played atMax = Played.atMax(world, world.seconds());
+    Baselines baselines = cache.of(world.seed(), () -> Baselines.of(world, atMax));
     Judge judge =
         new Judge(
             world,
-            Played.of(
-                world.scenario(), world.events().isEmpty() ? HEALTHY_SECONDS : World.SECONDS));
-    Finding finding = Finding.of(world, judge);
-    if (!finding.holds()) {
-      keep(timelines, world, describe(finding), judge);
+            Played.of(world.scenario(), world.seconds()),
+            atMax,
+            () -> new TrueNeed(world, baselines.neededUtilization()));
+    Score score = Score.of(judge, EnumSet.allOf(Property.class));
+    if (!score.holds()) {
+      keep(timelines, world, describe(world, score), judge);
     }
-    return finding;
+    return new Finding(world, score, baselines);
   }
 
   static void keep(Path timelines, World world, String heading, Judge judge) {
@@ -93,48 +87,16 @@ final class HarmSearch {
     return world;
   }
 
-  /** Returns a finding with the fewest events that violate its first property. */
-  static Finding reduced(Finding failed) {
-    Property property = failed.violations().keySet().iterator().next();
+  /** Describes a finding with the fewest events that violate its first property. */
+  static String reduced(Finding failed) {
+    Property property = failed.score().violations().keySet().iterator().next();
     World world =
         reduced(failed.world(), fewer -> new Judge(fewer).violation(property).isPresent());
-    return Finding.of(world, new Judge(world));
+    return describe(world, Score.of(new Judge(world), EnumSet.allOf(Property.class)));
   }
 
-  static String describe(Finding finding) {
+  private static String describe(World world, Score score) {
     return "seed %d: %s%n%s%n"
-        .formatted(
-            finding.world().seed(),
-            String.join("; ", finding.violations().values()),
-            finding.world().scenario());
-  }
-
-  static String summary(List<Finding> findings) {
-    StringBuilder text = new StringBuilder();
-    for (Property property : Property.values()) {
-      text.append(
-          "%-20s %d of %d%n"
-              .formatted(
-                  property.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                  findings.stream()
-                      .filter(each -> !each.violations().containsKey(property))
-                      .count(),
-                  findings.size()));
-    }
-    return text
-        + "%-20s %d of %d; the longest harm lasts %d s, and %d s for clients%n%.0f lost, %.0f replica-hours, %d trials%n"
-            .formatted(
-                "all four",
-                findings.stream().filter(Finding::holds).count(),
-                findings.size(),
-                findings.stream().mapToLong(Finding::longestHarmSeconds).max().orElse(0),
-                findings.stream()
-                    .map(Finding::totals)
-                    .mapToLong(Totals::longestHarmSeconds)
-                    .max()
-                    .orElse(0),
-                findings.stream().map(Finding::totals).mapToDouble(Totals::lost).sum(),
-                findings.stream().map(Finding::totals).mapToDouble(Totals::replicaHours).sum(),
-                findings.stream().map(Finding::totals).mapToInt(Totals::trials).sum());
+        .formatted(world.seed(), String.join("; ", score.violations().values()), world.scenario());
   }
 }

@@ -21,7 +21,7 @@ class HarmSearchTest {
   @Test
   @Tag("slow")
   void clientsNeverSufferForLongAndNeverUnreported() {
-    search("requests", 12, seed -> NoisyWorlds.of(World.of(seed)));
+    search("requests", 12, RequestWorlds::of);
   }
 
   @Test
@@ -40,7 +40,8 @@ class HarmSearchTest {
   @Tag("slow")
   void healthyServicesNeverSufferForLong() {
     assertThat(search("healthy", 1, NoisyWorlds::healthy))
-        .allMatch(finding -> finding.longestHarmSeconds() < HarmSearch.LONGEST_HARM_SECONDS);
+        .allMatch(
+            finding -> finding.score().longestHarmSeconds() < HarmSearch.LONGEST_HARM_SECONDS);
   }
 
   private static List<Finding> search(String kind, int usualSeeds, LongFunction<World> worlds) {
@@ -50,15 +51,13 @@ class HarmSearchTest {
         HarmSearch.of(
             LongStream.range(first, first + seeds).mapToObj(worlds),
             Path.of("target/search", kind));
-    System.out.print(kind + System.lineSeparator() + HarmSearch.summary(findings));
-    List<Finding> failed = findings.stream().filter(finding -> !finding.holds()).toList();
+    System.out.println(kind + System.lineSeparator() + new Summary(findings).text());
+    List<Finding> failed = findings.stream().filter(Finding::fails).toList();
     List<Long> failedSeeds = failed.stream().map(finding -> finding.world().seed()).toList();
-    System.out.println("failing seeds: " + failedSeeds);
     if (seeds == 1) {
       failed.stream()
           .filter(finding -> !finding.world().events().isEmpty())
           .map(HarmSearch::reduced)
-          .map(HarmSearch::describe)
           .forEach(System.out::println);
     }
 
@@ -83,7 +82,7 @@ class HarmSearchTest {
 
   @Test
   void aWorldHasAtLeastFourEventsThatLeaveAnHour() {
-    assertThat(LongStream.range(0, 200).mapToObj(World::of))
+    assertThat(LongStream.range(0, 200).mapToObj(RequestWorlds::of))
         .allMatch(
             world -> world.events().size() >= 4 && world.lastEventSecond() + 4200 <= World.SECONDS);
   }
@@ -113,11 +112,12 @@ class HarmSearchTest {
             0,
             List.of(Fault.RELEASE.of(0.4).at("1h").lasting("30m")),
             Optional.empty(),
-            false);
+            false,
+            World.SECONDS);
 
-    Finding finding = Finding.of(stuck, new Judge(stuck));
+    Judge judge = new Judge(stuck);
 
-    assertThat(finding.violations()).containsKey(Judge.Property.NO_LASTING_HARM);
-    assertThat(finding.longestHarmSeconds()).isBetween(1800L, 1920L);
+    assertThat(judge.violation(Judge.Property.NO_LASTING_HARM)).isPresent();
+    assertThat(judge.longestHarmSeconds()).isBetween(1800L, 1920L);
   }
 }

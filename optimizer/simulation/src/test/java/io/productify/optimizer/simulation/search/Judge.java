@@ -1,16 +1,13 @@
 package io.productify.optimizer.simulation.search;
 
-import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
-import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.search.Played.Moment;
-import io.productify.optimizer.simulation.service.Traffic;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
+import java.util.function.LongToIntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -24,17 +21,11 @@ final class Judge {
     NO_LASTING_WASTE
   }
 
-  private static final int HOUR_SECONDS = 3600;
+  static final int HOUR_SECONDS = 3600;
   private static final int REACTION_SECONDS = 240;
 
   /** Added replicas work off a backlog within this time. */
   private static final int BACKLOG_SECONDS = 180;
-
-  /** Rates are extrapolated from samples, which may miss so many requests. */
-  private static final int UNCOUNTED_REQUESTS = 100;
-
-  /** The items or the CPU of this time, two usual scrapes, may be lost between samples. */
-  private static final int RESOLVED_SECONDS = 30;
 
   private final World world;
   private final Played run;
@@ -44,26 +35,30 @@ final class Judge {
 
   private final Harms harms;
 
+  /** Finding it takes several runs, so it is only asked for when waste is judged. */
+  private final Supplier<TrueNeed> need;
+
   Judge(World world) {
-    this(world, Played.of(world.scenario(), World.SECONDS));
+    this(world, Played.of(world.scenario(), world.seconds()));
   }
 
   Judge(World world, Played run) {
+    this(world, run, Played.atMax(world, run.seconds()), () -> TrueNeed.of(world));
+  }
+
+  Judge(World world, Played run, Played atMax, Supplier<TrueNeed> need) {
     this.world = world;
     this.run = run;
-    this.atMax = Played.on(any -> world.max(), world.scenario(), run.seconds());
+    this.atMax = atMax;
     this.harms = new Harms(world, run, atMax, world.scenario().latencySeconds());
+    this.need = need;
   }
 
   /** Returns the way in which a property is violated; empty if it holds. */
   Optional<String> violation(Property property) {
     return switch (property) {
       case NO_LASTING_HARM -> lastingHarm();
-      case NO_HIDDEN_HARM ->
-          world
-              .queue()
-              .map(queue -> unknownWithoutACause(queue).or(() -> wrongLateShare(queue)))
-              .orElseGet(() -> world.byCpu() ? hiddenWork() : hiddenHarm().or(this::unbookedLoss));
+      case NO_HIDDEN_HARM -> new HiddenHarm(harms, allowed()).violation();
       case NO_HARM_OF_ITS_OWN ->
           lostWithoutACause()
               .or(() -> world.queue().isPresent() ? Optional.empty() : returnToHarm());
@@ -74,6 +69,10 @@ final class Judge {
 
   long longestHarmSeconds() {
     return harms.all().stream().mapToLong(harms::clock).max().orElse(0);
+  }
+
+  long harmfulMinutes() {
+    return run.minutes().filter(harms::isHarm).count();
   }
 
   /** Returns the longest time for which clients have lost requests, whatever the cause was. */
@@ -143,128 +142,8 @@ final class Judge {
         (long) step * own.size());
   }
 
-  /** The estimate must have the work above the ceiling, in those minutes that lost requests. */
-  private Optional<String> hiddenWork() {
-    SloStatus slo = run.timeline().slo();
-    double above =
-        run.harms().stream()
-            .flatMap(List::stream)
-            .filter(moment -> moment.second() % 60 == 0 && !world.isUnscraped(moment.second()))
-            .mapToDouble(
-                first ->
-                    60
-                        * Math.max(
-                            0, Played.coresAbove(run.between(first.second(), first.second() + 60))))
-            .sum();
-    double reported = slo.windowRequests() * (1 - slo.served() / 100);
-    double unresolved = RESOLVED_SECONDS * slo.windowRequests() / World.SECONDS;
-    return Optional.of(
-            "%.0f core-seconds are reported as above the ceiling, and %.0f were"
-                .formatted(reported, above))
-        .filter(any -> reported + unresolved < 0.9 * above);
-  }
-
   int allowed() {
     return world.startupSeconds() + world.settlingSeconds() + REACTION_SECONDS;
-  }
-
-  /**
-   * Compares the reported bad requests with those at the proxy, which has retries and a
-   * dependency's errors too. The 429s and 499s that also come on the highest count are not bad.
-   */
-  private Optional<String> hiddenHarm() {
-    SloStatus slo = run.timeline().slo();
-    ToDoubleFunction<Traffic.Counted> unanswered =
-        counted -> counted.clientErrors().refused() + counted.clientErrors().abandoned();
-    double bad =
-        scraped(run, Traffic.Counted::failed)
-            + Math.max(0, scraped(run, unanswered) - scraped(atMax, unanswered));
-    return isUnderstated(
-        "bad",
-        slo.windowRequests() * (1 - slo.served() / 100),
-        Math.max(bad, visiblyLost(run.moments())));
-  }
-
-  private double scraped(Played played, ToDoubleFunction<Traffic.Counted> rate) {
-    return played.moments().stream()
-        .filter(each -> !world.isUnscraped(each.second()))
-        .mapToDouble(
-            each -> each.step().seconds() * rate.applyAsDouble(each.step().traffic().counted()))
-        .sum();
-  }
-
-  /** A broker that counts all tells the late share, until items are held or a topic is left. */
-  private Optional<String> unknownWithoutACause(QueueWorlds.Workers queue) {
-    long seconds =
-        run.moments().stream()
-            .takeWhile(
-                each ->
-                    !world.has(each.second(), Fault.HELD_ITEMS)
-                        && !world.has(each.second(), Fault.LEFT_TOPIC))
-            .filter(each -> each.plan().unknown())
-            .mapToLong(each -> each.step().seconds())
-            .sum();
-    return Optional.of("the late share is unknown for %d s".formatted(seconds))
-        .filter(any -> queue.countsArrivals() && seconds > queue.maxWaitSeconds() + allowed());
-  }
-
-  private double visiblyLost(List<Moment> moments) {
-    return Played.lost(moments.stream().filter(each -> !world.isUnscraped(each.second())).toList());
-  }
-
-  /**
-   * A late share that is reported at the end must have the items that the series could tell, and
-   * not two points more than all late ones.
-   */
-  private Optional<String> wrongLateShare(QueueWorlds.Workers queue) {
-    SloStatus slo = run.timeline().slo();
-    if (!slo.isKnown()) {
-      return Optional.empty();
-    }
-    double reported = slo.windowRequests() * (1 - slo.served() / 100);
-    double visible =
-        run.between(2L * queue.maxWaitSeconds(), World.SECONDS - queue.maxWaitSeconds()).stream()
-            .filter(each -> !world.wasUnscraped(each.second(), queue.maxWaitSeconds()))
-            .filter(each -> !each.plan().unknown())
-            .mapToDouble(each -> each.lost() - (queue.showsDrops() ? 0 : each.dropped()))
-            .sum();
-    double all = Played.lost(run.moments());
-    double unresolved = RESOLVED_SECONDS * slo.windowRequests() / World.SECONDS;
-    return isUnderstated("late", reported + unresolved, visible)
-        .or(
-            () ->
-                Optional.of(
-                        "%.0f items are reported as late, and %.0f were".formatted(reported, all))
-                    .filter(any -> reported > all + 0.02 * slo.windowRequests()));
-  }
-
-  private Optional<String> unbookedLoss() {
-    SloStatus slo = run.timeline().slo();
-    return isUnderstated(
-        "lost for lack of replicas",
-        slo.windowRequests() * slo.measured().orElseThrow().lost() / 100,
-        run.harms().stream().filter(this::wasEndedByATrial).mapToDouble(this::lostInATrial).sum());
-  }
-
-  private boolean wasEndedByATrial(List<Moment> harm) {
-    Moment last = harm.get(harm.size() - 1);
-    return last.step().ready() > harm.get(0).step().ready()
-        && !world.changes(last.second() - 120, last.second() + 60);
-  }
-
-  private double lostInATrial(List<Moment> harm) {
-    return visiblyLost(
-        harm.stream()
-            .filter(moment -> moment.plan().tries())
-            .filter(moment -> !world.isHelpless(moment.second()))
-            .filter(moment -> harms.isHarm(moment.second()))
-            .toList());
-  }
-
-  private static Optional<String> isUnderstated(String what, double reported, double seen) {
-    return Optional.of(
-            "%.0f requests are reported as %s, and %.0f were".formatted(reported, what, seen))
-        .filter(any -> reported < 0.9 * seen - UNCOUNTED_REQUESTS);
   }
 
   /**
@@ -348,19 +227,32 @@ final class Judge {
   }
 
   /**
-   * Compares all minutes that lie an hour after the start, any event and any unavoidable backlog.
+   * The minutes that lie an hour after the start, any event and any unavoidable backlog.
+   *
+   * @param replicas the mean count in them
+   * @param needed that of the true need
    */
-  private Optional<String> waste() {
+  record Settled(double hours, double replicas, double needed) {}
+
+  Settled settled() {
     long caughtUp = lastBacklogAtMax() + HOUR_SECONDS;
-    Predicate<Moment> settled =
-        each -> each.second() >= caughtUp && world.isSettled(each.second(), HOUR_SECONDS);
-    ToDoubleFunction<Played> count =
-        played ->
-            Played.mean(
-                played.moments().stream().filter(settled).toList(), each -> each.step().desired());
-    double own = count.applyAsDouble(run);
-    double needed = count.applyAsDouble(TrueNeed.of(world, run.seconds()));
-    return Optional.of("%.1f replicas in the mean, for a need of %.1f".formatted(own, needed))
-        .filter(any -> own > 1.3 * needed + 1);
+    List<Moment> settled =
+        run.moments().stream()
+            .filter(
+                each -> each.second() >= caughtUp && world.isSettled(each.second(), HOUR_SECONDS))
+            .toList();
+    LongToIntFunction needed = need.get().counts();
+    return new Settled(
+        settled.stream().mapToDouble(each -> each.step().seconds()).sum() / HOUR_SECONDS,
+        Played.mean(settled, each -> each.step().desired()),
+        Played.mean(settled, each -> needed.applyAsInt(each.second())));
+  }
+
+  private Optional<String> waste() {
+    Settled settled = settled();
+    return Optional.of(
+            "%.1f replicas in the mean, for a need of %.1f"
+                .formatted(settled.replicas, settled.needed))
+        .filter(any -> settled.replicas > 1.3 * settled.needed + 1);
   }
 }

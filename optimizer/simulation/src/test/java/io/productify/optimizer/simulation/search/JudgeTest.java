@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
+import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.search.Judge.Property;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bad autoscalers fail the properties. 40 requests/s keep two and a half replicas busy. */
@@ -31,7 +34,8 @@ class JudgeTest {
         0,
         List.of(),
         Optional.empty(),
-        false);
+        false,
+        World.SECONDS);
   }
 
   private Judge judge(double load, LongToIntFunction counts) {
@@ -74,6 +78,28 @@ class JudgeTest {
   @Test
   void twiceTheNeedIsWasteAlsoWithoutEvents() {
     assertThat(judge(40, second -> 6).violation(Property.NO_LASTING_WASTE)).isPresent();
+  }
+
+  /** Without a queue, four replicas refuse some attempts, and hardly any request five times. */
+  @Test
+  void anAttemptIsLostAlthoughItsRetrySucceeds() {
+    service.queue(0).retries(4);
+    Played run = Played.under(any -> OptionalInt.of(4), world(40).scenario(), World.SECONDS);
+
+    assertThat(run.timeline().good()).isGreaterThan(99.9);
+    assertThat(new Judge(world(40), run).violation(Property.NO_LASTING_HARM)).isPresent();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RELEASE", "SMALLER_POOL"})
+  void aLastingChangeRaisesTheNeed(Fault change) {
+    World world = world(40).with(List.of(change.of(0.5).at("1h")));
+
+    LongToIntFunction need = TrueNeed.of(world).counts();
+
+    assertThat(need.applyAsInt(0)).isBetween(3, 4);
+    assertThat(need.applyAsInt(3600)).isBetween(6, 8);
+    assertThat(world.isSettled(7200, 3600)).isTrue();
   }
 
   @Test

@@ -45,12 +45,12 @@ final class NoisyWorlds {
   }
 
   /**
-   * Returns a world without events that has three days of history. Every tenth has five times the
-   * load.
+   * Returns two days without events that follow three days of history. Every tenth has five times
+   * the load.
    */
   static World healthy(long seed) {
     World world = of(World.of(seed)).with(List.of()).larger(seed % 10 == 0 ? 5 : 1);
-    return world.changed(scenario -> scenario.history("3d").earlierUtilization(0.5));
+    return world.changed(scenario -> scenario.history("3d").earlierUtilization(0.5)).forTwoDays();
   }
 
   private static NoiseProfile noise(World.Draw draw) {

@@ -8,6 +8,7 @@ import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Simulation;
 import io.productify.optimizer.simulation.Step;
 import io.productify.optimizer.simulation.Timeline;
+import io.productify.optimizer.view.baseline.Autoscaler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -16,7 +17,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
 /**
- * The truth of a run, step by step, beside the optimizer's account of it.
+ * The truth of a run, step by step, beside the optimizer's account of it. Each attempt of a client
+ * counts as a request, because a proxy cannot tell a retry from a first attempt.
  *
  * @param timeline the same steps, to be printed
  */
@@ -56,7 +58,7 @@ record Played(List<Moment> moments, Timeline timeline) {
     }
 
     double sent() {
-      return step.seconds() * step.traffic().sent();
+      return step.seconds() * step.traffic().attempts();
     }
 
     double dropped() {
@@ -64,7 +66,7 @@ record Played(List<Moment> moments, Timeline timeline) {
     }
 
     double lost() {
-      return step.seconds() * step.traffic().lost();
+      return step.seconds() * step.traffic().lostAttempts();
     }
 
     /** Returns the use beyond the ceiling; below 0 if the replicas have room. */
@@ -75,13 +77,21 @@ record Played(List<Moment> moments, Timeline timeline) {
 
   static Played of(Scenario scenario, long seconds) {
     Run run = scenario.start();
-    Simulation simulation = run.simulation();
+    return of(run.simulation(), run.agent(), seconds);
+  }
+
+  /** Plays the same history, and then another autoscaler in the place of the optimizer. */
+  static Played under(Autoscaler autoscaler, Scenario scenario, long seconds) {
+    return of(scenario.afterTheHistory(), scenario.agent(autoscaler), seconds);
+  }
+
+  private static Played of(Simulation simulation, Agent agent, long seconds) {
     long first = simulation.epochSecond();
     List<Moment> moments = new ArrayList<>();
     Timeline timeline = new Timeline();
     Planned plan = Planned.NONE;
     while (simulation.epochSecond() < first + seconds) {
-      Step step = run.step();
+      Step step = simulation.step(agent);
       timeline.add(step);
       plan = plan.after(step);
       moments.add(
@@ -112,6 +122,11 @@ record Played(List<Moment> moments, Timeline timeline) {
             .filter(moment -> moment.second < seconds)
             .toList(),
         new Timeline());
+  }
+
+  /** Plays a world on its highest count, without a history. */
+  static Played atMax(World world, long seconds) {
+    return on(any -> world.max(), world.scenario(), seconds);
   }
 
   long seconds() {

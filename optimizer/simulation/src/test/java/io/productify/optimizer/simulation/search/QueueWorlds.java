@@ -94,7 +94,8 @@ final class QueueWorlds {
         Optional.of(
             new Workers(
                 maxWait, slots / work, countsArrivals && !kafka, countsDone, countsArrivals)),
-        false);
+        false,
+        World.SECONDS);
   }
 
   /** There is a partition for each consumer of the most workers. */

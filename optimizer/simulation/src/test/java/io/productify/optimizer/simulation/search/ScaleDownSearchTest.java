@@ -100,7 +100,8 @@ class ScaleDownSearchTest {
             0,
             List.of(),
             Optional.empty(),
-            false);
+            false,
+            World.SECONDS);
 
     assertThat(Result.of(probed).ownSeconds).isGreaterThan(HarmSearch.LONGEST_HARM_SECONDS);
   }

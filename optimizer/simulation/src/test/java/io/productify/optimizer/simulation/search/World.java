@@ -21,14 +21,15 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A service, its platform and its events, all drawn from a seed. Every event ends, and leaves over
- * an hour of the run.
+ * A service, its platform and its events, all drawn from a seed. Every event ends or becomes the
+ * normal state, and leaves over an hour of the run.
  *
  * @param service makes the scenario without events
  * @param load requests per second without events, by the second of the run
  * @param sessionSeconds mean time for which clients stay with a replica; 0 if they do not
  * @param queue empty for a service of requests
  * @param byCpu whether the policy knows only the CPU
+ * @param seconds the length of the run
  */
 record World(
     long seed,
@@ -41,12 +42,14 @@ record World(
     int sessionSeconds,
     List<Event> events,
     Optional<QueueWorlds.Workers> queue,
-    boolean byCpu) {
+    boolean byCpu,
+    int seconds) {
 
   static final int SECONDS = 6 * 3600;
+  static final int TWO_DAYS_SECONDS = 2 * 86_400;
 
-  private static final int FIRST_EVENT_SECOND = 600;
-  private static final int LATEST_BEGIN_SECOND = 15_000;
+  static final int FIRST_EVENT_SECOND = 600;
+  static final int LATEST_BEGIN_SECOND = 15_000;
 
   /** These change the load or the service, and come twice as often as the others. */
   static final Set<Fault> OF_THE_SERVICE = EnumSet.range(Fault.SURGE, Fault.REPLICA_CRASH);
@@ -102,7 +105,8 @@ record World(
         session,
         events(draw, kinds(), new Sizes(peak, work, startup)),
         Optional.empty(),
-        byCpu);
+        byCpu,
+        SECONDS);
   }
 
   private static ServiceProfile profile(Draw draw, int workers, double work) {
@@ -232,7 +236,24 @@ record World(
         sessionSeconds,
         others,
         queue,
-        byCpu);
+        byCpu,
+        seconds);
+  }
+
+  World forTwoDays() {
+    return new World(
+        seed,
+        service,
+        load,
+        max,
+        proxies,
+        startupSeconds,
+        warmUpSeconds,
+        sessionSeconds,
+        events,
+        queue,
+        byCpu,
+        TWO_DAYS_SECONDS);
   }
 
   World changed(UnaryOperator<Scenario> change) {
@@ -247,7 +268,8 @@ record World(
         sessionSeconds,
         events,
         queue,
-        byCpu);
+        byCpu,
+        seconds);
   }
 
   /** Returns this world with a multiple of its load and of its highest count. */
@@ -266,19 +288,24 @@ record World(
             sessionSeconds,
             events,
             queue,
-            byCpu);
+            byCpu,
+            seconds);
   }
 
   /** Tells whether neither the start nor any event lies in some time up to a second. */
-  boolean isSettled(long second, int seconds) {
-    return second >= seconds
+  boolean isSettled(long second, int length) {
+    return second >= length
         && events.stream()
             .noneMatch(
-                event -> event.second() <= second + 60 && second - seconds < event.endSecond());
+                event -> event.second() <= second + 60 && second - length < lastChange(event));
+  }
+
+  private static long lastChange(Event event) {
+    return event.lasts() ? event.second() : event.endSecond();
   }
 
   long lastEventSecond() {
-    return events.stream().mapToLong(Event::endSecond).max().orElse(0);
+    return events.stream().mapToLong(World::lastChange).max().orElse(0);
   }
 
   /** Returns the time until a new replica is warm, and has 95 % of its share of the sessions. */
@@ -311,13 +338,13 @@ record World(
   }
 
   /** Tells whether it lacks any of the seconds up to one. */
-  boolean wasUnscraped(long second, int seconds) {
+  boolean wasUnscraped(long second, int length) {
     return events.stream()
         .anyMatch(
             event ->
                 event.fault() == Fault.LOST_SCRAPES
                     && event.second() <= second
-                    && second - seconds < event.endSecond());
+                    && second - length < event.endSecond());
   }
 
   /**
